@@ -35,7 +35,7 @@ LOST = Lost(EM, RU, "AppendEntries", "partition")
 def told(*records, keep_messages=True, watchers=()):
     trace = Trace(watchers, keep_messages=keep_messages)
     for now, event in records:
-        (trace.leave_message if isinstance(event, Sent | Lost) else trace.leave)(now, event)
+        (trace.record_message if isinstance(event, Sent | Lost) else trace.record)(now, event)
     return trace
 
 
@@ -84,8 +84,8 @@ def test_asking_for_the_digest_on_the_way_does_not_change_it(moments, asked_at):
     for place, now in enumerate(moments):
         if place in asked_at:
             asked.digest()
-        asked.leave(now, LEADS)
-        unasked.leave(now, LEADS)
+        asked.record(now, LEADS)
+        unasked.record(now, LEADS)
 
     assert asked.digest() == unasked.digest() == asked.digest()
 
@@ -131,8 +131,8 @@ def test_listeners_see_the_kinds_they_name_after_the_watchers():
         return lambda now, event: seen.append((who, now, event))
 
     trace = Trace((note("watcher"),), listeners={LeaderChosen: (note("first"), note("second"))})
-    trace.leave(0, STARTED)
-    trace.leave(20, LEADS)
+    trace.record(0, STARTED)
+    trace.record(20, LEADS)
 
     assert seen == [
         ("watcher", 0, STARTED),
@@ -144,8 +144,8 @@ def test_listeners_see_the_kinds_they_name_after_the_watchers():
 
 def test_what_is_left_while_others_are_told_keeps_its_place():
     """A listener that leaves an event itself: what it saw stands before what it says."""
-    trace = Trace(listeners={LeaderChosen: (lambda now, _event: trace.leave(now, STARTED),)})
-    trace.leave(20, LEADS)
+    trace = Trace(listeners={LeaderChosen: (lambda now, _event: trace.record(now, STARTED),)})
+    trace.record(20, LEADS)
 
     assert [event for _, event in trace] == [LEADS, STARTED]
     assert trace.digest() == told((20, LEADS), (20, STARTED)).digest()

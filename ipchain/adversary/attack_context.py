@@ -60,9 +60,9 @@ class AttackContext:
         return self.hand.office
 
     @property
-    def speech(self) -> MessageTable:
+    def message_table(self) -> MessageTable:
         """The words of its protocol."""
-        return model_of(self.settings).speech
+        return model_of(self.settings).message_table
 
     @property
     def among(self) -> MembersRef:
@@ -71,11 +71,11 @@ class AttackContext:
 
     def word(self, message: Message) -> MessageKind:
         """What is known of this kind of message."""
-        return self.speech.words.get(type(message), NO_WORD)
+        return self.message_table.words.get(type(message), NO_WORD)
 
     def is_for(self, message: Message, *roles: Role) -> bool:
         """True when the message has one of these uses."""
-        word = self.speech.words.get(type(message))
+        word = self.message_table.words.get(type(message))
         return word is not None and word.role in roles and (word.role != "proposal" or word.batch(message) is not None)
 
     def is_own(self, message: Message) -> bool:
@@ -83,7 +83,7 @@ class AttackContext:
         word = self.word(message)
         if word.signs is None:
             return True
-        own = self.hand.sign(self.speech.purpose, word.signs(message, self.among))
+        own = self.hand.sign(self.message_table.purpose, word.signs(message, self.among))
         return bool(field_of(message, word.signature) == own)
 
     def hears_the_other_story(self, office: OfficeId) -> bool:
@@ -92,7 +92,7 @@ class AttackContext:
 
     def signed(self, message: Message) -> Message:
         """The same message with its own signature under what it says now."""
-        return signed(message, self.word(message), self.among, self.hand, self.speech.purpose)
+        return signed(message, self.word(message), self.among, self.hand, self.message_table.purpose)
 
     def contrary(self, message: Message) -> Message | None:
         """Another answer to the same question, properly signed; None where the message leaves it no choice."""

@@ -217,7 +217,7 @@ class ByzantineOffice:
     # ---- the double ------------------------------------------------------------------------------
 
     def _begin_double(self, now: Micros) -> list[Effect]:
-        forgotten = model_of(self._mind.settings).promises if self._kind == "amnesia" else ()
+        forgotten = model_of(self._mind.settings).safety_records if self._kind == "amnesia" else ()
         self._double = self._open_double(lambda record: not isinstance(record, forgotten))
         self._doubles += 1
         lied = Observe(Lied(self._mind.me, self._kind, "", ()))

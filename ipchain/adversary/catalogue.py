@@ -42,24 +42,24 @@ class Behaviour:
 
 
 def _has(*roles: Role) -> Callable[[MessageTable], bool]:
-    return lambda speech: any(word.role in roles for word in speech.words.values())
+    return lambda message_table: any(word.role in roles for word in message_table.words.values())
 
 
 def _chooses(*roles: Role) -> Callable[[MessageTable], bool]:
     """Such messages choose between answers."""
-    return lambda speech: any(word.role in roles and word.choice for word in speech.words.values())
+    return lambda message_table: any(word.role in roles and word.choice for word in message_table.words.values())
 
 
-def _proves(speech: MessageTable) -> bool:
+def _proves(message_table: MessageTable) -> bool:
     """Votes are signed, so that there are certificates."""
-    return any(word.role == "vote" and word.signature for word in speech.words.values())
+    return any(word.role == "vote" and word.signature for word in message_table.words.values())
 
 
-def _signs(speech: MessageTable) -> bool:
-    return any(word.signature for word in speech.words.values())
+def _signs(message_table: MessageTable) -> bool:
+    return any(word.signature for word in message_table.words.values())
 
 
-def _always(_speech: MessageTable) -> bool:
+def _always(_message_table: MessageTable) -> bool:
     return True
 
 
@@ -77,7 +77,7 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         "stale": Behaviour("it repeats old messages", _always, says=lateness.stale),
         "campaign-early": Behaviour(
             "it wants to lead although a leader is there",
-            lambda speech: speech.campaign is not None,
+            lambda message_table: message_table.campaign is not None,
             adds=usurpation.campaign_early,
         ),
         # ---- saying less, or later ----
@@ -92,7 +92,7 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         "trickle": Behaviour("its votes reach one office after the other", _has("vote"), says=lateness.trickle),
         "vote-after-timeout": Behaviour(
             "it votes on for a leader it has given up",
-            lambda speech: _has("vote")(speech) and _has("change")(speech),
+            lambda message_table: _has("vote")(message_table) and _has("change")(message_table),
             says=lateness.vote_after_timeout,
         ),
         # ---- one wrong word, properly signed ----
@@ -185,12 +185,12 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         ),
         "no-proof": Behaviour(
             "it keeps silent about what it has prepared",
-            lambda speech: any(word.bare for word in speech.words.values()),
+            lambda message_table: any(word.bare for word in message_table.words.values()),
             says=instead(false_proofs.without_proof, "proposal", "change"),
         ),
         "accuse": Behaviour(
             "it accuses an honest office, with evidence that proves nothing",
-            lambda speech: bool(speech.questions),
+            lambda message_table: bool(message_table.questions),
             adds=accuse,
         ),
         # ---- out of turn, and out of mind ----
@@ -214,4 +214,4 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
 
 def is_possible_under(behaviour: str, model: str) -> bool:
     """True when an office can lie like this under the model."""
-    return DECEITS[behaviour].fits(MODELS[model].speech)
+    return DECEITS[behaviour].fits(MODELS[model].message_table)

@@ -28,12 +28,12 @@ from ipchain.office.messages import Relay
 
 def accuse(mind: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Once a second it shows two answers of an honest office to one question; both signatures are the liar's."""
-    speech = mind.speech
-    kind, question = next(iter(speech.questions.items()))
+    message_table = mind.message_table
+    kind, question = next(iter(message_table.questions.items()))
     asked = tuple(mind.honest.height for _ in range(max(question.fields)))
     first, second = encode((kind, *asked, b"one")), encode((kind, *asked, b"other"))
-    own = mind.hand.sign(speech.purpose, first), mind.hand.sign(speech.purpose, second)
-    evidence = Evidence(victim(mind), speech.purpose, first, own[0], second, own[1])
+    own = mind.hand.sign(message_table.purpose, first), mind.hand.sign(message_table.purpose, second)
+    evidence = Evidence(victim(mind), message_table.purpose, first, own[0], second, own[1])
     return [OutgoingMessage(other, evidence, is_false=True) for other in mind.others]
 
 
@@ -110,7 +110,7 @@ VIEW_CHANGES: Final[Path] = ("view_changes",)
 
 def forged(mind: AttackContext, certificate: Any) -> Any:
     """Everybody has signed, it says; and each signature is the liar's own."""
-    hand = mind.hand.sign(mind.speech.purpose, encode(certificate))
+    hand = mind.hand.sign(mind.message_table.purpose, encode(certificate))
     members = mind.honest.roster.at(mind.honest.height).offices
     changed = {"signers": members, "signatures": (hand,) * len(members)}
     if "certified" in certificate.__struct_fields__:

@@ -15,7 +15,7 @@ PAUSE_US: Micros = 300 * MILLISECOND
 
 def just_in_time(mind: AttackContext, _now: Micros, letters: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
     """Proposals and votes leave so late that they arrive about when the others give up."""
-    wait_us = mind.speech.patience_us(mind.settings) * 9 // 10
+    wait_us = mind.message_table.patience_us(mind.settings) * 9 // 10
     return [
         letter._replace(after_us=letter.after_us + wait_us, is_false=True)
         if mind.is_for(letter.message, "proposal", "vote")
@@ -110,7 +110,7 @@ LAST = "last proposal"
 
 def campaign_early(mind: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Once a second it gives up a leader who does its work, or stands for election against it."""
-    status, campaign = mind.honest.status, mind.speech.campaign
+    status, campaign = mind.honest.status, mind.message_table.campaign
     if campaign is None or status.leader in {None, mind.me}:
         return ()
     message = mind.signed(campaign(status, mind.me, mind.among))

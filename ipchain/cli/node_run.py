@@ -87,7 +87,7 @@ def run(
     confidant = open_confidant(keys or home / "keys", file, me, secret, test_keys=test_keys)
     if not confidant.reads:
         log.note("no-reading-key")
-    berth = NodeConfig(
+    config = NodeConfig(
         consortium=file.wire(),
         scenario=file.scenario,
         signer=hand,
@@ -103,12 +103,12 @@ def run(
     )
     identity = StoreIdentity(file.network, me, file.store_key(me))
     if new:
-        give_store(keys or home / "keys", berth.folder, identity)
+        give_store(keys or home / "keys", config.folder, identity)
     else:
-        remember_store(keys or home / "keys", berth.folder, identity)
+        remember_store(keys or home / "keys", config.folder, identity)
     try:
         with configure_process():
-            asyncio.run(run_node(berth, identity, log, _Ending()))
+            asyncio.run(run_node(config, identity, log, _Ending()))
     except StorageStopped as error:
         print(visible_text(f"ipchain: the store of {me} failed: {error}"), file=sys.stderr)
         print(f"(exit {error.exit_code})", file=sys.stderr, flush=True)

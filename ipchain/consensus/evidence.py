@@ -2,7 +2,7 @@
 
 Whoever gets it can check it alone: both signatures are the office's own, so nobody else can have made it, and an honest
 office never signs two answers (`safety_kernel`). Which statements ask the same question is told by the protocol's table
-(`speech.Speech.questions`); the check is the same for all.
+(`message_table.Speech.questions`); the check is the same for all.
 
 Not here: lies that leave no two signatures (silence, false proofs, votes against a lock), and who looks for evidence
 (`ipchain.office.equivocation_detector`).
@@ -26,7 +26,7 @@ LONGEST: Final = 4_096
 StatementField = Annotated[bytes, Meta(max_length=LONGEST)]
 SignatureField = Annotated[Signature, Meta(min_length=64, max_length=64)]
 
-QUESTIONS: Final = {model.speech.purpose: model.speech.questions for model in MODELS.values()}
+QUESTIONS: Final = {model.message_table.purpose: model.message_table.questions for model in MODELS.values()}
 
 
 class Heard(Struct, frozen=True, array_like=True, gc=False, tag=260):

@@ -5,7 +5,7 @@ height) and which the answer (choice), what its sender signs, and which batch it
 compare what an office said with what it said before (`evidence`), and a dishonest office can say something else than
 its honest core wanted to, with its own signature under it (`ipchain.adversary`).
 
-Each protocol fills in one `Speech`, in the file `speech.py` of its package; `catalogue` leads to it.
+Each protocol fills in one `Speech`, in the file `message_table.py` of its package; `catalogue` leads to it.
 
 Not here: what an honest replica says when (`core.py` of each protocol).
 """

@@ -38,21 +38,22 @@ class Certificate:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Model:
-    """One protocol. Functions of n take the number of members; `delays` are message delays to a decision.
+    """What the rest of the program knows of one protocol. Functions of an integer take the number of members.
 
-    Where those grow with the members, they are a function too: ask `delays_for`.
-    `settings` is the type of its settings, of which each has a sensible default; `seat` gives an office its core.
-    `certificate`: decisions carry the signatures of those who made them, which anybody can check; None where they do
-    not. `witnesses`: how many of the others a member has to ask so that one of them, who does not lie, has heard
-    whatever of its own words counted. `listener` is the core of a member that has forgotten such words: it follows, and
-    never votes; `listener_says` are the only messages it sends. `promises` are the records that what it said rests on.
-    `speech` tells what its messages say, for those who compare them (`evidence`) or forge them (`ipchain.adversary`).
-    `next_epoch`, by settings: the first block that members may agree on who were decided in the block at a height; it
-    lies above that one (`ipchain.office.epochs`). None where the first members stay for ever.
-    `busy_delays` are the message delays from one full block to the next when entries always wait; 0 where several are
-    under way at once.
-    `succession` makes the message by which the leader of a round has another office lead after it; None where there is
-    none. `confirms`: an office can find out whether its copy of the ledger has everything final (`core.Confirms`).
+    - `delays`: message delays to a decision; a function where they grow with the members (see `delays_for`).
+    - `busy_delays`: message delays between two full blocks under load; 0 where blocks are pipelined.
+    - `settings`: the type of its settings, each with a default. `seat` builds the core of one office.
+    - `certificate`: how anybody checks the signatures on a decision; None where decisions carry none.
+    - `restart_quorum`: how many peers a restarted member must ask, so that an honest one has heard every message of
+      its own that counted.
+    - `learner`: the core of a member that has lost its safety records. It follows decisions, never votes, and sends
+      only `learner_messages`.
+    - `safety_records`: the records that a member's votes depend on.
+    - `message_table`: what its messages mean, to compare them (`evidence`) or to forge them (`ipchain.adversary`).
+    - `next_epoch`: from settings and the height of a change of members, the first later block that the new members
+      decide (`ipchain.office.epochs`). None where the members never change.
+    - `leadership_transfer`: builds the message by which the leader of a round names its successor, if there is one.
+    - `confirms`: an office can find out whether its ledger has every final block (`core.Confirms`).
     """
 
     name: str
@@ -69,15 +70,15 @@ class Model:
     settings: type[Any]
     seat: Callable[[Seat, Any], Core]
     certificate: Certificate | None
-    witnesses: Callable[[int], int]
-    listener: Callable[[Seat], Core]
-    listener_says: tuple[type[Message], ...]
-    promises: tuple[type[Record], ...]
-    speech: MessageTable
+    restart_quorum: Callable[[int], int]
+    learner: Callable[[Seat], Core]
+    learner_messages: tuple[type[Message], ...]
+    safety_records: tuple[type[Record], ...]
+    message_table: MessageTable
     caution: str
     next_epoch: Callable[[Any, Height], Height] | None = None
     busy_delays: int = 0
-    succession: Callable[[int], Message] | None = None
+    leadership_transfer: Callable[[int], Message] | None = None
     confirms: bool = False
 
     @property

@@ -24,7 +24,7 @@ class KeyRing:
         self._every = every
         self._watch: Callable[[Signer], Signer] | None = None
 
-    def hand(self, named: bytes | None) -> Signer | None:
+    def signer_for(self, named: bytes | None) -> Signer | None:
         """Who signs with this key; None when the office does not hold it, or is said to have none (an empty name)."""
         hand = None if named == b"" else self._hands.get(named, self._every)
         return hand if hand is None or self._watch is None else self._watch(hand)

@@ -57,12 +57,12 @@ class ConsensusSigner:
         """
         ever = self._keys.history.tenures.get((self.office, KeyRole.CONSENSUS), ())
         known = ever[-1] if ever and not ever[-1].revoked else None
-        held = self._ring.hand(known.key) if known is not None else None
+        held = self._ring.signer_for(known.key) if known is not None else None
         return held or self._ring.unknown_to({one.key for one in ever})
 
     def _hand(self) -> Signer | None:
         height = self._keys.height + 1 if self._height is None else self._height
-        return self._ring.hand(self._keys.seat_key(self.office, height))
+        return self._ring.signer_for(self._keys.seat_key(self.office, height))
 
 
 class ConsensusVerifier:

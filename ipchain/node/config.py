@@ -66,17 +66,17 @@ EXECUTES_AFTER_US: Final = 3 * MILLISECOND
 """About as long as the disk takes until an acknowledgement may leave."""
 
 
-def recorder_of(berth: NodeConfig, opened: OpenedStore, start: int, ended: Callable[[str], None]) -> Recorder | None:
+def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Callable[[str], None]) -> Recorder | None:
     """Who writes this life down; None where nobody is to. Raises ComputerError."""
-    if berth.recordings is None:
+    if config.recordings is None:
         return None
-    known = b"" if berth.keys is None else packed(berth.keys)
+    known = b"" if config.keys is None else packed(config.keys)
     votes = opened.found.may_promise
     records = opened.records
     return recorder_in(
-        berth.recordings,
-        berth.scenario,
-        berth.me,
+        config.recordings,
+        config.scenario,
+        config.me,
         start,
         records,
         votes=votes,
@@ -86,18 +86,27 @@ def recorder_of(berth: NodeConfig, opened: OpenedStore, start: int, ended: Calla
     )
 
 
-def office_config_of(berth: NodeConfig, recorder: Recorder | None, *, votes: bool) -> OfficeConfig:
+def office_config_of(config: NodeConfig, recorder: Recorder | None, *, votes: bool) -> OfficeConfig:
     """Its desk. One that does not vote sits at it as a listener."""
-    signer, verifier = berth.signer, berth.verifier
+    signer, verifier = config.signer, config.verifier
     if recorder is not None:
         signer, verifier = recorder.signer(signer), recorder.verifier(verifier)
     # One desk of many: the scenario furnishes them all, and this process has one hand.
-    hands = dict.fromkeys((office.code for office in berth.scenario.offices), signer)
-    desk = office_configs(berth.scenario, hands, verifier, None)[berth.me]
-    model = MODELS[berth.scenario.consensus.model]
-    if berth.keys is not None:
-        ring, seat_ring = berth.keys.ring, berth.keys.seat_ring if model.turns_keys else None
+    hands = dict.fromkeys((office.code for office in config.scenario.offices), signer)
+    office_config = office_configs(config.scenario, hands, verifier, None)[config.me]
+    model = MODELS[config.scenario.consensus.model]
+    if config.keys is not None:
+        ring, consensus_ring = config.keys.ring, config.keys.consensus_ring if model.turns_keys else None
         if recorder is not None:
-            ring, seat_ring = ring.watched(recorder.signer), seat_ring and seat_ring.watched(recorder.signer)
-        desk = replace(desk, keys=berth.keys.began, renewals=berth.keys.renewals, ring=ring, seat_ring=seat_ring)
-    return desk if votes else replace(desk, make_core=model.listener)
+            ring, consensus_ring = (
+                ring.watched(recorder.signer),
+                consensus_ring and consensus_ring.watched(recorder.signer),
+            )
+        office_config = replace(
+            office_config,
+            keys=config.keys.began,
+            renewals=config.keys.renewals,
+            ring=ring,
+            consensus_ring=consensus_ring,
+        )
+    return office_config if votes else replace(office_config, make_core=model.learner)

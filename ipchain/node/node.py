@@ -76,7 +76,7 @@ def leadership_transfer(
     gone: OfficeId, me: OfficeId, members: Sequence[OfficeId], protocol: str, status: CoreStatus
 ) -> Message | None:
     """What the leader that is gone would have told this office; None where it did not lead, or another one is next."""
-    succession = MODELS[protocol].succession
+    succession = MODELS[protocol].leadership_transfer
     if succession is None or gone != status.leader or gone not in members:
         return None
     heir = members[(members.index(gone) + 1) % len(members)]
@@ -93,36 +93,38 @@ _SPEAKING: Final = (KeyRole.CONSENSUS, KeyRole.EVENT)
 class Node:
     """One life of one office as a process. `window.Inside` and `mqtt.Attendant`."""
 
-    def __init__(self, berth: NodeConfig, opened: OpenedStore, life: int, thread: ThreadPoolExecutor, log: Log) -> None:
-        self._berth = berth
+    def __init__(
+        self, config: NodeConfig, opened: OpenedStore, life: int, thread: ThreadPoolExecutor, log: Log
+    ) -> None:
+        self._config = config
         self._store = opened.store
         self._found = opened.found
         self._log = log
         self.life = life
-        start = life if berth.start is None else berth.start
-        self._recorder = recorder_of(berth, opened, start, lambda why: self.note("recording-ended", why=why))
-        desk = office_config_of(berth, self._recorder, votes=opened.found.may_promise)
+        start = life if config.start is None else config.start
+        self._recorder = recorder_of(config, opened, start, lambda why: self.note("recording-ended", why=why))
+        office_config = office_config_of(config, self._recorder, votes=opened.found.may_promise)
         self._ledger = StoredLedger(opened.store, thread)
         records = StoredRecords(opened.store, thread, opened.sound, self._ledger)
-        desk = config_at_start(desk, berth.scenario.seed, start, ())
+        office_config = config_at_start(office_config, config.scenario.seed, start, ())
         self.office: Office = DeferredExecutionOffice(
-            replace(desk, records=records, archive=self._ledger), EXECUTES_AFTER_US
+            replace(office_config, records=records, archive=self._ledger), EXECUTES_AFTER_US
         )
         self._lived_before = opened.sound > 0
         book = self.office.voice.keys
         voice = (
-            berth.signer
-            if berth.keys is None
-            else FrameSigner(berth.signer, berth.keys.seat_ring, book, berth.keys.entered)
+            config.signer
+            if config.keys is None
+            else FrameSigner(config.signer, config.keys.consensus_ring, book, config.keys.entered)
         )
-        self.port = MqttPort(berth.broker, heeding(berth.consortium, book), voice, life, self)
+        self.port = MqttPort(config.broker, heeding(config.consortium, book), voice, life, self)
         self._is_unwitnessed = opened.found.case is StoreState.WITNESS_DAMAGED
         self._is_confirmed = asyncio.Event()
         self._recollection: Restart | None = None
-        if self._is_unwitnessed or (berth.is_remembered and opened.found.may_promise):
+        if self._is_unwitnessed or (config.is_remembered and opened.found.may_promise):
             self._recollection = Restart(
-                remembering(berth.consortium, book, b"" if berth.keys is None else berth.keys.entered),
-                berth.me,
+                remembering(config.consortium, book, b"" if config.keys is None else config.keys.entered),
+                config.me,
                 life,
                 opened.store.last,
                 ask=self._ask,
@@ -131,9 +133,9 @@ class Node:
             )
             if self._recollection.is_sure:
                 self._is_confirmed.set()  # alone in its network
-        peers = berth.consortium.current.membership.peers_of(berth.me)
+        peers = config.consortium.current.membership.peers_of(config.me)
         self._mending = PeerRecovery(opened.store, thread, peers, self.port.send)
-        self.window = ControlServer(self, berth.folder)
+        self.window = ControlServer(self, config.folder)
         self.page = StatusPage(self.figures, lambda: ailment(self.standing(0)), self.fail)
         self.host: AsyncOfficeHost | None = None
         self._thread = thread
@@ -148,9 +150,9 @@ class Node:
         """Live until the end. Raises what ended it, unless it was asked to."""
         await self.window.open()
         try:
-            if self._berth.status_port is not None:
-                self.note("status-page", port=await self.page.open(self._berth.status_port))
-            if self._berth.waits:
+            if self._config.status_port is not None:
+                self.note("status-page", port=await self.page.open(self._config.status_port))
+            if self._config.waits:
                 self.note("waiting")
             else:
                 self.begin(RunClock.since_1970())
@@ -212,19 +214,19 @@ class Node:
     @property
     def was_given_its_clock(self) -> bool:
         """An office that runs for itself is told nothing about the time."""
-        return self._berth.waits
+        return self._config.waits
 
     @property
     def confidant(self) -> TextCipher:
         """Who seals and opens confidential contents for it; by the reading keys of its ledger, where these change."""
-        confidant = self._berth.confidant
-        if self._berth.keys is not None and isinstance(confidant, SealingCipher):
+        confidant = self._config.confidant
+        if self._config.keys is not None and isinstance(confidant, SealingCipher):
             confidant.heed(self.office.voice.keys)
         return confidant
 
     def take_key(self, seed: bytes, role: str) -> bool:
         """Hold a further key. False where none can change."""
-        keys, confidant = self._berth.keys, self._berth.confidant
+        keys, confidant = self._config.keys, self._config.confidant
         if keys is None or len(seed) != SEED_BYTES:
             return False
         if role == KeyRole.READING.value and isinstance(confidant, SealingCipher):
@@ -232,7 +234,7 @@ class Node:
             return True
         if role not in {one.value for one in ON_LEDGER}:
             return False
-        put(keys.ring_of(KeyRole(role)), self._berth.consortium.network, self._berth.me, Secret(seed))
+        put(keys.ring_of(KeyRole(role)), self._config.consortium.network, self._config.me, Secret(seed))
         return True
 
     def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
@@ -257,13 +259,13 @@ class Node:
         keeper: RecordWriter = StoreWriter(self._store, self._thread, self._ledger)
         if not self._found.may_promise:
             port, keeper = LearnerPort(port), LearnerWriter()
-        if self._berth.failpoint is not None:
-            port, keeper = FailingPort(port, self._berth.failpoint), FailingKeeper(keeper, self._berth.failpoint)
+        if self._config.failpoint is not None:
+            port, keeper = FailingPort(port, self._config.failpoint), FailingKeeper(keeper, self._config.failpoint)
         self.host = AsyncOfficeHost(
             self.office, port, keeper, clock, leave=self._leave, failed=self.fail, recorder=self._recorder
         )
         office = self.office
-        self._leave(clock.now(), OfficeStarted(self._berth.me, office.height, office.head.hex(), self._lived_before))
+        self._leave(clock.now(), OfficeStarted(self._config.me, office.height, office.head.hex(), self._lived_before))
         self.host.start()
         if self._is_asking:
             self.note("asking")
@@ -278,7 +280,7 @@ class Node:
         return NodeStatus(
             call=call,
             at=self.now(),
-            office=self._berth.me,
+            office=self._config.me,
             role="" if self.host is None else ASKING if self._is_asking else status.role,
             round=status.round,
             leader=status.leader,
@@ -288,14 +290,14 @@ class Node:
             hears=self.port.is_connected,
             may_vote=self._found.may_promise,
             found=self._found.case.value,
-            keyless=next((role.value for role in _SPEAKING if office.keys.is_without(self._berth.me, role)), ""),
+            keyless=next((role.value for role in _SPEAKING if office.keys.is_without(self._config.me, role)), ""),
         )
 
     def show_end(self, on: date) -> tuple[Event, ...]:
         """What it holds."""
         shown: list[Event] = []
-        at_end = AtEnd(self._berth.me, self.office, (), self._berth.confidant)
-        record_end_state(self.now(), on, [at_end], self._berth.scenario.steps, lambda _now, event: shown.append(event))
+        at_end = AtEnd(self._config.me, self.office, (), self._config.confidant)
+        record_end_state(self.now(), on, [at_end], self._config.scenario.steps, lambda _now, event: shown.append(event))
         return tuple(shown)
 
     def refuses_work(self) -> tuple[str, str] | None:
@@ -310,13 +312,13 @@ class Node:
 
     def reach(self, place: str) -> None:
         """A place at which a test may let it drop dead."""
-        if self._berth.failpoint is not None:
-            self._berth.failpoint.reach(place)
+        if self._config.failpoint is not None:
+            self._config.failpoint.reach(place)
 
     def reach_soon(self, place: str) -> None:
         """The same, once what was said has left."""
-        if self._berth.failpoint is not None:
-            self._berth.failpoint.reach_soon(place)
+        if self._config.failpoint is not None:
+            self._config.failpoint.reach_soon(place)
 
     def copy(self, to: Path) -> asyncio.Future[None]:
         """Copy the store, in its own thread."""
@@ -354,9 +356,9 @@ class Node:
     def aside(self, peer: OfficeId, message: Aside) -> None:
         """Between two processes. Raises SetBack."""
         if isinstance(message, Gone):
-            members = self._berth.consortium.current.membership.offices
+            members = self._config.consortium.current.membership.offices
             wish = leadership_transfer(
-                peer, self._berth.me, members, self._berth.scenario.consensus.model, self.office.status
+                peer, self._config.me, members, self._config.scenario.consensus.model, self.office.status
             )
             if wish is not None and self.host is not None:
                 self.note("stands-for-leader", gone=peer)

@@ -6,7 +6,7 @@ nothing until
 
 - everybody has answered, which takes one round trip, or
 - enough have, and the others were given a while. Enough the model knows: under Raft and authority rotation a majority,
-  counted with this office; under PBFT one more than may lie; under a hub one (`Model.witnesses`).
+  counted with this office; under PBFT one more than may lie; under a hub one (`Model.restart_quorum`).
 
 Later answers count too: whoever was cut off is asked until it answers. One proven word that rests on more records than
 this store had when it was opened, and the office has forgotten: `SetBack`.
@@ -95,7 +95,7 @@ class Restart:
         self._silent = set(membership.peers_of(me))
         self._forgetful: set[OfficeId] = set()
         if unwitnessed is None:
-            self._silence_allowed = len(self._silent) - model.witnesses(len(membership))
+            self._silence_allowed = len(self._silent) - model.restart_quorum(len(membership))
         else:
             self._silence_allowed = model.tolerated(len(membership)) if model.trust == "may lie" else 0
         self._all_answered = asyncio.Event()

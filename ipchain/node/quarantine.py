@@ -3,7 +3,7 @@
 What it forgot, others have heard, so under its old key it must not vote, acknowledge, propose or sign entries again.
 Four things see to that, each enough by itself for what it covers:
 
-- its core is one that cannot vote: it only follows decisions (`consensus.catalogue`, `Model.listener`);
+- its core is one that cannot vote: it only follows decisions (`consensus.catalogue`, `Model.learner`);
 - its port lets through nothing but questions for decisions and answers with them;
 - its keeper writes nothing: only damaged records that colleagues give back change the folder (`mending`);
 - its window takes nothing in (`inside`).
@@ -24,7 +24,7 @@ from ipchain.node.record_writer import Kept
 from ipchain.node.wire.node_messages import ASIDES
 
 HARMLESS: Final[tuple[type[Message], ...]] = (
-    *(said for model in MODELS.values() for said in model.listener_says),
+    *(said for model in MODELS.values() for said in model.learner_messages),
     *ASIDES,
 )
 """What it may say: where it stands, what others decided, and what processes say to each other beside that."""

@@ -102,17 +102,25 @@ def _office(opening: Opening, memory: "_Memory") -> Office:
     name = opening.scenario_name
     scenario = load_text(ScenarioText(name, name, opening.scenario_source, allow_large=True))
     hands = dict.fromkeys((office.code for office in scenario.offices), memory)
-    desk = office_configs(scenario, hands, memory.eye, None)[opening.office]
+    office_config = office_configs(scenario, hands, memory.eye, None)[opening.office]
     if opening.keys:
         known = unpacked_keys(opening.keys, KeyRing(memory, memory))
-        desk = replace(desk, keys=known.began, renewals=known.renewals, ring=known.ring)
-        desk = replace(desk, seat_ring=known.seat_ring if MODELS[scenario.consensus.model].turns_keys else None)
-    elif desk.ring is not None:
-        desk = replace(desk, ring=KeyRing(memory, memory), seat_ring=KeyRing(memory, memory))
+        office_config = replace(office_config, keys=known.began, renewals=known.renewals, ring=known.ring)
+        office_config = replace(
+            office_config, consensus_ring=known.consensus_ring if MODELS[scenario.consensus.model].turns_keys else None
+        )
+    elif office_config.ring is not None:
+        office_config = replace(office_config, ring=KeyRing(memory, memory), consensus_ring=KeyRing(memory, memory))
     if not opening.votes:
-        desk = replace(desk, make_core=MODELS[scenario.consensus.model].listener)
-    desk = config_at_start(desk, scenario.seed, opening.life, [restored(body) for body in opening.records])
-    return DeferredExecutionOffice(desk, opening.executes_after_us) if opening.executes_after_us else Office(desk)
+        office_config = replace(office_config, make_core=MODELS[scenario.consensus.model].learner)
+    office_config = config_at_start(
+        office_config, scenario.seed, opening.life, [restored(body) for body in opening.records]
+    )
+    return (
+        DeferredExecutionOffice(office_config, opening.executes_after_us)
+        if opening.executes_after_us
+        else Office(office_config)
+    )
 
 
 class _Eye:

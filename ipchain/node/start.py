@@ -96,7 +96,7 @@ def configure_process() -> Iterator[None]:
 
 
 async def run_node(
-    berth: NodeConfig, identity: StoreIdentity, log: Log, ready: Callable[[Node], None], *, is_new: bool = False
+    config: NodeConfig, identity: StoreIdentity, log: Log, ready: Callable[[Node], None], *, is_new: bool = False
 ) -> None:
     """One life, from the opening of the store to its closing. `is_new`: make the store first, as for a new office.
 
@@ -106,24 +106,24 @@ async def run_node(
     """
     while True:
         with suppress(StoreRolledBack, StaleLifeNumber, RecordsRepaired, RecordDamaged):
-            await _live(berth, identity, log, ready, is_new=is_new)
+            await _live(config, identity, log, ready, is_new=is_new)
             return
         is_new = False
 
 
 async def _live(
-    berth: NodeConfig, identity: StoreIdentity, log: Log, ready: Callable[[Node], None], *, is_new: bool
+    config: NodeConfig, identity: StoreIdentity, log: Log, ready: Callable[[Node], None], *, is_new: bool
 ) -> None:
     loop = asyncio.get_running_loop()
     thread = ThreadPoolExecutor(1, "store")
-    opened, life = await loop.run_in_executor(thread, _open, berth, identity, is_new)
+    opened, life = await loop.run_in_executor(thread, _open, config, identity, is_new)
     log.note("store-opened", found=opened.found.case.value, records=opened.sound, life=life)
     is_sound = True
     try:
-        await _knock(berth, log)
+        await _knock(config, log)
         if not opened.found.may_promise:
             log.note("quarantine", found=str(opened.found))
-        office = Node(berth, opened, life, thread, log)
+        office = Node(config, opened, life, thread, log)
         ready(office)
         await office.run()
     except StoreRolledBack as error:
@@ -134,7 +134,7 @@ async def _live(
         raise
     except StaleLifeNumber as error:
         log.note("surpassed", peer=error.peer)
-        await loop.run_in_executor(thread, surpass, FolderOnDisk(berth.folder), error.life)
+        await loop.run_in_executor(thread, surpass, FolderOnDisk(config.folder), error.life)
         raise
     except RecordsRepaired:
         log.note("mended")
@@ -153,28 +153,28 @@ async def _live(
     log.note("stopped")
 
 
-def _open(berth: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[OpenedStore, int]:  # noqa: FBT001 - by place, for an executor
+def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[OpenedStore, int]:  # noqa: FBT001 - by place, for an executor
     def reach(place: str) -> None:
-        if berth.failpoint is not None:
-            berth.failpoint.reach(place)
+        if config.failpoint is not None:
+            config.failpoint.reach(place)
 
     reach("before-open-store")
     if is_new:
-        create_store(berth.folder, identity)
-    opened = open_store(berth.folder, identity, with_records=berth.recordings is not None)
+        create_store(config.folder, identity)
+    opened = open_store(config.folder, identity, with_records=config.recordings is not None)
     reach("after-open-store")
     reach("before-count-life")
-    life = next_life(FolderOnDisk(berth.folder))
+    life = next_life(FolderOnDisk(config.folder))
     reach("after-count-life")
     return opened, life
 
 
-async def _knock(berth: NodeConfig, log: Log) -> None:
+async def _knock(config: NodeConfig, log: Log) -> None:
     """Find out why the broker would refuse, and how fast it is. One that is not there yet is waited for later."""
-    address, credentials = berth.broker.address, berth.broker.credentials
-    network = berth.consortium.network
+    address, credentials = config.broker.address, config.broker.credentials
+    network = config.consortium.network
     try:
-        round_us = await asyncio.to_thread(probe, address.host, address.port, network, berth.me, credentials)
+        round_us = await asyncio.to_thread(probe, address.host, address.port, network, config.me, credentials)
     except NobodyThere as error:
         log.note("no-connection", why=str(error))
         return

@@ -25,7 +25,7 @@ from ipchain.office.config import OfficeConfig
 from ipchain.office.state import KeyTurned, Occurrence
 from ipchain.trace import VotesCounted
 
-_WORDS: Final = {kind: word for model in MODELS.values() for kind, word in model.speech.words.items()}
+_WORDS: Final = {kind: word for model in MODELS.values() for kind, word in model.message_table.words.items()}
 
 
 class ConsensusKeys:
@@ -33,13 +33,13 @@ class ConsensusKeys:
 
     __slots__ = ("_first", "_hand", "keys", "signer", "verifier")
 
-    def __init__(self, desk: OfficeConfig, keys: KeyRegistry) -> None:
-        ring = desk.seat_ring
-        self._first = desk.verifier
+    def __init__(self, config: OfficeConfig, keys: KeyRegistry) -> None:
+        ring = config.consensus_ring
+        self._first = config.verifier
         self.keys = keys
-        self._hand = None if ring is None else ConsensusSigner(desk.me, ring, keys)
-        self.signer: Signer = self._hand or desk.signer
-        self.verifier: Verifier = desk.verifier if ring is None else ConsensusVerifier(desk.verifier, keys)
+        self._hand = None if ring is None else ConsensusSigner(config.me, ring, keys)
+        self.signer: Signer = self._hand or config.signer
+        self.verifier: Verifier = config.verifier if ring is None else ConsensusVerifier(config.verifier, keys)
 
     def of(self, core: HaltingCore) -> "HaltingCore | KeyedCore":
         """The core, heard only while the office has a key."""

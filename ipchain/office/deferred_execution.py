@@ -26,11 +26,11 @@ class DeferredExecutionOffice(Office):
 
     __slots__ = ("_after_us", "_put_off")
 
-    def __init__(self, desk: OfficeConfig, after_us: Micros) -> None:
+    def __init__(self, config: OfficeConfig, after_us: Micros) -> None:
         self._after_us = after_us
         self._put_off: Sequence[Effect] = NOTHING
         """A decision, and what the core wanted after it."""
-        super().__init__(desk)
+        super().__init__(config)
 
     def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Somebody files at this office."""

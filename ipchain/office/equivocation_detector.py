@@ -48,7 +48,7 @@ class Notes(Struct, frozen=True, array_like=True, gc=False, tag=17):
 def among_now(settings: Settings, office: Office) -> MembersRef:
     """Who agrees on this office's next block, as their statements name them."""
     roster, height = office.roster, office.height
-    return MembersRef(roster.epoch_at(height), model_of(settings).speech.among(settings, roster.at(height)))
+    return MembersRef(roster.epoch_at(height), model_of(settings).message_table.among(settings, roster.at(height)))
 
 
 class EquivocationDetector:
@@ -58,7 +58,7 @@ class EquivocationDetector:
         self._office = office
         self._me = me
         self._settings = settings
-        self._speech = model_of(settings).speech
+        self._message_table = model_of(settings).message_table
         self._verifier = verifier
         self._notes: dict[tuple[OfficeId, Asked], Heard] = {}
         self._new: list[Heard] = []
@@ -97,7 +97,7 @@ class EquivocationDetector:
     # ---- notes -----------------------------------------------------------------------------------
 
     def _listen(self, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        word = self._speech.words.get(type(message))
+        word = self._message_table.words.get(type(message))
         if word is None or word.signs is None:
             return NOTHING
         try:
@@ -113,7 +113,7 @@ class EquivocationDetector:
 
     def _note(self, heard: Heard) -> Sequence[Effect]:
         """Write it down; or hold it against what the office said before."""
-        question = asked(self._speech.purpose, heard.statement)
+        question = asked(self._message_table.purpose, heard.statement)
         if question is None or heard.office == self._me:
             return NOTHING
         place = (heard.office, question)
@@ -123,11 +123,16 @@ class EquivocationDetector:
         if before.statement == heard.statement or self._is_enough(heard.office, question):
             return NOTHING
         evidence = Evidence(
-            heard.office, self._speech.purpose, before.statement, before.signature, heard.statement, heard.signature
+            heard.office,
+            self._message_table.purpose,
+            before.statement,
+            before.signature,
+            heard.statement,
+            heard.signature,
         )
         if proven(evidence, self._verifier) is not None:
             return self._hold(evidence, question)
-        if self._verifier.verify(heard.office, self._speech.purpose, heard.statement, heard.signature):
+        if self._verifier.verify(heard.office, self._message_table.purpose, heard.statement, heard.signature):
             self._notes[place] = heard  # what stood there was never signed
         return NOTHING
 

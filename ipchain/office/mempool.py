@@ -117,7 +117,7 @@ class Mempool:
             if self._waiting.pop(name, None) is not None:
                 self._ready.pop(name, None)
 
-    def judge_again(self) -> tuple[tuple[SignedTransaction, str], ...]:
+    def drop_invalid(self) -> tuple[tuple[SignedTransaction, str], ...]:
         """A key has changed: entries whose key counts no longer wait no longer. Returns them, each with the reason."""
         faults = ((entry, self._fault_of_key(entry)) for _, entry in self._waiting.values())
         gone = tuple((entry, fault) for entry, fault in faults if fault)

@@ -66,29 +66,44 @@ class Office:
     """One member of the consortium. All methods return effects for the host, never a `Commit`."""
 
     __slots__ = (
-        "_core", "_decisions", "_desk", "_duties", "_keys", "_me", "_mempool", "_own", "_recovered",
-        "_registers", "_reminder", "_seating", "_state", "receive", "voice",
+        "_config",
+        "_core",
+        "_decisions",
+        "_duties",
+        "_keys",
+        "_me",
+        "_mempool",
+        "_own",
+        "_recovered",
+        "_registers",
+        "_reminder",
+        "_seating",
+        "_state",
+        "receive",
+        "voice",
     )  # fmt: skip
 
-    def __init__(self, desk: OfficeConfig) -> None:
-        shared = desk.shared
-        self._desk = replace(desk, records=())
-        self._me = desk.me
-        self._decisions = DecidedBlocks(shared.blocks if shared else None, desk.archive)
+    def __init__(self, config: OfficeConfig) -> None:
+        shared = config.shared
+        self._config = replace(config, records=())
+        self._me = config.me
+        self._decisions = DecidedBlocks(shared.blocks if shared else None, config.archive)
         self._keys = KeyRegistry(
-            desk.keys or KeyHistory("", {}), desk.renewals, None if desk.seat_ring is None else desk.next_epoch
+            config.keys or KeyHistory("", {}),
+            config.renewals,
+            None if config.consensus_ring is None else config.next_epoch,
         )
-        self.voice: Final = ConsensusKeys(desk, self._keys)
+        self.voice: Final = ConsensusKeys(config, self._keys)
         executions = shared.executions if shared else None
-        self._state = State(desk.profiles, desk.constitution, executions, self._keys, desk.start)
+        self._state = State(config.profiles, config.constitution, executions, self._keys, config.start)
         self._registers = self._state.registers
-        self._seating = Epochs(desk.roster.at(0), desk.next_epoch)
-        self._mempool = Mempool(desk.me, desk.verifier, keys=self._keys, settled=self._registers.executed)
-        self._own = OwnEntries(desk.me, desk.ring or KeyRing(desk.signer), self._keys)
-        self._reminder = RetransmissionTimer(desk.relay_again_us)
+        self._seating = Epochs(config.roster.at(0), config.next_epoch)
+        self._mempool = Mempool(config.me, config.verifier, keys=self._keys, settled=self._registers.executed)
+        self._own = OwnEntries(config.me, config.ring or KeyRing(config.signer), self._keys)
+        self._reminder = RetransmissionTimer(config.retransmit_after_us)
         self._duties: dict[str, Action] = {}
-        self._recovered = CoreRecords(desk.records)
-        for place, record in enumerate(desk.records):
+        self._recovered = CoreRecords(config.records)
+        for place, record in enumerate(config.records):
             if isinstance(record, BlockRecord):
                 self._enter(record)
             elif isinstance(record, SubmissionRecord):
@@ -97,16 +112,16 @@ class Office:
             else:
                 self._recovered.add(place)
         seat = Seat(
-            me=desk.me,
+            me=config.me,
             roster=self._seating.roster,
             pending=self._mempool,
             history=self._decisions,
             signer=self.voice.signer,
             verifier=self.voice.verifier,
-            dice=desk.dice,
+            dice=config.dice,
             recovered=self._recovered,
         )
-        self._core = self.voice.of(HaltingCore(desk.me, desk.make_core(seat)))
+        self._core = self.voice.of(HaltingCore(config.me, config.make_core(seat)))
         self.receive: Receive = self._core.sieve(self._take_in)
         """A message from a member; the host vouches for the sender."""
 
@@ -241,7 +256,7 @@ class Office:
             roster.at(max(0, certificate.header.height - 1)),
             self.voice.verifier,
             self._decisions.chain,
-            needs_quorum=self._desk.proves_decisions,
+            needs_quorum=self._config.proves_decisions,
             issuers=roster.newest,
             keys=self._keys,
         )
@@ -271,7 +286,7 @@ class Office:
 
     def _review(self) -> list[Effect]:
         """What it owes an answer to, it answers when it has looked at it."""
-        return [SetTimer(REVIEW_TIMER + reference, self._desk.review_us) for reference in self._duties]
+        return [SetTimer(REVIEW_TIMER + reference, self._config.review_us) for reference in self._duties]
 
     def _answer(self, now: Micros, reference: str) -> Sequence[Effect]:
         if self._me in self._state.council.suspended:
@@ -348,7 +363,7 @@ class Office:
         for index, receipt in enumerate(receipts):
             effects.append(Observe(executed(me, height, index, batch.entries[index], receipt)))
         effects.extend(
-            SetTimer(REVIEW_TIMER + reference, self._desk.review_us) for reference in self._settle(batch, receipts)
+            SetTimer(REVIEW_TIMER + reference, self._config.review_us) for reference in self._settle(batch, receipts)
         )
         effects += self.voice.counted(height, batch, proof, self._seating.roster)
         for one in happened:
@@ -361,7 +376,7 @@ class Office:
         """Something about the consortium's decisions or its keys, and what the office does about it."""
         if isinstance(one, KeyTurned):
             changed = key_changed(self._me, one, self._keys, self._decisions.chain)
-            gone = self._mempool.judge_again()
+            gone = self._mempool.drop_invalid()
             return [Observe(changed), *(Observe(AdmissionRefused(self._me, entry.name, why)) for entry, why in gone)]
         effects: list[Effect] = [Observe(event_of(self._me, height, one))]
         if isinstance(one, Opened):

@@ -100,16 +100,16 @@ class OwnEntries:
     @property
     def hand(self) -> Signer | None:
         """Who signs for the register now; None while the office does not hold the key that counts."""
-        return self._ring.hand(self._keys.named_key(self._me))
+        return self._ring.signer_for(self._keys.named_key(self._me))
 
     def sign(self, legal_day: int, reference: str, kind: str, payload: bytes) -> SignedTransaction | None:
         """The next entry; None without a key. A rotation may be signed with the key that it brings."""
         named = self._keys.named_key(self._me)
-        hand = self._ring.hand(named)
+        hand = self._ring.signer_for(named)
         if hand is None and kind == ROTATE_PURPOSE:
             act = decode_key_act(kind, payload)
             if isinstance(act, KeyRotation):
-                named, hand = act.new, self._ring.hand(act.new)
+                named, hand = act.new, self._ring.signer_for(act.new)
         if hand is None:
             return None
         content = Transaction(self._me, self.count + 1, legal_day, reference, kind, payload)

@@ -22,7 +22,7 @@ from ipchain.recovery.record_chain import Kind
 
 KINDS: Final[Mapping[type[Record], Kind]] = MappingProxyType(
     {
-        **{record: "safety" for model in MODELS.values() for record in model.promises},
+        **{record: "safety" for model in MODELS.values() for record in model.safety_records},
         SubmissionRecord: "safety",  # signed, and its number used, by this office alone
         BlockRecord: "log",  # decided: every colleague can give it again
     }

@@ -18,10 +18,10 @@ from ipchain.office.office import Office
 from ipchain.trace import Event
 
 
-def replayed_events(desk: OfficeConfig, blocks: Sequence[BlockRecord], height: Height) -> tuple[Event, ...]:
+def replayed_events(config: OfficeConfig, blocks: Sequence[BlockRecord], height: Height) -> tuple[Event, ...]:
     """What the office says of its blocks from this height on, it included."""
     known, decided = blocks[: max(0, height - 1)], blocks[max(0, height - 1) :]
-    office = Office(replace(desk, records=known, make_core=lambda _: _Decided(decided)))
+    office = Office(replace(config, records=known, make_core=lambda _: _Decided(decided)))
     return tuple(effect.event for effect in office.start(0) if isinstance(effect, Observe))
 
 

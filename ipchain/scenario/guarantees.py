@@ -64,7 +64,7 @@ def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
         idle.add(ON_ANSWERS)
     if not changes_keys(scenario):
         idle.add(ON_KEYS)
-    if not MODELS[scenario.consensus.model].speech.questions:
+    if not MODELS[scenario.consensus.model].message_table.questions:
         idle.add(ON_SIGNATURES)
     if scenario.consensus.model not in WITH_RULES:
         idle.add(PROTOCOL_RULES)

@@ -50,12 +50,12 @@ class ClientRetries:
             self._times[event.fault] = 0
             self._press(now, event.fault, event.targets)
         elif isinstance(event, FaultEnded) and event.fault in self._times:
-            self._stage.leave(now, FaultHit(event.fault, self._times.pop(event.fault)))
+            self._stage.record(now, FaultHit(event.fault, self._times.pop(event.fault)))
 
     def close(self, now: Micros) -> None:
         """The run is over: say how often those asked that are still in force."""
         for name, times in self._times.items():
-            self._stage.leave(now, FaultHit(name, times))
+            self._stage.record(now, FaultHit(name, times))
 
     def _press(self, now: Micros, name: str, targets: tuple[OfficeId, ...]) -> None:
         if name not in self._times:

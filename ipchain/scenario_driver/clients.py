@@ -167,7 +167,7 @@ class Clients:
     def plan(self) -> None:
         """Say which steps are one deal, and schedule what has a moment of its own."""
         for deal, steps in deals_of(self._stage.scenario.steps).items():
-            self._stage.leave(0, DealAnnounced(deal, steps))
+            self._stage.record(0, DealAnnounced(deal, steps))
         for step in self._stage.scenario.steps:
             if step.at_us is not None:
                 self._due_at(step.at_us, step)
@@ -219,14 +219,14 @@ class Clients:
         act = step.act
         if isinstance(act, Jump):
             self._today = add_term(self._today, act.by)
-            self._stage.leave(now, CalendarJumped(step.id, self.legal_date(now).isoformat()))
+            self._stage.record(now, CalendarJumped(step.id, self.legal_date(now).isoformat()))
             self.decide(now, step, "jumped")
             return
         if isinstance(act, Vote):
             self._vote(now, step, act, due)
             return
         right = self._right_of(step)
-        self._stage.leave(now, Requested(step.id, True, act.at_office, step.verb, right, due))
+        self._stage.record(now, Requested(step.id, True, act.at_office, step.verb, right, due))
         self._reached(now, step.id, "submitted")
         if isinstance(act, Query) and act.latest:
             self.hand_in(now, act.at_office, step.id, Inquiry())
@@ -292,11 +292,13 @@ class Clients:
     def _answer(self, now: Micros, step: Step, reply: Reply) -> None:
         act, reason = step.act, reply.reason
         if isinstance(act, Verify):
-            self._stage.leave(now, CertificateChecked(step.id, act.at_office, self._right_of(step), not reason, reason))
+            self._stage.record(
+                now, CertificateChecked(step.id, act.at_office, self._right_of(step), not reason, reason)
+            )
             self.decide(now, step, "invalid" if reason else "valid", reason)
             return
         if isinstance(act, Query) and act.latest:
-            self._stage.leave(now, RightRead(step.id, act.at_office, act.right, reply.newest_entry))
+            self._stage.record(now, RightRead(step.id, act.at_office, act.right, reply.newest_entry))
         if reason:
             self.decide(now, step, "refused", reason)
         elif isinstance(act, Certify):
@@ -307,7 +309,7 @@ class Clients:
     def _issued(self, now: Micros, step: Step, act: Certify, certificate: Certificate | None) -> None:
         assert certificate is not None
         self._certificates[step.id] = certificate
-        self._stage.leave(
+        self._stage.record(
             now,
             CertificateIssued(
                 step.id,
@@ -329,7 +331,7 @@ class Clients:
         by_office: tuple[tuple[OfficeId, str], ...] = (),
     ) -> None:
         """The step has ended, and what waits for it is due."""
-        self._stage.leave(now, StepDecided(step.id, outcome, reason, by_office))
+        self._stage.record(now, StepDecided(step.id, outcome, reason, by_office))
         self._reached(now, step.id, "final")
 
     def _reached(self, now: Micros, step_id: str, mark: str) -> None:
@@ -346,7 +348,7 @@ class Clients:
         """Every office hands in its own ballot, all at the same moment."""
         self._votes[step.id] = VoteStep(step, act)
         for office, _ in act.ballots:
-            self._stage.leave(now, Requested(step.id, True, office, step.verb, act.proposal, due))
+            self._stage.record(now, Requested(step.id, True, office, step.verb, act.proposal, due))
         self._reached(now, step.id, "submitted")
         for office, choice in act.ballots:
             self.hand_in(now, office, step.id, Ballot(act.proposal, choice))

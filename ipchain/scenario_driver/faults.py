@@ -118,13 +118,13 @@ class Faults:
         self._lines.close(now)
         self._liars.close(now)
 
-    def let_start(self, now: Micros, office: OfficeId) -> None:
+    def restart_if_free(self, now: Micros, office: OfficeId) -> None:
         """An office that has just stopped at its point starts again, unless a fault still holds it."""
-        self._offices.let_start(now, office)
+        self._offices.restart_if_free(now, office)
 
     def _begin(self, now: Micros, fault: Fault) -> None:
         targets = self._targets(fault)
-        self._stage.leave(now, FaultBegan(fault.id, fault.kind, targets))
+        self._stage.record(now, FaultBegan(fault.id, fault.kind, targets))
         self._stage.at(now + fault.for_us, partial(self._end, fault=fault, targets=targets))
         match fault.what:
             case Crash() | Busy() | Pause() | FullDisk() | DiskFault() | Skew():
@@ -141,7 +141,7 @@ class Faults:
                 assert_never(fault.what)
 
     def _end(self, now: Micros, fault: Fault, targets: tuple[OfficeId, ...]) -> None:
-        self._stage.leave(now, FaultEnded(fault.id))
+        self._stage.record(now, FaultEnded(fault.id))
         match fault.what:
             case Crash() | Busy() | Pause() | FullDisk() | DiskFault() | Skew():
                 self._offices.end(now, fault, fault.what, targets)

@@ -36,11 +36,11 @@ from ipchain.trace import Event
 class FaultInjector(Protocol):
     """What only a simulation can break: there disks, processors and the order of deeds are its own."""
 
-    def spoil_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
+    def break_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
         """From now on the disk is ill in this way."""
         ...
 
-    def spare_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> int:
+    def repair_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> int:
         """The disk is well again; returns how often the illness struck. An office that it stopped stays down."""
         ...
 
@@ -48,11 +48,11 @@ class FaultInjector(Protocol):
         """How often the illness has struck so far."""
         ...
 
-    def lay_fuse(self, office: OfficeId, at: Boundary) -> None:
+    def set_crash_point(self, office: OfficeId, at: Boundary) -> None:
         """The office stops the next time that it comes to this point."""
         ...
 
-    def take_fuse(self, office: OfficeId) -> bool:
+    def clear_crash_point(self, office: OfficeId) -> bool:
         """It stops there no more; returns whether it did."""
         ...
 
@@ -74,7 +74,7 @@ class FaultTarget(Protocol):
         """None where offices are real: then no such fault is played (`scenario.simulated_only`)."""
         ...
 
-    def leave(self, now: Micros, event: Event) -> None:
+    def record(self, now: Micros, event: Event) -> None:
         """Leave an event in the trace."""
         ...
 
@@ -219,7 +219,7 @@ class DriverHost(Protocol):
         """What is played."""
         ...
 
-    def leave(self, now: Micros, event: Event) -> None:
+    def record(self, now: Micros, event: Event) -> None:
         """Leave an event in the trace."""
         ...
 

@@ -81,14 +81,14 @@ class LinkFaults:
         if what == Broker("down") or isinstance(what, Partition):
             self._show_groups(now)
         if fault.can_miss:
-            self._stage.leave(now, FaultHit(fault.id, one.times))
+            self._stage.record(now, FaultHit(fault.id, one.times))
 
     def close(self, now: Micros) -> None:
         """The run is over: say how often those struck that are still in force."""
         self._count()
         for one in self._active.values():
             if one.fault.can_miss:
-                self._stage.leave(now, FaultHit(one.fault.id, one.times))
+                self._stage.record(now, FaultHit(one.fault.id, one.times))
 
     # ---- in turns --------------------------------------------------------------------------------
 
@@ -138,7 +138,7 @@ class LinkFaults:
     def _show_groups(self, now: Micros) -> None:
         groups = self._wiring.groups_left(self._severed_now(now))
         if groups is not None:
-            self._stage.leave(now, NetworkSplit(groups))
+            self._stage.record(now, NetworkSplit(groups))
 
     def _severed_now(self, now: Micros) -> frozenset[Pair]:
         return frozenset(pair for one in self._active.values() for pair in self._severed_by(now, one))

@@ -48,7 +48,7 @@ def _plan_arrival(
     def arrive(now: Micros) -> None:
         reference = f"{load.id}/{office}/{count}"
         right = f"{load.id}-{office}-{count}"
-        stage.leave(now, Requested(reference, False, office, "register", right, due))
+        stage.record(now, Requested(reference, False, office, "register", right, due))
         hand_in(now, office, reference, _filing(load, right, office))
         _plan_arrival(stage, load, hand_in, office, mean_us, chance, count + 1, due)
 

@@ -43,7 +43,7 @@ class OfficeFaults:
                     if at is None:
                         self._stage.crash(now, office)
                     else:
-                        self._innards().lay_fuse(office, at)
+                        self._innards().set_crash_point(office, at)
             case Busy(_, each_us):
                 self._busy[fault.id] = (each_us, targets)
                 self._burden(targets)
@@ -60,7 +60,7 @@ class OfficeFaults:
             case DiskFault(_, how):
                 self._sick[fault.id] = (how, targets)
                 for office in targets:
-                    self._innards().spoil_disk(now, office, how)
+                    self._innards().break_disk(now, office, how)
             case Skew(_, by_us, drift_ppm, is_frozen, coarse_us):
                 self._skews[fault.id] = (ClockError(now, by_us, drift_ppm, is_frozen, coarse_us), targets)
                 self._set_clocks(now, targets)
@@ -75,14 +75,14 @@ class OfficeFaults:
                 for office in targets:
                     self._crashes[office] -= 1
                     if at is not None:
-                        struck += self._innards().take_fuse(office)
-                    self.let_start(now, office)
+                        struck += self._innards().clear_crash_point(office)
+                    self.restart_if_free(now, office)
                 if at is not None:
                     del self._fuses[fault.id]
-                    self._stage.leave(now, FaultHit(fault.id, struck))
+                    self._stage.record(now, FaultHit(fault.id, struck))
             case Busy():
                 del self._busy[fault.id]
-                self._stage.leave(now, FaultHit(fault.id, self._burden(targets)))
+                self._stage.record(now, FaultHit(fault.id, self._burden(targets)))
             case Pause():
                 for office in targets:
                     self._pauses[office] -= 1
@@ -93,14 +93,14 @@ class OfficeFaults:
                     self._full[office] -= 1
                     if self._full[office] == 0:
                         self._stage.make_room(now, office)
-                        self.let_start(now, office)
+                        self.restart_if_free(now, office)
             case DiskFault(_, how):
                 del self._sick[fault.id]
                 times = 0
                 for office in targets:
-                    times += self._innards().spare_disk(now, office, how)
-                    self.let_start(now, office)
-                self._stage.leave(now, FaultHit(fault.id, times))
+                    times += self._innards().repair_disk(now, office, how)
+                    self.restart_if_free(now, office)
+                self._stage.record(now, FaultHit(fault.id, times))
             case Skew():
                 del self._skews[fault.id]
                 self._set_clocks(now, targets)
@@ -110,11 +110,13 @@ class OfficeFaults:
     def close(self, now: Micros) -> None:
         """The run is over: say how often those struck that are still in force."""
         for name, targets in self._fuses.items():
-            self._stage.leave(now, FaultHit(name, sum(self._innards().take_fuse(office) for office in targets)))
+            self._stage.record(
+                now, FaultHit(name, sum(self._innards().clear_crash_point(office) for office in targets))
+            )
         for name, (_, targets) in self._busy.items():
-            self._stage.leave(now, FaultHit(name, self._burden(targets)))
+            self._stage.record(now, FaultHit(name, self._burden(targets)))
         for name, (how, targets) in self._sick.items():
-            self._stage.leave(now, FaultHit(name, sum(self._innards().disk_struck(office, how) for office in targets)))
+            self._stage.record(now, FaultHit(name, sum(self._innards().disk_struck(office, how) for office in targets)))
 
     def _burden(self, offices: Sequence[OfficeId]) -> int:
         """Let each be as slow as all that is in force makes it; returns how many messages were held up until now."""
@@ -128,7 +130,7 @@ class OfficeFaults:
         assert innards is not None, "a host without them refuses the scenario (scenario.simulated_only)"
         return innards
 
-    def let_start(self, now: Micros, office: OfficeId) -> None:
+    def restart_if_free(self, now: Micros, office: OfficeId) -> None:
         """Whoever is down starts again, once nothing keeps it down: without room it would stop at once."""
         if not self._crashes[office] and not self._full[office] and self._stage.status(office) is None:
             self._stage.restart(now, office)
@@ -174,7 +176,7 @@ class ActiveByzantineFaults:
     def end(self, now: Micros, fault: str) -> None:
         """It lies in these ways no more."""
         self._tell(now, self._lies.pop(fault).office)
-        self._stage.leave(now, FaultHit(fault, self._told.pop(fault)))
+        self._stage.record(now, FaultHit(fault, self._told.pop(fault)))
 
     def observe(self, _now: Micros, event: Event) -> None:
         """Somebody lied."""
@@ -186,7 +188,7 @@ class ActiveByzantineFaults:
     def close(self, now: Micros) -> None:
         """The run is over: say how many lies those led to that are still in force."""
         for fault, told in self._told.items():
-            self._stage.leave(now, FaultHit(fault, told))
+            self._stage.record(now, FaultHit(fault, told))
 
     def _tell(self, now: Micros, office: OfficeId) -> None:
         ways = dict.fromkeys(way for lie in self._lies.values() if lie.office == office for way in lie.behaviours)

@@ -163,7 +163,7 @@ class OfficeKeys:
         ring = self._stage.ring(office, trouble.role)
         if trouble.event == "stolen":
             named = self._current.get(office)
-            hand = ring.hand(named) if trouble.role is KeyRole.EVENT else None
+            hand = ring.signer_for(named) if trouble.role is KeyRole.EVENT else None
             if hand is not None:
                 self._thieves[office] = (named, hand)
             self._stolen_after[fault] = self._height

@@ -16,7 +16,7 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, IdealSignatures, Signer, Verifier, simulated_seed
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.names import OfficeId
-from ipchain.office.config import RELAY_AGAIN_US, OfficeConfig, SharedExecution
+from ipchain.office.config import RETRANSMIT_AFTER_US, OfficeConfig, SharedExecution
 from ipchain.office.equivocation_detector import EquivocationDetector
 from ipchain.office.office import Office
 from ipchain.random_streams import RandomStream
@@ -36,24 +36,24 @@ Speaker = Office | EquivocationDetector | ByzantineOffice
 """Whatever a host gives its inputs to: an office, or what is wrapped around one. All have the same four ways in."""
 
 
-def with_equivocation_detector(scenario: Scenario, desk: OfficeConfig, office: Office) -> Speaker:
+def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> Speaker:
     """Who speaks for this office from its start on. Notes are taken only where somebody lies and signs."""
     settings = scenario.consensus.settings
-    if not byzantine_offices(scenario) or not model_of(settings).speech.questions:
+    if not byzantine_offices(scenario) or not model_of(settings).message_table.questions:
         return office
-    return EquivocationDetector(office, desk.me, settings, office.voice.verifier)
+    return EquivocationDetector(office, config.me, settings, office.voice.verifier)
 
 
 def make_byzantine(
-    scenario: Scenario, desk: OfficeConfig, office: Office, durable: Callable[[], Sequence[Record]]
+    scenario: Scenario, config: OfficeConfig, office: Office, durable: Callable[[], Sequence[Record]]
 ) -> ByzantineOffice:
-    """The office, wrapped. `desk` is the one it was opened with, `durable` gives what its disk holds by now."""
+    """The office, wrapped. `config` is the one it was opened with, `durable` gives what its disk holds by now."""
     mind = AttackContext(
         honest=office,
         hand=office.voice.signer,
         settings=scenario.consensus.settings,
-        dice=RandomStream(scenario.seed, f"adversary:{desk.me}"),
-        others=tuple(sorted(one.code for one in scenario.offices if one.code != desk.me)),
+        dice=RandomStream(scenario.seed, f"adversary:{config.me}"),
+        others=tuple(sorted(one.code for one in scenario.offices if one.code != config.me)),
         liars=byzantine_offices(scenario),
     )
     doubles = 0
@@ -61,8 +61,8 @@ def make_byzantine(
     def open_double(keeps: Callable[[Record], bool]) -> Office:
         nonlocal doubles
         doubles += 1
-        dice = RandomStream(scenario.seed, f"adversary:{desk.me}:double:{doubles}")
-        return Office(replace(desk, dice=dice, records=tuple(filter(keeps, durable()))))
+        dice = RandomStream(scenario.seed, f"adversary:{config.me}:double:{doubles}")
+        return Office(replace(config, dice=dice, records=tuple(filter(keeps, durable()))))
 
     return ByzantineOffice(mind, open_double)
 
@@ -99,7 +99,7 @@ def office_configs(
     next_epoch = next_epoch_of(scenario.consensus.settings)
     make_core = core_factory(scenario.consensus.settings)
     # A word that was lost costs no more than a leader that was: quick consortia repeat theirs quickly.
-    relay_again_us = min(RELAY_AGAIN_US, 2 * model.speech.patience_us(scenario.consensus.settings))
+    retransmit_after_us = min(RETRANSMIT_AFTER_US, 2 * model.message_table.patience_us(scenario.consensus.settings))
     history = simulated_keys(scenario) if changes_keys(scenario) else None
     start = latest_start(scenario)
     return {
@@ -113,19 +113,19 @@ def office_configs(
             profiles=profiles,
             constitution=scenario.governance.constitution,
             review_us=office.review_us,
-            relay_again_us=relay_again_us,
+            retransmit_after_us=retransmit_after_us,
             proves_decisions=model.proves,
             shared=shared,
             next_epoch=next_epoch,
             keys=history,
             ring=None if history is None else KeyRing(signers[office.code]),
-            seat_ring=None if history is None else KeyRing(signers[office.code]),
+            consensus_ring=None if history is None else KeyRing(signers[office.code]),
             start=start,
         )
         for office in scenario.offices
     }
 
 
-def config_at_start(desk: OfficeConfig, seed: int, life: int, records: Sequence[Record]) -> OfficeConfig:
+def config_at_start(config: OfficeConfig, seed: int, life: int, records: Sequence[Record]) -> OfficeConfig:
     """The desk as the office finds it at its start number `life`: dice for this life, and what its disk holds."""
-    return replace(desk, dice=RandomStream(seed, f"office:{desk.me}:{life}"), records=tuple(records))
+    return replace(config, dice=RandomStream(seed, f"office:{config.me}:{life}"), records=tuple(records))

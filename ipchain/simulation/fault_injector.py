@@ -21,11 +21,11 @@ class SimulatedFaultInjector:
     def __init__(self, world: "SimulatedWorld") -> None:
         self._world = world
 
-    def spoil_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
+    def break_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
         """Its disk falls ill."""
         self._reopening().spoil(now, office, how)
 
-    def spare_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> int:
+    def repair_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> int:
         """Its disk is well again."""
         return self._reopening().spare(now, office, how)
 
@@ -33,11 +33,11 @@ class SimulatedFaultInjector:
         """How often the illness has struck so far."""
         return self._reopening().struck(office, how)
 
-    def lay_fuse(self, office: OfficeId, at: Boundary) -> None:
+    def set_crash_point(self, office: OfficeId, at: Boundary) -> None:
         """It stops the next time that it comes to this point."""
         self._world.hosts[office].fuse = at
 
-    def take_fuse(self, office: OfficeId) -> bool:
+    def clear_crash_point(self, office: OfficeId) -> bool:
         """It stops there no more."""
         host = self._world.hosts[office]
         struck, host.fuse = host.fuse is None, None

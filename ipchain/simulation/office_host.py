@@ -90,7 +90,7 @@ class OfficeHost:
         return NOTHING
 
     def _drop(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        self.trace.leave_message(now, Lost(sender, self.office_id, type(message).__name__, "stopped"))
+        self.trace.record_message(now, Lost(sender, self.office_id, type(message).__name__, "stopped"))
         return NOTHING
 
     def _speaker(self) -> Speaker:
@@ -123,7 +123,7 @@ class GarbledLinks:
 
         def refuse(now: Micros) -> None:
             self._noise(now, sender, receiver, message)
-            self._trace.leave_message(now, Lost(sender, receiver, type(message).__name__, "garbled"))
+            self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "garbled"))
 
         self._scheduler.at(arrival, refuse)
         return True

@@ -36,7 +36,7 @@ from ipchain.trace import LOST_UNHEARD, BlockCommitted, Event, OfficeStarted, St
 
 # An office that has forgotten what it said: it listens, applies what others decided, serves it, and promises nothing.
 #
-# Its core only follows decisions (`Model.listener`). What the office itself would add is left out here: entries of its
+# Its core only follows decisions (`Model.learner`). What the office itself would add is left out here: entries of its
 # own, their relay, and records, as in a real node (`runtime.node.quarantine` has the reasons).
 #
 # Not here: how an office comes to that (`reopening`).
@@ -47,8 +47,8 @@ class Learner(Office):
 
     __slots__ = ("_harmless", "_hears")
 
-    def __init__(self, desk: OfficeConfig, harmless: tuple[type[Message], ...]) -> None:
-        super().__init__(desk)
+    def __init__(self, config: OfficeConfig, harmless: tuple[type[Message], ...]) -> None:
+        super().__init__(config)
         self._harmless = harmless
         self._hears = self.receive
         self.receive = self._listen
@@ -103,7 +103,7 @@ class Recovery:
         self._model = MODELS[world.scenario.consensus.model]
         self._colleagues = PeerQueries(world)
         self._found: dict[OfficeId, Diagnosis] = {}
-        self._desks: dict[OfficeId, OfficeConfig] = {}
+        self._configs: dict[OfficeId, OfficeConfig] = {}
         self._told: dict[OfficeId, Height] = dict.fromkeys(world.hosts, 0)
         """The newest block that each office lived to tell of."""
         self._spoken = dict.fromkeys(world.hosts, 0)
@@ -122,21 +122,21 @@ class Recovery:
 
     # ---- a start ---------------------------------------------------------------------------------
 
-    def seat(self, now: Micros, host: OfficeHost, desk: OfficeConfig) -> Office | None:
+    def seat(self, now: Micros, host: OfficeHost, config: OfficeConfig) -> Office | None:
         """The office that starts from its disk, which is yet to be proven; None when none can."""
         me, disk = host.office_id, self._disks[host.office_id]
-        self._desks[me] = desk
+        self._configs[me] = config
         found = self._found[me] = disk.open()
         self._colleagues.heard.forget(now, me)
         if found.case is not StoreState.NORMAL:
             row = disk.marks[0] if found.case is StoreState.QUARANTINED else found.case.value
-            self._world.trace.leave(now, StoreOpened(me, row, found.may_promise, len(disk.durable)))
+            self._world.trace.record(now, StoreOpened(me, row, found.may_promise, len(disk.durable)))
         if found.row.action in {Action.HALT, Action.REFUSE}:
             return None
-        desk = replace(desk, records=tuple(disk.durable))
+        config = replace(config, records=tuple(disk.durable))
         if not found.may_promise:
-            return Learner(replace(desk, make_core=self._model.listener), self._model.listener_says)
-        return Office(desk)
+            return Learner(replace(config, make_core=self._model.learner), self._model.learner_messages)
+        return Office(config)
 
     def begin(self, now: Micros, host: OfficeHost) -> None:
         """An office was opened: see to what its disk lacks. It stands still until enough colleagues have answered."""
@@ -152,7 +152,7 @@ class Recovery:
             self._colleagues,
             host,
             held=len(self._disks[host.office_id].durable),
-            enough=self._model.witnesses(len(host.peer_ids) + 1),
+            enough=self._model.restart_quorum(len(host.peer_ids) + 1),
             sure=partial(self._let_speak, host=host),
             set_back=partial(self._condemn, host=host),
         ).ask(now, self._world.scheduler.at)
@@ -178,18 +178,18 @@ class Recovery:
             if disk.has_fallen_back and height < told and self._spoken[me] <= len(disk.durable):
                 # Nobody heard a word that rested on these blocks, so no promise is forgotten: it fetches them again.
                 self._told[me] = told = height
-                self._world.trace.leave(now, StoreOpened(me, LOST_UNHEARD, True, len(disk.durable)))
+                self._world.trace.record(now, StoreOpened(me, LOST_UNHEARD, True, len(disk.durable)))
             disk.has_fallen_back = False
             if told < height:
                 blocks = blocks_of(self._disks[me].durable)
                 height, head, untold = (
                     told,
                     blocks[told].header.previous,
-                    replayed_events(self._desks[me], blocks, told + 1),
+                    replayed_events(self._configs[me], blocks, told + 1),
                 )
-        self._world.trace.leave(now, OfficeStarted(me, height, head.hex(), host.life > 1))
+        self._world.trace.record(now, OfficeStarted(me, height, head.hex(), host.life > 1))
         for event in untold:
-            self._world.trace.leave(now, event)
+            self._world.trace.record(now, event)
         self._world.let_live(now, host)
 
     def _condemn(self, now: Micros, host: OfficeHost) -> None:

@@ -37,9 +37,9 @@ class StagedWorld:
         self._world = world
         self.scenario: Final[Scenario] = world.scenario
 
-    def leave(self, now: Micros, event: Event) -> None:
+    def record(self, now: Micros, event: Event) -> None:
         """Leave an event in the trace."""
-        self._world.trace.leave(now, event)
+        self._world.trace.record(now, event)
 
     def at(self, moment: Micros, action: Action) -> None:
         """Do this then, after what was scheduled for the same moment before."""
@@ -159,7 +159,7 @@ class StagedWorld:
             return isinstance(host, OfficeHost | ServiceQueue) and not network.lane(sender, host.office_id).is_open
 
         for _time, host, sender, message in self._world.scheduler.remove(cut_off):
-            trace.leave_message(now, Lost(sender, host.office_id, type(message).__name__, "partition"))
+            trace.record_message(now, Lost(sender, host.office_id, type(message).__name__, "partition"))
         if self._world.reopening is not None:
             self._world.reopening.lose_cut_off(now)
 

@@ -99,7 +99,7 @@ class SimulatedWorld:
         self.network = lines.at_work(scenario.seed)
         network = scenario.network
         self._noise = GarbledLinks(noise, self.network, self.scheduler, self.trace) if noise is not None else None
-        self._desks = office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
+        self._configs = office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
         self.confidants = ideal_confidants(scenario)
         self.hosts: dict[OfficeId, OfficeHost] = {
             office: OfficeHost(office, self.trace, Disk(network.disk_us)) for office in self._offices
@@ -126,7 +126,7 @@ class SimulatedWorld:
         A KeyboardInterrupt ends the run early; what happened until then stays in the trace, marked so.
         """
         scenario = self.scenario
-        self.trace.leave(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
+        self.trace.record(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
         why = "completed"
         try:
             self.scheduler.at(scenario.duration_us, _stop)
@@ -148,8 +148,8 @@ class SimulatedWorld:
             OfficeAtEnd(host.office_id, host.office, host.disk.durable, self.confidants[host.office_id])
             for host in self.hosts.values()
         ]
-        record_end_state(end, self.legal_date(end), standings, scenario.steps, self.trace.leave)
-        self.trace.leave(end, RunEnded(why))
+        record_end_state(end, self.legal_date(end), standings, scenario.steps, self.trace.record)
+        self.trace.record(end, RunEnded(why))
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Each office's own copy of the ledger as it lies on its disk: blocks with the proofs beside them."""
@@ -162,7 +162,7 @@ class SimulatedWorld:
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
         """The event keys of an office; only where the scenario changes keys."""
-        return self._desks[office].changing_ring(role)
+        return self._configs[office].changing_ring(role)
 
     def legal_date(self, now: Micros) -> date:
         """The calendar date everywhere at this moment."""
@@ -182,17 +182,17 @@ class SimulatedWorld:
         host.busy = False
         host.suspended = None
         host.clock = OfficeClock(now, host.clock.errors) if host.clock is not None and host.clock.errors else None
-        desk = config_at_start(self._desks[host.office_id], self.scenario.seed, host.life, host.disk.durable)
-        office = Office(desk) if self.reopening is None else self.reopening.seat(now, host, desk)
+        config = config_at_start(self._configs[host.office_id], self.scenario.seed, host.life, host.disk.durable)
+        office = Office(config) if self.reopening is None else self.reopening.seat(now, host, config)
         host.office = office
-        host.front = None if office is None else with_equivocation_detector(self.scenario, desk, office)
+        host.front = None if office is None else with_equivocation_detector(self.scenario, config, office)
         host.settle()
         if office is None:
             return  # nothing can start from its disk
         if self.reopening is not None:
             self.reopening.begin(now, host)
             return
-        self.trace.leave(now, OfficeStarted(host.office_id, office.height, office.head.hex(), host.life > 1))
+        self.trace.record(now, OfficeStarted(host.office_id, office.height, office.head.hex(), host.life > 1))
         self.let_live(now, host)
 
     def let_live(self, now: Micros, host: OfficeHost) -> None:
@@ -210,19 +210,19 @@ class SimulatedWorld:
         host.office = host.front = None
         host.inbox.clear()
         host.settle()
-        self.trace.leave(now, OfficeStopped(host.office_id, host.disk.crash()))
+        self.trace.record(now, OfficeStopped(host.office_id, host.disk.crash()))
 
     def pause(self, now: Micros, host: OfficeHost) -> None:
         """The office freezes and keeps its memory."""
         host.is_paused = True
         host.settle()
-        self.trace.leave(now, OfficePaused(host.office_id))
+        self.trace.record(now, OfficePaused(host.office_id))
 
     def resume(self, now: Micros, host: OfficeHost) -> None:
         """The office goes on with what waited."""
         host.is_paused = False
         host.settle()
-        self.trace.leave(now, OfficeResumed(host.office_id, len(host.inbox)))
+        self.trace.record(now, OfficeResumed(host.office_id, len(host.inbox)))
         if host.suspended is not None and host.office is not None:
             effects, place = host.suspended
             host.suspended = None
@@ -243,7 +243,7 @@ class SimulatedWorld:
             return
         if not isinstance(host.front, ByzantineOffice):
             host.front = make_byzantine(
-                self.scenario, self._desks[host.office_id], host.office, lambda: host.disk.durable
+                self.scenario, self._configs[host.office_id], host.office, lambda: host.disk.durable
             )
             host.settle()
         front = host.front
@@ -268,7 +268,7 @@ class SimulatedWorld:
             cut = cut_at(host.fuse, effects, host.peer_ids)
             if cut is not None:
                 host.fuse, effects = None, cut
-        leave = self.trace.leave
+        leave = self.trace.record
         count = len(effects)
         for following, effect in enumerate(effects[place:] if place else effects, place + 1):
             # Asked in the order of how often they come.
@@ -298,7 +298,7 @@ class SimulatedWorld:
             elif type(effect) is CrashNow:
                 self.crash(now, host)
                 # A slow disk may have put the stop off until after the end of its fault.
-                self.scheduler.at(now, partial(self.faults.let_start, office=host.office_id))
+                self.scheduler.at(now, partial(self.faults.restart_if_free, office=host.office_id))
                 return
             else:
                 invariant(False, "office.commit-stays-inside", effect=effect)
@@ -340,7 +340,7 @@ class SimulatedWorld:
         sender = host.office_id
         arrivals = self.network.broadcast(now, sender, size)
         if arrivals is not None:
-            self.trace.leave_message(now, Sent(sender, type(message).__name__, size, host.peer_ids, arrivals))
+            self.trace.record_message(now, Sent(sender, type(message).__name__, size, host.peer_ids, arrivals))
             if self.reopening is not None:
                 self.reopening.said(now, host, host.peer_ids, arrivals)
             self.scheduler.put_all(arrivals, host.peers, sender, message)
@@ -363,7 +363,7 @@ class SimulatedWorld:
         size: int,
     ) -> None:
         sender, doors, noise, put = host.office_id, self._doors, self._noise, self.scheduler.put
-        self.trace.leave_message(now, Sent(sender, type(message).__name__, size, receivers, arrivals))
+        self.trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, arrivals))
         if self.reopening is not None:
             self.reopening.said(now, host, receivers, arrivals)
         for receiver, arrival in zip(receivers, arrivals, strict=True):

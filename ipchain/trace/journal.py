@@ -51,7 +51,7 @@ class Trace:
         self._pending: list[tuple[Micros, Event]] = []
         self._encode = msgpack.Encoder(order="deterministic").encode
 
-    def leave(self, now: Micros, event: Event) -> None:
+    def record(self, now: Micros, event: Event) -> None:
         """Record that this happened now, and show it to whoever watches."""
         record = (now, event)
         self.records.append(record)
@@ -65,7 +65,7 @@ class Trace:
         for see in seen_by:
             see(now, event)
 
-    def leave_message(self, now: Micros, event: Sent | Lost) -> None:
+    def record_message(self, now: Micros, event: Sent | Lost) -> None:
         """Record a message. Watchers are not called: no guarantee is about single messages."""
         record = (now, event)
         if self._keep_messages:

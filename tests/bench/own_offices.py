@@ -464,7 +464,7 @@ def over_broker(model, size, *, durable=True, signed=True):
 
         ends.callback(end)
         for office in members.offices:
-            berth = NodeConfig(
+            config = NodeConfig(
                 consortium=consortium,
                 scenario=scenario,
                 signer=signers[office],
@@ -474,13 +474,13 @@ def over_broker(model, size, *, durable=True, signed=True):
                 confidant=confidants[office],
                 waits=True,
             )
-            pids[office] = _forked(berth, folder / f"{office}.log", durable=durable)
+            pids[office] = _forked(config, folder / f"{office}.log", durable=durable)
         system = OverBroker(folder, pids, broker._process.pid)
         asyncio.run(system.until_ready())
         yield system
 
 
-def _forked(berth, log, *, durable):
+def _forked(config, log, *, durable):
     pid = os.fork()
     if pid:
         return pid
@@ -491,8 +491,8 @@ def _forked(berth, log, *, durable):
                 ends.enter_context(patch.object(inside, "StoreWriter", Forgetful))
             said = ends.enter_context(log.open("w"))
             ends.enter_context(configure_process())
-            identity = StoreIdentity(NETWORK, berth.me, b"the key of a benchmark")
-            asyncio.run(run_node(berth, identity, Log(berth.me, said.write), lambda _: None, is_new=True))
+            identity = StoreIdentity(NETWORK, config.me, b"the key of a benchmark")
+            asyncio.run(run_node(config, identity, Log(config.me, said.write), lambda _: None, is_new=True))
             code = 0
     except BaseException:  # noqa: BLE001 - the process ends with it
         traceback.print_exc()

@@ -89,14 +89,14 @@ class Village:
         self.living[office] = pid
 
     async def _live(self, office, failpoint, *, is_new):
-        berth = {"failpoint": None if failpoint is None else Failpoint(failpoint)}
-        async with self.network.living(office, is_new=is_new, **berth):
+        config = {"failpoint": None if failpoint is None else Failpoint(failpoint)}
+        async with self.network.living(office, is_new=is_new, **config):
             # Nobody outlives the campaign, however it ends; and an office that fails is a process that ends.
             life = self.network.lives[office]
             while os.getppid() == self.pid and not life.done():
                 await asyncio.wait([life], timeout=1)
 
-    def bury(self, office):
+    def reap(self, office):
         """How it died: the negative number of a signal, or an exit code."""
         _, status = os.waitpid(self.living.pop(office), 0)
         return os.waitstatus_to_exitcode(status)
@@ -108,7 +108,7 @@ class Village:
     def end(self):
         for office in tuple(self.living):
             os.kill(self.living[office], signal.SIGKILL)
-            self.bury(office)
+            self.reap(office)
 
     async def all_are_there(self):
         """Everybody's window is open, so its store is made: whoever dies before that has nothing to come back to."""
@@ -200,10 +200,10 @@ def main(words=None):
             for number, place in enumerate(places):
                 victim = network.offices[number % len(network.offices)]
                 os.kill(village.living[victim], signal.SIGKILL)
-                village.bury(victim)
+                village.reap(victim)
                 village.start(victim, place)
                 if asyncio.run(village.feed_until_dead(victim)):
-                    code = village.bury(victim)
+                    code = village.reap(victim)
                     if code != -signal.SIGKILL:
                         lost[place] = f"ended with {code}: {network.log(victim)[-2000:]}"
                         break
@@ -211,7 +211,7 @@ def main(words=None):
                 else:
                     # It must not come to the place later, while the ledgers are compared.
                     os.kill(village.living[victim], signal.SIGKILL)
-                    village.bury(victim)
+                    village.reap(victim)
                 village.start(victim)
                 try:
                     missing = asyncio.run(village.lost())

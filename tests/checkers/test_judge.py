@@ -98,7 +98,7 @@ def judged(scenario, verifier, records):
     checkers = checkers_for(scenario, verifier)
     shown = Trace((watcher(checkers),))
     for now, event in records:
-        shown.leave(now, event)
+        shown.record(now, event)
     show_messages(checkers, records)
     return {verdict.id: verdict for verdict in (checker.verdict(records[-1][0]) for checker in checkers)}
 
@@ -310,6 +310,6 @@ def test_an_event_goes_only_to_those_who_watch_it():
 
     spy = Spy()
     trace = Trace((watcher((spy,)),))
-    trace.leave(1, VoteCast("EM", "election", 1, 0, "EM"))
-    trace.leave(2, LeaderChosen("EM", 1))
+    trace.record(1, VoteCast("EM", "election", 1, 0, "EM"))
+    trace.record(2, LeaderChosen("EM", 1))
     assert [type(event) for event in spy.seen] == [VoteCast]

@@ -70,10 +70,10 @@ def test_evidence_stands_alone_with_real_keys():
 
 def test_every_protocol_that_signs_says_which_statements_ask_the_same():
     for model in MODELS.values():
-        speech = model.speech
-        assert bool(speech.questions) == any(word.signs for word in speech.words.values())
-        for kind, question in speech.questions.items():
+        message_table = model.message_table
+        assert bool(message_table.questions) == any(word.signs for word in message_table.words.values())
+        for kind, question in message_table.questions.items():
             parts = tuple(range(max(question.fields) + 2))
-            found = asked(speech.purpose, encode((kind, *parts[1:])))
+            found = asked(message_table.purpose, encode((kind, *parts[1:])))
             assert found is not None
             assert found.fields == question.fields

@@ -23,15 +23,15 @@ def heard(model):
 @pytest.mark.parametrize("model", MODELS)
 def test_what_an_honest_office_says_is_what_it_would_sign_again(model):
     table, said = heard(model)
-    speech, members = MODELS[model].speech, table.membership
-    among = MembersRef(0, speech.among(table.settings, members))
+    message_table, members = MODELS[model].message_table, table.membership
+    among = MembersRef(0, message_table.among(table.settings, members))
     seen = Counter()
     for sender, message in said:
-        word = speech.words.get(type(message))
+        word = message_table.words.get(type(message))
         if word is None:
             continue
         seen[word.role] += 1
-        assert signed(message, word, among, table.signers[sender], speech.purpose) == message
+        assert signed(message, word, among, table.signers[sender], message_table.purpose) == message
         for path in filter(None, (word.round, word.height, word.choice, word.signature)):
             assert with_field(message, path, field_of(message, path)) == message
         batch = word.batch(message)

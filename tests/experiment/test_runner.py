@@ -136,8 +136,8 @@ def test_a_broken_guarantee_is_found_and_dated(monkeypatch):
                 **{field: getattr(block, field) for field in block.__struct_fields__} | {"block": "00" * 32}
             )
             ended = self.trace.records.pop()
-            self.trace.leave(now, forked)
-            self.trace.leave(*ended)
+            self.trace.record(now, forked)
+            self.trace.record(*ended)
 
     monkeypatch.setattr(transports, "SimulatedWorld", Forked)
     result = run(scenario(expect=[always("same-ledger")]))

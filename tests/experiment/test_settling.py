@@ -25,10 +25,10 @@ def trace_of(per_second, fault_at=None):
     trace, number = Trace(), 0
     for second, count in enumerate(per_second):
         if second == fault_at:
-            trace.leave(second * SECOND, FaultBegan(fault="f", kind="crash", targets=()))
+            trace.record(second * SECOND, FaultBegan(fault="f", kind="crash", targets=()))
         for place in range(count):
             number += 1
-            trace.leave(second * SECOND + place, entry(number, second))
+            trace.record(second * SECOND + place, entry(number, second))
     return trace
 
 

@@ -66,7 +66,7 @@ CONTROLS = (
     ),
     Mutant(
         "C04", "what waits is told to everybody ten times as often", "", (),
-        put(furnishing, "RELAY_AGAIN_US", 200_000), ("raft", "hotstuff"),
+        put(furnishing, "RETRANSMIT_AFTER_US", 200_000), ("raft", "hotstuff"),
     ),
     Mutant("C05", "every message is sent twice", "", (), _everywhere(_twice), EVERYWHERE),
     Mutant("C06", "every record is written before the first word", "", (), _everywhere(_records_first), EVERYWHERE),

@@ -94,13 +94,13 @@ class Room:
         self.processes[office].wait(PATIENCE_S)
 
     @asynccontextmanager
-    async def living(self, office, *, is_new=None, **berth):
+    async def living(self, office, *, is_new=None, **config):
         """The office as a task of this process; the log as a list of lines."""
         hand = open_hand(self.folder / "keys" / office, self.consortium, office, None, test_keys=True)
         made = NodeConfig(
             self.consortium.wire(), self.consortium.scenario, hand, self.consortium.verifier(), self.data(office),
             BrokerLogin(self.broker.address, self.broker.tls_for(office)),
-            open_confidant(self.folder / "keys" / office, self.consortium, office, None, test_keys=True), **berth,
+            open_confidant(self.folder / "keys" / office, self.consortium, office, None, test_keys=True), **config,
         )  # fmt: skip
         identity = StoreIdentity(NETWORK, office, self.consortium.store_key(office))
         lines = self.lines.setdefault(office, [])

@@ -154,4 +154,4 @@ def test_who_has_just_started_is_asked_at_once():
     [("raft", 1, 0), ("raft", 2, 1), ("raft", 3, 1), ("raft", 5, 2), ("pbft", 1, 0), ("pbft", 4, 2), ("pbft", 7, 3)],
 )
 def test_how_many_answers_are_enough(protocol, members, answers):
-    assert MODELS[protocol].witnesses(members) == answers
+    assert MODELS[protocol].restart_quorum(members) == answers

@@ -62,7 +62,7 @@ def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, mo
     assert main(["replay", str(tmp_path / "lives")]) == 0
 
     # Another version of the code, which hardly waits before it tells its colleagues again.
-    monkeypatch.setattr(furnishing, "RELAY_AGAIN_US", 1)
+    monkeypatch.setattr(furnishing, "RETRANSMIT_AFTER_US", 1)
     assert main(["replay", str(tmp_path / "lives")]) == 1
     assert "SetTimer(timer='office:relay'" in capfd.readouterr().out
 

@@ -7,7 +7,7 @@ from ipchain.consensus.core import NOTHING, Broadcast, Commit, Observe, Persist,
 from ipchain.errors import EncodingError, InvariantViolation
 from ipchain.ledger.chain import replay
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.office.config import RELAY_AGAIN_US
+from ipchain.office.config import RETRANSMIT_AFTER_US
 from ipchain.office.messages import BlockRecord, Relay, SubmissionRecord
 from ipchain.office.office import RELAY_AT_MOST, REVIEW_TIMER
 from ipchain.office.own_entries import RELAY_TIMER
@@ -129,7 +129,9 @@ def test_what_still_waits_is_told_again_and_what_is_settled_is_not(room):
     one = submitted(room.office.hand_in(0, DAY, "one", filing("one")))
     two = submitted(room.office.hand_in(0, DAY, "two", filing("two")))
     room.decide(batch(one))
-    assert room.office.timeout(60, RELAY_TIMER) == (SetTimer(RELAY_TIMER, RELAY_AGAIN_US),), "the second came meanwhile"
+    assert room.office.timeout(60, RELAY_TIMER) == (SetTimer(RELAY_TIMER, RETRANSMIT_AFTER_US),), (
+        "the second came meanwhile"
+    )
     (relayed,) = of_kind(room.office.timeout(65, RELAY_TIMER), Broadcast)
 
     assert relayed.message.entries == (two,)

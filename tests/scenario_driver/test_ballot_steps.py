@@ -255,7 +255,7 @@ def test_a_request_that_was_lost_and_taken_in_again_starts_its_followers_once():
 def forged(made, signer=B, named=A, motion="out"):
     """A ballot in one office's name, signed by another's hand."""
     kind, payload = encode_request(Ballot(motion, "yes"))
-    hand = made._desks[signer].signer
+    hand = made._configs[signer].signer
     return sign(Transaction(named, 77, 739_000, "forged", kind, payload), hand)
 
 

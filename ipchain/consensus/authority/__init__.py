@@ -6,5 +6,5 @@ limit on who may sign again also that of Clique (Szilagyi, EIP-225, 2017); final
 two; here it stays final, because whoever gives up a lap of turns says first which blocks it holds.
 
 Read in this order: `messages`, `rotation` (whose turn it is), `finality` (what is final, and why it stays so), `chain`,
-`desk`, `signing`, `laps` (giving up), `deciding`, `catch_up`, and `core`, which ties them to the one interface.
+`replica`, `signing`, `laps` (giving up), `deciding`, `catch_up`, and `core`, which ties them to the one interface.
 """

@@ -29,10 +29,10 @@ OVERRULED: Final = "more than half decided otherwise than this ledger says"
 class CatchUpSession:
     """Who claims to be where, and the one question this office has open."""
 
-    __slots__ = ("_asked_from", "_claims", "_deciding", "_desk", "_early", "_laps", "_pen", "_timer_runs", "asked")
+    __slots__ = ("_asked_from", "_claims", "_deciding", "_early", "_laps", "_pen", "_replica", "_timer_runs", "asked")
 
-    def __init__(self, desk: Replica, pen: SafetyRecord, laps: LapChange, deciding: Finalizer) -> None:
-        self._desk = desk
+    def __init__(self, replica: Replica, pen: SafetyRecord, laps: LapChange, deciding: Finalizer) -> None:
+        self._replica = replica
         self._pen = pen
         self._laps = laps
         self._deciding = deciding
@@ -46,65 +46,65 @@ class CatchUpSession:
 
     def status(self, *, asks: bool) -> Status:
         """Where this office stands."""
-        desk = self._desk
-        return Status(desk.chain.turn, desk.next_turn, self._pen.gave_up, desk.executed, asks)
+        replica = self._replica
+        return Status(replica.chain.turn, replica.next_turn, self._pen.gave_up, replica.executed, asks)
 
     def took_status(self, sender: OfficeId, message: Status) -> bool:
         """True when the sender stands where this office does and wants nothing: the rule in a quiet network."""
-        desk = self._desk
+        replica = self._replica
         if (
             message.asks
-            or message.committed != desk.executed
-            or message.turn != desk.chain.turn
-            or message.awaited != desk.next_turn
+            or message.committed != replica.executed
+            or message.turn != replica.chain.turn
+            or message.awaited != replica.next_turn
             or message.gave_up >= message.awaited
-            or sender not in desk.committee.membership
+            or sender not in replica.committee.membership
         ):
             return False
         self._claims.pop(sender, None)
-        desk.ready[sender] = desk.lap
+        replica.ready[sender] = replica.lap
         return True
 
     def on_status(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
         """STATUS: help whoever asks, and fetch from whoever is ahead."""
-        desk = self._desk
+        replica = self._replica
         if not all(map(is_number, (message.turn, message.awaited, message.gave_up, message.committed))):
-            desk.refuse(sender, message, refusals.MALFORMED, out)
+            replica.refuse(sender, message, refusals.MALFORMED, out)
             return
         self._laps.on_standing(sender, message)
         if message.asks:
-            if message.committed < desk.executed or message.turn < desk.chain.turn:
+            if message.committed < replica.executed or message.turn < replica.chain.turn:
                 out.append(Send(sender, self.status(asks=False)))
             self._laps.tell(sender, message.turn, out)
         if not self._is_ahead(message):
             self._claims.pop(sender, None)
             return
         self._claims[sender] = message
-        if self.asked is None and now - desk.progress_at >= timing.answer_wait_us(desk.settings):
+        if self.asked is None and now - replica.progress_at >= timing.answer_wait_us(replica.settings):
             self.fetch(sender, out)
         else:
             # Most likely what it knows is on its way here: look again when that has had time to arrive.
             self._watch(out)
 
     def _is_ahead(self, claim: Status) -> bool:
-        return claim.committed > self._desk.executed or claim.turn > self._desk.chain.turn
+        return claim.committed > self._replica.executed or claim.turn > self._replica.chain.turn
 
     # ---- fetching -------------------------------------------------------------------------------
 
     def missing(self, member: OfficeId, out: list[Effect]) -> None:
         """This office has something that is lacking here: ask it, unless the gap closes by itself."""
-        self._claims.setdefault(member, Status(self._desk.chain.turn + 1, 0, 0, 0, asks=False))
+        self._claims.setdefault(member, Status(self._replica.chain.turn + 1, 0, 0, 0, asks=False))
         self._watch(out)
 
     def _watch(self, out: list[Effect]) -> None:
         if not self._timer_runs:
             self._timer_runs = True
-            out.append(SetTimer(timing.CATCH_UP, timing.answer_wait_us(self._desk.settings)))
+            out.append(SetTimer(timing.CATCH_UP, timing.answer_wait_us(self._replica.settings)))
 
     def fetch(self, member: OfficeId, out: list[Effect]) -> None:
         """Ask this office for everything from here on."""
         self.asked = member
-        self._asked_from = self._desk.executed + 1
+        self._asked_from = self._replica.executed + 1
         self._early = {height: one for height, one in self._early.items() if height >= self._asked_from}
         out.append(Send(member, CatchUp(self._asked_from)))
         self._watch(out)
@@ -120,51 +120,51 @@ class CatchUpSession:
 
     def on_catch_up(self, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """A page of decisions; behind the last one, the blocks that are not final yet."""
-        desk = self._desk
+        replica = self._replica
         if not (is_number(message.first) and message.first >= 1):
-            desk.refuse(sender, message, refusals.MALFORMED, out)
+            replica.refuse(sender, message, refusals.MALFORMED, out)
             return
-        history = desk.seat.history
+        history = replica.seat.history
         for height, batch, proof in page(history, message.first):
             assert isinstance(proof, Built), proof
             out.append(Send(sender, Decided(height, batch, proof)))
         if message.first + PAGE > history.height:
-            out.extend(Send(sender, block) for block in desk.chain.blocks)
+            out.extend(Send(sender, block) for block in replica.chain.blocks)
 
     # ---- decisions of others --------------------------------------------------------------------
 
     def on_decided(self, sender: OfficeId, message: Decided, out: list[Effect]) -> None:
         """A decision with its proof. It is looked at in its turn, when it is known who sat at its height."""
-        desk = self._desk
-        if message.height <= desk.executed:
+        replica = self._replica
+        if message.height <= replica.executed:
             return
         if not self._asked_from <= message.height < self._asked_from + PAGE:
-            desk.refuse(sender, message, refusals.NOT_WANTED, out)
+            replica.refuse(sender, message, refusals.NOT_WANTED, out)
             return
         self._early[message.height] = message
 
     def carry_out(self, now: Micros, out: list[Effect]) -> None:
         """Commit the decisions that were fetched, each in its turn."""
-        desk = self._desk
-        while not self._deciding.under_way and not desk.halted:
-            message = self._early.pop(desk.executed + 1, None)
+        replica = self._replica
+        while not self._deciding.under_way and not replica.halted:
+            message = self._early.pop(replica.executed + 1, None)
             if message is None:
                 return
             refusal = self._refusal(message)
             if refusal:
-                desk.refuse(self.asked or desk.me, message, refusal, out)
+                replica.refuse(self.asked or replica.me, message, refusal, out)
                 return
-            if message.proof.headers[0].parent != desk.chain.root:
+            if message.proof.headers[0].parent != replica.chain.root:
                 # Never go on from a ledger that the others do not share.
-                desk.halt(OVERRULED, out)
+                replica.halt(OVERRULED, out)
                 return
             self._deciding.commit(now, message.batch, message.proof, out)
-            if self.asked is not None and desk.executed == self._asked_from + PAGE - 1:
+            if self.asked is not None and replica.executed == self._asked_from + PAGE - 1:
                 self.fetch(self.asked, out)
 
     def _refusal(self, message: Decided) -> str:
-        seat, batch = self._desk.seat, message.batch
-        membership = self._desk.committee.membership
+        seat, batch = self._replica.seat, message.batch
+        membership = self._replica.committee.membership
         if batch.proposer not in membership or not is_number(batch.proposed_at):
             return refusals.WRONG_DIGEST
         if not built_holds(message.proof, message.height, batch.digest, membership, seat.verifier):

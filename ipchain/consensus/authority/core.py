@@ -35,18 +35,26 @@ class AuthorityCore:
     """One office of the rotation. `_asked_at` is when it last asked what it may have missed."""
 
     __slots__ = (
-        "_asked_at", "_catch_up", "_deciding", "_desk", "_handlers", "_laps", "_pen", "_reported", "_signing",
+        "_asked_at",
+        "_catch_up",
+        "_deciding",
+        "_handlers",
+        "_laps",
+        "_pen",
+        "_replica",
+        "_reported",
+        "_signing",
         "_turn_timer_runs",
     )  # fmt: skip
 
     def __init__(self, seat: Seat, settings: AuthoritySettings) -> None:
-        self._desk = desk = Replica(seat, settings)
+        self._replica = replica = Replica(seat, settings)
         self._pen = SafetyRecord(seat.signer)
-        self._deciding = Finalizer(desk)
-        recover(desk, self._pen, self._deciding, seat.recovered)
-        self._laps = LapChange(desk, self._pen)
-        self._signing = BlockSigner(desk, self._pen, self._laps)
-        self._catch_up = CatchUpSession(desk, self._pen, self._laps, self._deciding)
+        self._deciding = Finalizer(replica)
+        recover(replica, self._pen, self._deciding, seat.recovered)
+        self._laps = LapChange(replica, self._pen)
+        self._signing = BlockSigner(replica, self._pen, self._laps)
+        self._catch_up = CatchUpSession(replica, self._pen, self._laps, self._deciding)
         self._turn_timer_runs = False
         self._asked_at: Micros | None = None
         self._reported: Header | None = None
@@ -62,11 +70,11 @@ class AuthorityCore:
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """The office is up, for the first time or again; again, it repeats its last word and asks what it missed."""
-        desk = self._desk
-        out: list[Effect] = [next_status(desk.settings.status_interval_us, desk.seat.dice)]
-        desk.progress_at = now
-        again = bool(desk.seat.recovered) or desk.executed > 0
-        desk.show_turn("restart" if again else "start", out)
+        replica = self._replica
+        out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
+        replica.progress_at = now
+        again = bool(replica.seat.recovered) or replica.executed > 0
+        replica.show_turn("restart" if again else "start", out)
         if again:
             self._laps.remember_own()
             self._laps.say_again(out)
@@ -78,24 +86,24 @@ class AuthorityCore:
 
     def request(self, now: Micros) -> Sequence[Effect]:
         """The mempool gained work, or the members changed."""
-        return NOTHING if self._desk.halted else self._settled(now, [])
+        return NOTHING if self._replica.halted else self._settled(now, [])
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """A message came."""
         if type(message) is Status and self._catch_up.took_status(sender, message):
             return NOTHING
-        desk = self._desk
-        if desk.halted:
+        replica = self._replica
+        if replica.halted:
             return NOTHING
         out: list[Effect] = []
         self._heed_members(now, out)
         handler = self._handlers.get(type(message))
         if handler is None:
-            desk.refuse(sender, message, refusals.UNKNOWN_KIND, out)
-        elif sender not in desk.committee.known or (
-            type(message) is GiveUp and sender not in desk.committee.membership
+            replica.refuse(sender, message, refusals.UNKNOWN_KIND, out)
+        elif sender not in replica.committee.known or (
+            type(message) is GiveUp and sender not in replica.committee.membership
         ):
-            desk.refuse(sender, message, refusals.STRANGER, out)
+            replica.refuse(sender, message, refusals.STRANGER, out)
         else:
             handler(now, sender, message, out)
         return self._settled(now, out)
@@ -106,10 +114,10 @@ class AuthorityCore:
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """A timer ran out."""
-        desk = self._desk
-        if desk.halted:
+        replica = self._replica
+        if replica.halted:
             return NOTHING
-        desk.heed_clock(now)
+        replica.heed_clock(now)
         out: list[Effect] = []
         if timer == BATCH:
             self._signing.pause.on_timer()
@@ -123,7 +131,7 @@ class AuthorityCore:
                 self._laps.watch(out)
         elif timer == STATUS:
             out.append(Broadcast(self._catch_up.status(asks=False)))
-            out.append(next_status(desk.settings.status_interval_us, desk.seat.dice))
+            out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(out)
         return self._settled(now, out)
@@ -131,13 +139,13 @@ class AuthorityCore:
     @property
     def status(self) -> CoreStatus:
         """What this office is doing now. A halted one follows nobody."""
-        desk = self._desk
-        if desk.halted:
-            return CoreStatus("halted", desk.next_turn, None, desk.executed)
+        replica = self._replica
+        if replica.halted:
+            return CoreStatus("halted", replica.next_turn, None, replica.executed)
         if self._laps.has_given_up:
-            return CoreStatus("waiting", desk.next_turn, None, desk.executed)
-        leader = desk.in_turn
-        return CoreStatus("leader" if leader == desk.me else "follower", desk.next_turn, leader, desk.executed)
+            return CoreStatus("waiting", replica.next_turn, None, replica.executed)
+        leader = replica.in_turn
+        return CoreStatus("leader" if leader == replica.me else "follower", replica.next_turn, leader, replica.executed)
 
     # ---- messages that need more than one part ---------------------------------------------------
 
@@ -159,32 +167,32 @@ class AuthorityCore:
     def _settled(self, now: Micros, out: list[Effect]) -> Sequence[Effect]:
         """Draw every consequence of what just changed."""
         self._heed_members(now, out)
-        desk = self._desk
-        desk.heed_clock(now)
+        replica = self._replica
+        replica.heed_clock(now)
         self._catch_up.carry_out(now, out)
-        if desk.halted:
+        if replica.halted:
             drop_effects_after_halt(out, TIMERS)
             return out
-        self._deciding.follow(now, desk.me, out)
+        self._deciding.follow(now, replica.me, out)
         if self._deciding.carry_out(now, out):
             self._laps.review(now, out)
-            while desk.is_member and self._signing.sign(now, out) and self._deciding.carry_out(now, out):
+            while replica.is_member and self._signing.sign(now, out) and self._deciding.carry_out(now, out):
                 pass  # an office that is alone needs nobody else to build on its blocks
         self._report_back(out)
-        if desk.wants_help_of is not None:
-            member, desk.wants_help_of = desk.wants_help_of, None
+        if replica.wants_help_of is not None:
+            member, replica.wants_help_of = replica.wants_help_of, None
             self._catch_up.missing(member, out)
         self._watch_progress(out)
         return out or NOTHING
 
     def _report_back(self, out: list[Effect]) -> None:
         """The others pass this office over: tell them that it is here; once in a lap if they doubt it."""
-        desk = self._desk
-        last = desk.chain.blocks[-1].header if desk.chain.blocks else desk.last
-        if last is None or desk.me not in last.away or last == self._reported or self._laps.has_given_up:
+        replica = self._replica
+        last = replica.chain.blocks[-1].header if replica.chain.blocks else replica.last
+        if last is None or replica.me not in last.away or last == self._reported or self._laps.has_given_up:
             return
         told = self._reported
-        if told is None or desk.is_trusted(desk.me) or lap_of(told.turn) < lap_of(last.turn):
+        if told is None or replica.is_trusted(replica.me) or lap_of(told.turn) < lap_of(last.turn):
             self._reported = last
             out.append(Broadcast(self._catch_up.status(asks=False)))
 
@@ -193,32 +201,32 @@ class AuthorityCore:
     @property
     def _something_waits(self) -> bool:
         """True while an entry, or a block with entries, is not final here. Otherwise silence is no fault."""
-        desk = self._desk
-        return desk.chain.loaded > 0 or desk.seat.pending.oldest_since() is not None
+        replica = self._replica
+        return replica.chain.loaded > 0 or replica.seat.pending.oldest_since() is not None
 
     @property
     def _patience_us(self) -> Micros:
         """How long to wait for progress. Most likely an office that was silent before is away: it gets a quarter."""
-        wait_us = timing.patience_us(self._desk.failures, self._desk.settings)
+        wait_us = timing.patience_us(self._replica.failures, self._replica.settings)
         return wait_us // 4 if self._laps.waits_for_a_silent_one else wait_us
 
     def _watch_progress(self, out: list[Effect]) -> None:
         """Let a timer run while something waits; it looks at moments only when it fires."""
-        desk = self._desk
-        if not self._turn_timer_runs and desk.is_member and self._something_waits and not self._laps.has_given_up:
+        replica = self._replica
+        if not self._turn_timer_runs and replica.is_member and self._something_waits and not self._laps.has_given_up:
             self._turn_timer_runs = True
             out.append(SetTimer(timing.TURN, self._patience_us // 2))
 
     def _look_at_progress(self, now: Micros, out: list[Effect]) -> None:
         """Look how long nothing went on, and act on it."""
-        desk = self._desk
+        replica = self._replica
         if self._laps.has_given_up or not self._something_waits:
             return
-        base = desk.progress_at
-        oldest = desk.seat.pending.oldest_since()
-        if desk.chain.loaded == 0 and oldest is not None:
+        base = replica.progress_at
+        oldest = replica.seat.pending.oldest_since()
+        if replica.chain.loaded == 0 and oldest is not None:
             # There may be a pause between two blocks with entries.
-            pause_ends = 0 if desk.loaded_at is None else desk.loaded_at + desk.settings.block_interval_us
+            pause_ends = 0 if replica.loaded_at is None else replica.loaded_at + replica.settings.block_interval_us
             base = max(base, min(oldest, now), min(pause_ends, now))
         wait_us = self._patience_us
         asked = self._asked_at is not None and base <= self._asked_at <= now

@@ -88,12 +88,12 @@ AUTHORITY: Final = Model(
     settings=AuthoritySettings,
     seat=AuthorityCore,
     certificate=Certificate(Built, built_holds, builders_of),
-    witnesses=lambda members: majority(members) - 1,
-    listener=AuthorityLearner,
-    listener_says=(CatchUp, Decided),
-    promises=(Kept,),  # the only block it signs in its turn, or no signature up to a turn any more
+    restart_quorum=lambda members: majority(members) - 1,
+    learner=AuthorityLearner,
+    learner_messages=(CatchUp, Decided),
+    safety_records=(Kept,),  # the only block it signs in its turn, or no signature up to a turn any more
     next_epoch=_next_epoch,
-    speech=SPEECH,
+    message_table=SPEECH,
     caution="A block is final when more than half of the offices have built on it, and then stays so as long as no "
     "office lies: one that signs two blocks in one turn can break the register.",
 )

@@ -18,36 +18,40 @@ from ipchain.consensus.core import Record
 from ipchain.errors import InvariantViolation
 
 
-def recover(desk: Replica, pen: SafetyRecord, deciding: Finalizer, records: Sequence[Record]) -> None:
+def recover(replica: Replica, pen: SafetyRecord, deciding: Finalizer, records: Sequence[Record]) -> None:
     """Bring a new desk to where its ledger, and these records in the order of writing, say it was."""
-    _stand_on_ledger(desk, deciding)
-    chain = desk.chain
+    _stand_on_ledger(replica, deciding)
+    chain = replica.chain
     for record in records:
         if not isinstance(record, Kept):
             raise InvariantViolation("authority.record-is-known", record=record)
         pen.recall(record)
         for block in record.blocks:
             header = block.header
-            if header.epoch == desk.committee.epoch and header.height > desk.executed and not chain.holds(header.name):
+            if (
+                header.epoch == replica.committee.epoch
+                and header.height > replica.executed
+                and not chain.holds(header.name)
+            ):
                 chain.add(block)
     branch = chain.better()
     if branch is not None:
         chain.follow(branch)
     # What it said among earlier members was about lower turns.
-    desk.lap = max(desk.lap, *map(lap_of, (chain.turn, pen.signed, pen.gave_up)))
+    replica.lap = max(replica.lap, *map(lap_of, (chain.turn, pen.signed, pen.gave_up)))
 
 
-def _stand_on_ledger(desk: Replica, deciding: Finalizer) -> None:
+def _stand_on_ledger(replica: Replica, deciding: Finalizer) -> None:
     """The last decided block is the root."""
-    if desk.executed == 0:
+    if replica.executed == 0:
         return
-    _batch, proof = desk.seat.history.decision(desk.executed)
+    _batch, proof = replica.seat.history.decision(replica.executed)
     if not isinstance(proof, Built):
-        raise InvariantViolation("authority.ledger-is-proven", height=desk.executed, proof=proof)
+        raise InvariantViolation("authority.ledger-is-proven", height=replica.executed, proof=proof)
     header = proof.headers[0]
-    roster = desk.seat.roster
-    if roster.epoch_at(desk.executed) != roster.epoch_at(desk.executed - 1):
+    roster = replica.seat.roster
+    if roster.epoch_at(replica.executed) != roster.epoch_at(replica.executed - 1):
         deciding.begin_epoch(header.name, header.turn)
     else:
-        desk.chain.begin(header.name, header.height, header.turn)
-        desk.last, desk.lap = header, lap_of(header.turn)
+        replica.chain.begin(header.name, header.height, header.turn)
+        replica.last, replica.lap = header, lap_of(header.turn)

@@ -125,14 +125,14 @@ HOTSTUFF: Final = Model(
     settings=HotStuffSettings,
     seat=HotStuffCore,
     certificate=Certificate(CommitProof, verify_commit_proof, _signers),
-    witnesses=lambda members: min(members - 1, weak_certificate(members)),
-    listener=HotStuffLearner,
-    listener_says=(CatchUp, Decided),
-    promises=(
+    restart_quorum=lambda members: min(members - 1, weak_certificate(members)),
+    learner=HotStuffLearner,
+    learner_messages=(CatchUp, Decided),
+    safety_records=(
         Accepted,  # the only node it votes for in its view
         GaveUp,  # no vote up to its view any more
     ),
     next_epoch=_next_epoch,
-    speech=SPEECH,
+    message_table=SPEECH,
     caution="HotStuff holds while fewer than a third of the offices lie or fail; beyond that it may stop or break.",
 )

@@ -52,11 +52,11 @@ HUB: Final = Model(
     seat=take_seat,
     certificate=Certificate(Seal, seal_holds, sealed_by),
     # Every decision is told to everybody, so whoever answers has heard of them.
-    witnesses=lambda members: min(1, members - 1),
-    listener=listen,
-    listener_says=(Missed, Ordered),
-    promises=(GivenAway,),  # a height is given away once
-    speech=SPEECH,
+    restart_quorum=lambda members: min(1, members - 1),
+    learner=listen,
+    learner_messages=(Missed, Ordered),
+    safety_records=(GivenAway,),  # a height is given away once
+    message_table=SPEECH,
     caution="Everything rests on the hub: while it is down nothing is decided, while it is cut off it decides alone, "
     "and if it lies nobody can stop it.",
 )

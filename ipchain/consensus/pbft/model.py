@@ -124,10 +124,10 @@ PBFT: Final = Model(
     settings=PbftSettings,
     seat=PbftCore,
     certificate=Certificate(CommitCertificate, proves_decision, _signers),
-    witnesses=lambda members: min(members - 1, weak_certificate(members)),
-    listener=PbftLearner,
-    listener_says=(CatchUp, Decided),
-    promises=(
+    restart_quorum=lambda members: min(members - 1, weak_certificate(members)),
+    learner=PbftLearner,
+    learner_messages=(CatchUp, Decided),
+    safety_records=(
         Accepted,  # the only proposal for its view and sequence
         BodyKept,  # a PREPARE for a carried proposal rests on it
         Prepared,  # a COMMIT rests on it
@@ -137,6 +137,6 @@ PBFT: Final = Model(
     ),
     next_epoch=next_epoch,
     confirms=True,
-    speech=SPEECH,
+    message_table=SPEECH,
     caution="PBFT holds while fewer than a third of the offices lie or fail; beyond that it may stop or break.",
 )

@@ -135,16 +135,16 @@ TENDERMINT: Final = Model(
     settings=TendermintSettings,
     seat=TendermintCore,
     certificate=Certificate(CommitCertificate, verify_decision, _signers),
-    witnesses=lambda members: min(members - 1, weak_certificate(members)),
-    listener=TendermintLearner,
-    listener_says=(CatchUp, Decided),
-    promises=(
+    restart_quorum=lambda members: min(members - 1, weak_certificate(members)),
+    learner=TendermintLearner,
+    learner_messages=(CatchUp, Decided),
+    safety_records=(
         Proposed,  # the only proposal for its height and round
         Prevoted,  # the only prevote for its height and round
         Abstained,  # the only precommit for its height and round
         Locked,  # the same for a value, with the lock that later votes heed
     ),
     next_epoch=_next_epoch,
-    speech=SPEECH,
+    message_table=SPEECH,
     caution="Tendermint holds while less than a third of the votes lie or fail; beyond that it may stop or break.",
 )

@@ -211,7 +211,7 @@ def _healed(scenario: Scenario, model: ModelName, scene: Scene, speaker: OfficeI
     others = tuple(office for office in scene.offices if office not in spared)
     if model == "hub":
         # It goes on alone; but after a crash it speaks only once somebody has told it what was heard from it before.
-        most = len(scene.offices) - 1 - MODELS[model].witnesses(len(scene.offices))
+        most = len(scene.offices) - 1 - MODELS[model].restart_quorum(len(scene.offices))
     else:
         most = may_be_away(tuned, model, least_members(scenario))
     away = tuple(sorted(chance.sample(others, chance.between(0, min(most, len(others))))))

@@ -54,7 +54,7 @@ class Links:
         """Messages under way on lanes that are not open never arrive."""
         network = self.network
         for sender, receiver, message in self._agenda.take_out(lambda one: not network.lane(one[0], one[1]).is_open):
-            self._trace.leave_message(now, Lost(sender, receiver, type(message).__name__, "partition"))
+            self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "partition"))
 
     def _post(
         self,
@@ -65,7 +65,7 @@ class Links:
         message: Message,
         size: int,
     ) -> None:
-        self._trace.leave_message(now, Sent(sender, type(message).__name__, size, tuple(receivers), arrivals))
+        self._trace.record_message(now, Sent(sender, type(message).__name__, size, tuple(receivers), arrivals))
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             if arrival != NEVER:
                 self._agenda.put(arrival, (sender, receiver, message))

@@ -70,13 +70,17 @@ class LiveOffice:
         """Inputs that have piled up."""
         return len(self._port.heard) + len(self._filed) + (0 if self._host is None else self._host.waiting)
 
-    def open(self, desk: OfficeConfig, recorder: Recorder | None = None) -> Office:
+    def open(self, office_config: OfficeConfig, recorder: Recorder | None = None) -> Office:
         """A new life begins, and is written down by `recorder`; `start` lets it take its first breath."""
         if recorder is not None:
-            ring, seat_ring = (one and one.watched(recorder.signer) for one in (desk.ring, desk.seat_ring))
-            signer, verifier = recorder.signer(desk.signer), recorder.verifier(desk.verifier)
-            desk = replace(desk, signer=signer, verifier=verifier, ring=ring, seat_ring=seat_ring)
-        office = Office(desk)
+            ring, consensus_ring = (
+                one and one.watched(recorder.signer) for one in (office_config.ring, office_config.consensus_ring)
+            )
+            signer, verifier = recorder.signer(office_config.signer), recorder.verifier(office_config.verifier)
+            office_config = replace(
+                office_config, signer=signer, verifier=verifier, ring=ring, consensus_ring=consensus_ring
+            )
+        office = Office(office_config)
         self._port = MemoryPort(self.office_id, self._lines)
         self._host = AsyncOfficeHost(
             office,

@@ -34,9 +34,9 @@ class StagedLive:
         self._world = world
         self.scenario: Final[Scenario] = world.scenario
 
-    def leave(self, now: Micros, event: Event) -> None:
+    def record(self, now: Micros, event: Event) -> None:
         """Leave an event in the trace."""
-        self._world.leave(now, event)
+        self._world.record(now, event)
 
     def at(self, moment: Micros, action: Action) -> None:
         """Do this then, after what was planned for the same moment before."""

@@ -95,7 +95,7 @@ class InProcessWorld:
         self.trace = Trace(shown, listeners=listeners, keep_messages=keep_messages)
         self._network = wires.at_work(scenario.seed)
         self.confidants = confidants_of_a_run(scenario.name, self._offices)
-        self._desks = office_configs(scenario, signers, self.verifier, None)
+        self._configs = office_configs(scenario, signers, self.verifier, None)
         self._timeliness = LatenessMeter(allowed_us(wires.lanes()))
         self._speed = speed
         self._new_loop = new_loop
@@ -137,7 +137,7 @@ class InProcessWorld:
         self._over: asyncio.Future[str] = loop.create_future()
         self._has_begun.set()
         loop.set_exception_handler(lambda _loop, context: self._fail(context.get("exception")))
-        self.leave(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
+        self.record(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
         self.agenda = RunSchedule(self._deliver, self._timeliness)
         end_in_time(scenario, self.agenda, self._timeliness, self._end)
         look_now_and_then(scenario, self.agenda, progress, self._end)
@@ -152,7 +152,7 @@ class InProcessWorld:
                 self.lines,
                 MemoryWriter(clock, scenario.network.disk_us),
                 clock,
-                leave=self.leave,
+                leave=self.record,
                 failed=self._fail,
                 rang=self._timeliness.note,
             )
@@ -177,12 +177,12 @@ class InProcessWorld:
             OfficeAtEnd(seat.office_id, seat.office, seat.keeper.durable, self.confidants[seat.office_id])
             for seat in self.seats.values()
         ]
-        record_end_state(end, self.legal_date(end), standings, self.scenario.steps, self.leave)
+        record_end_state(end, self.legal_date(end), standings, self.scenario.steps, self.record)
         for seat in self.seats.values():
             seat.crash()
         for recorder in self._recorders.values():
             recorder.close()
-        self.leave(end, RunEnded(why))
+        self.record(end, RunEnded(why))
 
     def _end(self, why: str) -> None:
         if not self._over.done():
@@ -204,17 +204,17 @@ class InProcessWorld:
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
         """The event keys of an office; only where the scenario changes keys."""
-        return self._desks[office].changing_ring(role)
+        return self._configs[office].changing_ring(role)
 
     def legal_date(self, now: Micros) -> date:
         """The calendar date everywhere at this moment."""
         return self.clients.legal_date(now)
 
-    def leave(self, now: Micros, event: Event) -> None:
+    def record(self, now: Micros, event: Event) -> None:
         """Into the trace, which stands in the order of its moments."""
         invariant(now >= self._last, "live.events-in-order", now=now, last=self._last, event=event)
         self._last = now
-        self.trace.leave(now, event)
+        self.trace.record(now, event)
 
     # ---- offices ---------------------------------------------------------------------------------
 
@@ -222,9 +222,9 @@ class InProcessWorld:
         """The office starts, from whatever its disk holds."""
         seat = self.seats[office_id]
         seat.life += 1
-        desk = config_at_start(self._desks[office_id], self.scenario.seed, seat.life, seat.keeper.durable)
-        office = seat.open(desk, self._recorder(office_id, seat.life, desk.records))
-        self.leave(now, OfficeStarted(office_id, office.height, office.head.hex(), seat.life > 1))
+        office_config = config_at_start(self._configs[office_id], self.scenario.seed, seat.life, seat.keeper.durable)
+        office = seat.open(office_config, self._recorder(office_id, seat.life, office_config.records))
+        self.record(now, OfficeStarted(office_id, office.height, office.head.hex(), seat.life > 1))
         seat.start()
 
     def _recorder(self, office_id: OfficeId, life: int, records: Sequence[Record]) -> Recorder | None:
@@ -240,7 +240,7 @@ class InProcessWorld:
         """The process stops: memory and unsynced records are gone, the disk stays."""
         seat = self.seats[office_id]
         if seat.office is not None:
-            self.leave(now, OfficeStopped(office_id, seat.crash()))
+            self.record(now, OfficeStopped(office_id, seat.crash()))
 
     def fill_disk(self, office_id: OfficeId) -> None:
         """The next record finds no room, and stops the office."""
@@ -249,15 +249,15 @@ class InProcessWorld:
     def pause(self, now: Micros, office_id: OfficeId) -> None:
         """The office freezes and keeps its memory."""
         self.seats[office_id].freeze()
-        self.leave(now, OfficePaused(office_id))
+        self.record(now, OfficePaused(office_id))
 
     def resume(self, now: Micros, office_id: OfficeId) -> None:
         """The office goes on with what waited."""
         seat = self.seats[office_id]
-        self.leave(now, OfficeResumed(office_id, seat.waiting))
+        self.record(now, OfficeResumed(office_id, seat.waiting))
         seat.thaw(now)
 
     def _deliver(self, now: Micros, parcel: Parcel) -> None:
         sender, receiver, message = parcel
         if not self.seats[receiver].hear(sender, message):
-            self.trace.leave_message(now, Lost(sender, receiver, type(message).__name__, "stopped"))
+            self.trace.record_message(now, Lost(sender, receiver, type(message).__name__, "stopped"))

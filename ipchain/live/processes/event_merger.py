@@ -52,6 +52,6 @@ class EventMerger:
             at, _, event = heappop(self._waiting)
             self._settled = max(self._settled, at)
             if isinstance(event, Sent | Lost):
-                self._trace.leave_message(self._settled, event)
+                self._trace.record_message(self._settled, event)
             else:
-                self._trace.leave(self._settled, event)
+                self._trace.record(self._settled, event)

@@ -47,7 +47,7 @@ class OfficeProcess:
         """Let it go on."""
         self._signal(signal.SIGCONT)
 
-    def let_write(self, *, may: bool) -> None:
+    def allow_writes(self, *, may: bool) -> None:
         """Whether the system lets it write to files. Raises ComputerError where the system cannot forbid that."""
         if not hasattr(resource, "prlimit"):
             raise ComputerError("a full disk can be played with processes on Linux only; leave out --transport mqtt")
@@ -73,7 +73,7 @@ class ForkClient:
         self._alive: dict[int, OfficeProcess] = {}
         self.ready: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
-    async def beget(self, birth: SpawnRequest) -> OfficeProcess:
+    async def spawn(self, birth: SpawnRequest) -> OfficeProcess:
         """A process for an office that has none."""
         born: asyncio.Future[OfficeProcess] = asyncio.get_running_loop().create_future()
         self._born[birth.office] = born

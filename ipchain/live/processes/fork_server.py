@@ -65,7 +65,7 @@ class ForkServer:
         )
         self._alive: set[int] = set()
 
-    def beget(self, birth: SpawnRequest) -> None:
+    def spawn(self, birth: SpawnRequest) -> None:
         """One more process. Its end is told after its beginning, however early it comes."""
         signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGCHLD})
         pid = os.fork()
@@ -75,7 +75,7 @@ class ForkServer:
         _tell("born", birth.office, pid)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
 
-    def bury(self, *_: object) -> None:
+    def reap(self, *_: object) -> None:
         """Tell of those that ended. A signal may interrupt the handling of the one before: then both look."""
         while self._alive:
             try:
@@ -110,7 +110,7 @@ class ForkServer:
         os.dup2(nothing, 0)
         os.dup2(log, 1)
         os.dup2(log, 2)
-        berth = NodeConfig(
+        config = NodeConfig(
             consortium=self._consortium,
             scenario=self._scenario,
             signer=self._signers[office],
@@ -135,13 +135,13 @@ class ForkServer:
             self._tell_untold(office, birth.told)
         identity = StoreIdentity(household.network, office, b"the key of a run")
         with configure_process():
-            asyncio.run(run_node(berth, identity, Log(office, write), lambda _: None, is_new=birth.told is None))
+            asyncio.run(run_node(config, identity, Log(office, write), lambda _: None, is_new=birth.told is None))
         return 0
 
     def _tell_untold(self, office: OfficeId, told: Height) -> None:
-        desk = office_configs(self._scenario, self._signers, self._verifier, None)[office]
+        office_config = office_configs(self._scenario, self._signers, self._verifier, None)[office]
         blocks = blocks_of(records_in(self._household.data_of(office)))
-        events = replayed_events(desk, blocks, told)
+        events = replayed_events(office_config, blocks, told)
         self._household.untold_of(office).write_bytes(msgpack.encode([packed(event) for event in events]))
 
 
@@ -167,14 +167,14 @@ def _tell(word: str, *facts: str | int) -> None:
 def main(orders: IO[bytes]) -> None:
     """Heed orders until there are no more."""
     nursery = ForkServer(json.decode(orders.readline(), type=RunLayout))
-    signal.signal(signal.SIGCHLD, nursery.bury)
+    signal.signal(signal.SIGCHLD, nursery.reap)
     # What is loaded stays shared with every fork: the collector must not write on it.
     gc.collect()
     gc.freeze()
     _tell("ready")
     try:
         for order in orders:
-            nursery.beget(json.decode(order, type=SpawnRequest))
+            nursery.spawn(json.decode(order, type=SpawnRequest))
     finally:
         nursery.close()
 

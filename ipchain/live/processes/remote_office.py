@@ -109,7 +109,7 @@ class RemoteOffice:
         birth = SpawnRequest(self.office, LOOPBACK, port)
         while not self._is_over:
             (self.data / WINDOW).unlink(missing_ok=True)  # the one before did not live to do it
-            self._process = process = await self._begetter.beget(birth)
+            self._process = process = await self._begetter.spawn(birth)
             process.ended.add_done_callback(partial(self._ended, process))
             while not (process.ended.done() or (self.data / WINDOW).exists()):  # noqa: ASYNC110 - done by another process
                 await asyncio.sleep(_ASK_AGAIN_S)
@@ -188,13 +188,13 @@ class RemoteOffice:
         """Let it write nothing more. It ends by itself at its next record, as on a disk that is full."""
         self._is_full = True
         if self._process is not None and self.status is not None:
-            self._process.let_write(may=False)
+            self._process.allow_writes(may=False)
 
     def make_room(self) -> None:
         """Let it write again."""
         self._is_full = False
         if self._process is not None:
-            self._process.let_write(may=True)
+            self._process.allow_writes(may=True)
 
     async def set_clock(self, errors: Sequence[ClockError]) -> None:
         """Let it read the time off a clock with these errors, now and after a crash."""

@@ -37,7 +37,7 @@ class StagedProcesses:
         self._world = world
         self.scenario: Final[Scenario] = world.scenario
 
-    def leave(self, now: Micros, event: Event) -> None:
+    def record(self, now: Micros, event: Event) -> None:
         """Leave an event in the trace."""
         self._world.gathering.take(now, event)
 
@@ -132,12 +132,12 @@ class StagedProcesses:
     def pause(self, now: Micros, office: OfficeId) -> None:
         """Freeze its process."""
         self._world.posts[office].freeze()
-        self.leave(now, OfficePaused(office))
+        self.record(now, OfficePaused(office))
 
     def resume(self, now: Micros, office: OfficeId) -> None:
         """Let its process go on."""
         # What waits for it lies in the buffers of the system, uncounted.
-        self.leave(now, OfficeResumed(office, 0))
+        self.record(now, OfficeResumed(office, 0))
         self._world.posts[office].thaw()
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:

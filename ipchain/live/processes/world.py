@@ -141,7 +141,7 @@ class ProcessWorld:
                 await self._close()
         except asyncio.CancelledError:
             why = "interrupted"  # before it began, or once more while it ended
-        self.trace.leave(self.gathering.close(), RunEnded(why))
+        self.trace.record(self.gathering.close(), RunEnded(why))
 
     async def _assemble(self, ends: AsyncExitStack) -> None:
         """Broker, lines and offices; returns when all of them hear one another."""

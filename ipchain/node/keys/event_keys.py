@@ -46,19 +46,19 @@ _PACKED: Final = tuple[str, tuple[tuple[OfficeId, str, bytes], ...], tuple[tuple
 class EventKeys:
     """With which keys all offices began, what consortium files changed since, and the keys that this office holds.
 
-    `ring` has its event keys, `seat_ring` those of its votes. `entered` is the newest of these that came by the
+    `ring` has its event keys, `consensus_ring` those of its votes. `entered` is the newest of these that came by the
     recovery key, on the ledger though perhaps not yet on the office's own copy; empty where nobody noted one.
     """
 
     began: KeyHistory
     renewals: tuple[Renewal, ...]
     ring: KeyRing
-    seat_ring: KeyRing
+    consensus_ring: KeyRing
     entered: bytes = b""
 
     def ring_of(self, role: KeyRole) -> KeyRing:
         """The ring for one of the two."""
-        return self.seat_ring if role is KeyRole.CONSENSUS else self.ring
+        return self.consensus_ring if role is KeyRole.CONSENSUS else self.ring
 
 
 def packed(keys: EventKeys) -> bytes:

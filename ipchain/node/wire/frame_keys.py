@@ -41,7 +41,7 @@ class FrameSigner:
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """The office's signature under a frame."""
-        awaited = self._ring.hand(self._entered)
+        awaited = self._ring.signer_for(self._entered)
         if awaited is not None:
             signature = awaited.sign(purpose, statement)
             if not _is_distrusted(self._keys, self.office, purpose, statement, signature):

@@ -161,8 +161,8 @@ def test_offices_that_doubt_different_ones_do_not_sign_in_turns_for_ever():
     for office in made.offices:
         made.ring(office, "status")
     made.deliver()
-    made.places["AA"].core._desk.let_down = {"AB": (2, 99), "AC": (2, 99)}
-    made.places["AD"].core._desk.let_down = {"AE": (2, 99)}
+    made.places["AA"].core._replica.let_down = {"AB": (2, 99), "AC": (2, 99)}
+    made.places["AD"].core._replica.let_down = {"AE": (2, 99)}
     made.file()
     made.deliver()
 
@@ -178,7 +178,7 @@ def test_who_is_doubted_says_once_in_a_lap_that_it_is_there():
         made.ring(office, "status")
     made.deliver()
     for office in made.offices:
-        made.places[office].core._desk.let_down = {"AE": (2, 99)}
+        made.places[office].core._replica.let_down = {"AE": (2, 99)}
     said = []
     for _ in range(4):
         made.file()
@@ -223,7 +223,7 @@ def test_a_block_of_the_smaller_side_dies_and_its_entries_are_signed_again():
     made.pass_time(20 * SECOND, without("AA"))
     assert made.heights()[0] == 0
     assert made.heights()[1] >= 1
-    dead = made.places["AA"].core._desk.chain.head
+    dead = made.places["AA"].core._replica.chain.head
     made.pass_time(20 * SECOND)
     assert made.ledger("AA") == made.ledger("AB")
     assert len(made.entries("AA")) == 1
@@ -505,7 +505,7 @@ def test_an_office_whose_ledger_the_others_do_not_share_stops():
 
 def header(made, height, turn, signer, batch, *, parent, epoch=0, away=()):
     """A header as this office would sign it."""
-    root = made.places["AA"].core._desk.chain.root
+    root = made.places["AA"].core._replica.chain.root
     about = (epoch, height, turn, parent.name if parent else root, batch.digest, away)
     statement = sign_statement(committee_name(made.roster.at(0)), *about)
     return Header(*about, signer, made.notary.signer(signer).sign(PURPOSE, statement))
@@ -539,7 +539,7 @@ def test_a_block_that_is_not_to_be_taken_in_is_refused_with_its_reason(reason):
     made.give("AC", "AB", bad_blocks(made)[reason])
 
     assert made.reasons() == [reason]
-    assert made.places["AC"].core._desk.chain.turn == 0
+    assert made.places["AC"].core._replica.chain.turn == 0
 
 
 def test_blocks_that_hang_in_the_air_are_kept_in_a_bounded_number():
@@ -550,7 +550,7 @@ def test_blocks_that_hang_in_the_air_are_kept_in_a_bounded_number():
         parent = header(made, turn, turn, "AA", batch, parent=parent)
         made.give("AC", "AA", Signed(parent, batch))
 
-    chain = made.places["AC"].core._desk.chain
+    chain = made.places["AC"].core._replica.chain
     assert len(chain) == MOST_STRAY
     assert chain.in_turn(2) is None
     assert chain.in_turn(MOST_STRAY + 9) is not None

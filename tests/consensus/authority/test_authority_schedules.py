@@ -22,7 +22,7 @@ def test_an_office_that_opens_a_lap_on_its_own_chain_alone_is_found_out(monkeypa
 
     def may_open(self, turn):
         heard = [said for said in self._said.values() if said.turn >= turn - 1]
-        return not self.was_given_up(turn) or len(heard) >= self._desk.committee.majority
+        return not self.was_given_up(turn) or len(heard) >= self._replica.committee.majority
 
     monkeypatch.setattr(LapChange, "may_open", may_open)
     assert not all(ledgers_agree(play(seed, 3)) for seed in range(WITHIN))
