@@ -1,11 +1,8 @@
-"""Whether the broker passes on what this office says: it says something to itself and listens.
+"""Self-echo: checks that the broker forwards this office's messages.
 
-A broker tells nobody that a topic is forbidden, it drops what is said there (measured with Mosquitto: no error for a
-publish or a subscription that its list forbids). So after each connection an office says a signed nothing under each of
-its two kinds of topics, and from time to time again. The same words tell an older process with this office's key that
-a newer one is there.
-
-Not here: what a newer process means for an older one (`port`).
+Mosquitto reports no error for a publish or subscription that its ACL forbids. So after connecting, an office sends
+itself an empty signed frame on both kinds of topic, and repeats it periodically on the direct one. The same frame tells
+an older process with this office's key that a newer one runs.
 """
 
 import asyncio
@@ -23,56 +20,52 @@ from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.node_messages import Aside
 from ipchain.node.wire.sealing import Sealer
 
-# What a port tells the process it belongs to.
-#
-# Not here: what is done about it (`runtime.node`).
-
 
 class PortOwner(Protocol):
-    """All of it is called on the port's loop, and none may wait."""
+    """The node as its port sees it. The port calls these methods on its loop; they must not block."""
 
     def wake(self) -> None:
-        """Something waits to be heard."""
+        """The inbox has a message."""
         ...
 
     def current_view(self) -> int:
-        """The round in which the office's core is; votes far beyond it are refused."""
+        """The core's current round; votes far beyond it are refused."""
         ...
 
     def records(self) -> int:
-        """How many records of the office are durable now, as `wire.recall.counted`; 0 in quarantine."""
+        """The number of durable records, as `wire.last_heard.counted` gives it; 0 in quarantine."""
         ...
 
     def spoke(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
-        """A message was sealed and is on its way."""
+        """A message was signed and queued."""
         ...
 
     def heard(self, envelope: Envelope) -> None:
-        """A message was opened; it waits, unless it is one between ports."""
+        """A message was received and verified."""
         ...
 
     def aside(self, peer: OfficeId, message: Aside) -> None:
-        """A word from a colleague's process that is not for the core; a `Recall` has been answered."""
+        """Handle a peer's message that is for the node, not the core. The port has already answered a `Recall`."""
         ...
 
     def note(self, reason: str, /, **facts: str | int) -> None:
-        """Something for the log: a code, and what belongs to it."""
+        """Log a reason code with its facts."""
         ...
 
 
 AGAIN_AFTER_S: Final = 10
-"""So long between two words to itself."""
+"""Between two echoes."""
 
-PATIENCE_S: Final = 1
-"""For one word; then it is said again."""
+TIMEOUT_S: Final = 1
+"""For one echo, before the next is sent."""
 
 WORRIED_AFTER: Final = 3
 HOPELESS_AFTER: Final = 30
-"""Words in vain. Counted, not timed: a process that was frozen has not listened meanwhile."""
+"""Unanswered echoes. Counted, not timed, because a suspended process receives nothing."""
 
 
 class NotAuthorised(ComputerError):
-    """The broker drops what this office says under a topic."""
+    """The broker drops this office's messages on a topic."""
 
     def __init__(self, topic: str) -> None:
         super().__init__(
@@ -83,59 +76,59 @@ class NotAuthorised(ComputerError):
 
 
 class Echo:
-    """One office's ear for itself. `round_us` is how long the last word took to come back."""
+    """Sends and recognises one office's echoes. `round_us` is the latest round-trip time."""
 
-    __slots__ = ("_attendant", "_awaited", "_came_back", "_sealer", "_topics", "_was_heard", "round_us")
+    __slots__ = ("_awaited", "_came_back", "_owner", "_sealer", "_topics", "_working", "round_us")
 
-    def __init__(self, topics: Topics, own: str, sealer: Sealer, attendant: PortOwner) -> None:
+    def __init__(self, topics: Topics, own: str, sealer: Sealer, owner: PortOwner) -> None:
         self._topics = (topics.to_all, own)
         self._sealer = sealer
-        self._attendant = attendant
+        self._owner = owner
         self._awaited: dict[bytes, tuple[str, int]] = {}
-        """Words that did not come back yet: under which topic, and when each was said."""
+        """Outstanding echoes, with topic and send time."""
         self._came_back = asyncio.Event()
-        self._was_heard: set[str] = set()
+        self._working: set[str] = set()
         self.round_us: Micros = 0
 
-    def is_it(self, frame: bytes) -> bool:
-        """True for a word that is awaited. A late one counts too: an office that has much to do hears slowly."""
-        said = self._awaited.get(frame)
-        if said is None:
+    def matches(self, frame: bytes) -> bool:
+        """Whether the frame is an outstanding echo. Late ones count, because a busy office reads slowly."""
+        sent = self._awaited.get(frame)
+        if sent is None:
             return False
-        topic, said_ns = said
-        self.round_us = (time.monotonic_ns() - said_ns) // 1000
-        self._was_heard.add(topic)
+        topic, sent_ns = sent
+        self.round_us = (time.monotonic_ns() - sent_ns) // 1000
+        self._working.add(topic)
         self._awaited = {one: other for one, other in self._awaited.items() if other[0] != topic}
         self._came_back.set()
         return True
 
     async def listen(self, client: Client) -> None:
-        """As long as the connection lasts. Raises NotAuthorised when a topic was never open to this office."""
+        """Send echoes while the connection lasts. Raises NotAuthorised if a topic has never worked."""
         to_all, own = self._topics
-        self._awaited.clear()  # what was said on an earlier connection is gone with it
-        # Only for this once: otherwise everything it says to all would come back.
+        self._awaited.clear()  # echoes of an earlier connection are lost
+        # Subscribe only for this check, or every own broadcast would come back.
         await client.subscribe(to_all)
-        await self._say(client, to_all)
+        await self._send(client, to_all)
         await client.unsubscribe(to_all)
         while True:
-            await self._say(client, own)
+            await self._send(client, own)
             await asyncio.sleep(AGAIN_AFTER_S)
 
-    async def _say(self, client: Client, topic: str) -> None:
-        in_vain = 0
-        while not await self._is_heard(client, topic):
-            in_vain += 1
-            if in_vain == WORRIED_AFTER:
-                self._attendant.note("not-authorised", topic=topic)
-            if in_vain >= HOPELESS_AFTER and topic not in self._was_heard:
+    async def _send(self, client: Client, topic: str) -> None:
+        unanswered = 0
+        while not await self._is_echoed(client, topic):
+            unanswered += 1
+            if unanswered == WORRIED_AFTER:
+                self._owner.note("not-authorised", topic=topic)
+            if unanswered >= HOPELESS_AFTER and topic not in self._working:
                 raise NotAuthorised(topic)
 
-    async def _is_heard(self, client: Client, topic: str) -> bool:
+    async def _is_echoed(self, client: Client, topic: str) -> bool:
         self._came_back.clear()
-        word = self._sealer.seal_to_self()
-        self._awaited[word] = topic, time.monotonic_ns()
-        await client.publish(topic, word)
+        frame = self._sealer.seal_to_self()
+        self._awaited[frame] = topic, time.monotonic_ns()
+        await client.publish(topic, frame)
         with suppress(TimeoutError):
-            async with asyncio.timeout(PATIENCE_S):
+            async with asyncio.timeout(TIMEOUT_S):
                 await self._came_back.wait()
         return self._came_back.is_set()
