@@ -15,7 +15,7 @@ from ipchain.encoding import digest, encode
 from ipchain.identity.keys import Signer
 from ipchain.ledger.block import Batch
 from ipchain.names import Micros, OfficeId
-from ipchain.office.equivocation_detector import among_now
+from ipchain.office.equivocation_detector import current_members
 from ipchain.office.office import Office
 from ipchain.random_streams import RandomStream
 
@@ -67,7 +67,7 @@ class AttackContext:
     @property
     def among(self) -> MembersRef:
         """Who agrees on the next block."""
-        return among_now(self.settings, self.honest)
+        return current_members(self.settings, self.honest)
 
     def word(self, message: Message) -> MessageKind:
         """What is known of this kind of message."""

@@ -13,7 +13,7 @@ from typing import Final
 from ipchain.checkers.title import POSITION_SHIFT, TAKES_EFFECT, asked_for
 from ipchain.checkers.verdict import CheckCount, Record
 from ipchain.names import Micros, OfficeId
-from ipchain.office.state import BESIDE_RIGHTS
+from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.rights.actions import Assign
 from ipchain.rights.law import TABLES, OfficeLaw, laws_of
 from ipchain.rights.legal_profile import Kind, LegalProfile, OppositionMode
@@ -88,7 +88,7 @@ class LifeCycleRespected:
                 after=event.status_after,
                 at=now,
             )
-        if shown is None and event.verb not in BESIDE_RIGHTS:
+        if shown is None and event.verb not in NON_RIGHT_VERBS:
             self._states[event.right, event.signer] = event.status_after
 
     def close(self, end: Micros) -> None:
@@ -97,7 +97,7 @@ class LifeCycleRespected:
     def _first_seen(self, event: EntryExecuted) -> str:
         """Which sentence the entry deserves; empty when the table allows it."""
         before, after = event.status_before, event.status_after
-        if event.verb in BESIDE_RIGHTS:
+        if event.verb in NON_RIGHT_VERBS:
             # A motion has no life cycle, and may be called like a right; nor has a key.
             return "life-cycle.no-table" if before or after else ""
         cycle = self._cycles.get((event.signer, event.kind))

@@ -15,7 +15,7 @@ from ipchain.checkers.verdict import CheckCount, Record
 from ipchain.errors import EncodingError
 from ipchain.ledger.transaction import transaction_of
 from ipchain.names import Micros
-from ipchain.office.state import BESIDE_RIGHTS
+from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.rights.actions import Action, Assign, Register, decode_action
 from ipchain.trace import EntryExecuted, Event
 
@@ -80,7 +80,7 @@ class OneOwner:
     def _first_seen(self, now: Micros, event: EntryExecuted) -> None:
         """The ledger grew by this entry: follow the title."""
         right, owners = event.right, event.owners
-        if event.verb in BESIDE_RIGHTS and not owners:
+        if event.verb in NON_RIGHT_VERBS and not owners:
             return  # A motion has no owner, and may be called like a right.
         known = self._owners.get(right)
         if known == owners and event.verb not in _MOVES_TITLE:

@@ -84,8 +84,8 @@ def run(
     # Before the keys: a passphrase takes a second for each of them, and many on a busy computer.
     log.note("starting", folder=str(data or home / "data"))
     hand = open_hand(keys or home / "keys", file, me, secret, test_keys=test_keys)
-    confidant = open_confidant(keys or home / "keys", file, me, secret, test_keys=test_keys)
-    if not confidant.reads:
+    cipher = open_confidant(keys or home / "keys", file, me, secret, test_keys=test_keys)
+    if not cipher.reads:
         log.note("no-reading-key")
     config = NodeConfig(
         consortium=file.wire(),
@@ -94,7 +94,7 @@ def run(
         verifier=file.verifier(),
         folder=data or home / "data",
         broker=BrokerLogin(address, Credentials(credentials or home / "credentials") if address.secured else None),
-        confidant=confidant,
+        cipher=cipher,
         waits=wait,
         status_port=status_port,
         recordings=record,

@@ -157,7 +157,7 @@ class IdealCiphers:
         self._offices = frozenset(offices)
         self._held: dict[tuple[bytes, Contents], Opening] = {}
 
-    def confidant(self, office: OfficeId) -> "IdealCipher":
+    def cipher(self, office: OfficeId) -> "IdealCipher":
         """The only one who seals and opens for this office."""
         return IdealCipher(office, self._offices, RandomStream(self._seed, f"contents:{office}"), self._held)
 
@@ -165,18 +165,18 @@ class IdealCiphers:
 class IdealCipher:
     """A `contents.Confidant`, made by a vault."""
 
-    __slots__ = ("_chance", "_held", "office", "readers")
+    __slots__ = ("_held", "_random", "office", "readers")
 
     def __init__(
         self,
         office: OfficeId,
         offices: frozenset[OfficeId],
-        chance: RandomStream,
+        stream: RandomStream,
         held: dict[tuple[bytes, Contents], Opening],
     ) -> None:
         self.office = office
         self.readers = offices
-        self._chance = chance
+        self._random = stream
         self._held = held
 
     def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
@@ -202,4 +202,4 @@ class IdealCipher:
         return self._held.get((about, contents)) == opening
 
     def _drawn(self, count: int) -> bytes:
-        return b"".join(number.to_bytes(2, "big") for number in self._chance.take16(count // 2))
+        return b"".join(number.to_bytes(2, "big") for number in self._random.take16(count // 2))

@@ -3,7 +3,7 @@
 Whence: W3C, Decentralized Identifiers 1.0, for the form; the method is our own. Such a name is resolved from the
 consortium's own state, never by asking a network.
 
-Not here: the keys behind a name (`hand`, `history`).
+Not here: the keys behind a name (`signer`, `history`).
 """
 
 import re

@@ -42,12 +42,12 @@ class KeyPeriod:
 class HistoricalVerifier:
     """A `keys.Verifier`. The newest era comes first; `reach` of them count."""
 
-    __slots__ = ("_counted", "_eras")
+    __slots__ = ("_counted", "_periods")
 
-    def __init__(self, eras: Sequence[KeyPeriod], reach: int = 1) -> None:
-        invariant(1 <= reach <= len(eras), "keys.eras-counted", reach=reach, eras=len(eras))
-        self._eras: Final = tuple(eras)
-        self._counted: Final = tuple(era.verifier for era in eras[:reach])
+    def __init__(self, periods: Sequence[KeyPeriod], reach: int = 1) -> None:
+        invariant(1 <= reach <= len(periods), "keys.eras-counted", reach=reach, periods=len(periods))
+        self._periods: Final = tuple(periods)
+        self._counted: Final = tuple(period.verifier for period in periods[:reach])
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """True when one of the keys that count made this signature."""
@@ -66,8 +66,8 @@ class HistoricalVerifier:
 
     def about(self, height: Height) -> "HistoricalVerifier":
         """The eras from this height on; itself for what is new."""
-        reach = 1 + sum(era.from_height > height for era in self._eras[:-1])
-        return self if reach == len(self._counted) else HistoricalVerifier(self._eras, reach)
+        reach = 1 + sum(period.from_height > height for period in self._periods[:-1])
+        return self if reach == len(self._counted) else HistoricalVerifier(self._periods, reach)
 
 
 Reason = Literal[

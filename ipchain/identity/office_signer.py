@@ -46,23 +46,23 @@ class PublicKeys:
 class OfficeSigner:
     """Signs for one office, with the key that the purpose asks for. A `keys.Signer`."""
 
-    __slots__ = ("_hands", "office")
+    __slots__ = ("_signers", "office")
 
     def __init__(self, office: OfficeId, network: str, consensus: Secret, event: Secret) -> None:
         invariant(consensus != event, "keys.one-key-one-role", office=office)
         self.office = office
-        self._hands = {
+        self._signers = {
             KeyRole.CONSENSUS: Ed25519Signer(office, network, consensus.expose()),
             KeyRole.EVENT: Ed25519Signer(office, network, event.expose()),
         }
 
     def public_key(self, role: KeyRole) -> bytes:
         """The public half of the consensus or the event key."""
-        return self._hands[role].public_key
+        return self._signers[role].public_key
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """An Ed25519 signature over domain and statement. A purpose without a key is our own bug."""
-        return self._hands[role_of(purpose)].sign(purpose, statement)
+        return self._signers[role_of(purpose)].sign(purpose, statement)
 
     def about(self, height: Height) -> "OfficeSigner":
         """Itself: these keys never change."""
@@ -97,5 +97,5 @@ class MembersVerifier:
         return self._verifiers[role_of(purpose)].forged(purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "MembersVerifier":
-        """Itself: these keys never change. Where they do, there is `eras`."""
+        """Itself: these keys never change. Where they do, there is `periods`."""
         return self

@@ -31,7 +31,7 @@ BuiltBlocks = dict[tuple[Digest, Digest, Digest], Block]
 """Blocks by (name of the block before, batch, state root): all that a block is made of."""
 
 
-def _nowhere(height: Height) -> Block:
+def _no_archive(height: Height) -> Block:
     raise InvariantViolation("chain.let-go-without-copy", height=height)
 
 
@@ -44,7 +44,7 @@ class Chain:
         self,
         blocks: Iterable[Block] = (),
         built: BuiltBlocks | None = None,
-        older: Callable[[Height], Block] = _nowhere,
+        older: Callable[[Height], Block] = _no_archive,
     ) -> None:
         self._blocks: list[Block] = []
         self._first: Height = 1
@@ -119,7 +119,7 @@ class Chain:
         """The block at this height; 1 <= height <= self.height."""
         return self._blocks[height - self._first] if height >= self._first else self._older(height)
 
-    def let_go(self, up_to: Height) -> None:
+    def evict(self, up_to: Height) -> None:
         """Hold the blocks up to this height no longer: from now on they are read. up_to < self.height."""
         invariant(up_to < self.height, "chain.holds-its-newest-block", up_to=up_to, height=self.height)
         if up_to >= self._first:

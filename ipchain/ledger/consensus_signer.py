@@ -37,14 +37,14 @@ class ConsensusSigner:
         self._height = height
 
     @property
-    def is_able(self) -> bool:
+    def has_key(self) -> bool:
         """True when the office holds the key that counts."""
-        return self._hand() is not None
+        return self._signer() is not None
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """The signature; an empty one where the office has no key."""
-        hand = self._hand()
-        return UNSIGNED if hand is None else hand.sign(purpose, statement)
+        signer = self._signer()
+        return UNSIGNED if signer is None else signer.sign(purpose, statement)
 
     def about(self, height: Height) -> "ConsensusSigner":
         """The hand that signs for the block at this height."""
@@ -60,9 +60,9 @@ class ConsensusSigner:
         held = self._ring.signer_for(known.key) if known is not None else None
         return held or self._ring.unknown_to({one.key for one in ever})
 
-    def _hand(self) -> Signer | None:
+    def _signer(self) -> Signer | None:
         height = self._keys.height + 1 if self._height is None else self._height
-        return self._ring.signer_for(self._keys.seat_key(self.office, height))
+        return self._ring.signer_for(self._keys.consensus_key(self.office, height))
 
 
 class ConsensusVerifier:
@@ -81,23 +81,23 @@ class ConsensusVerifier:
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """True when the key that counts made this signature."""
         keys = self._keys
-        if office not in keys.reseated or role_of(purpose) is not KeyRole.CONSENSUS:
+        if office not in keys.consensus_key_changed_at or role_of(purpose) is not KeyRole.CONSENSUS:
             return self._first.verify(office, purpose, statement, signature)
         height = keys.height + 1 if self._height is None else self._height
-        return _is_signed(self._first, keys, keys.seat_key(office, height), office, purpose, statement, signature)
+        return _is_signed(self._first, keys, keys.consensus_key(office, height), office, purpose, statement, signature)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """All at once while no key of theirs has changed."""
-        if self._keys.reseated.keys().isdisjoint(offices):
+        if self._keys.consensus_key_changed_at.keys().isdisjoint(offices):
             return self._first.forged(purpose, statement, offices, signatures)
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
         """Who checks what is said about the block at this height."""
         first = self._first.about(height)
-        if first is self._first and not self._keys.reseated:
+        if first is self._first and not self._keys.consensus_key_changed_at:
             return self
         return ConsensusVerifier(first, self._keys, height)
 
@@ -118,7 +118,7 @@ class KeysUsed:
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """True when any of them made this signature."""
-        ever = self._keys.seat_keys_ever(office)
+        ever = self._keys.all_consensus_keys(office)
         for key in (*self._awaited, *reversed(ever[1:]), None):
             if _is_signed(self._first, self._keys, key, office, purpose, statement, signature):
                 self.seen[office] = key or ever[0] if ever else b""
@@ -137,8 +137,14 @@ class KeysUsed:
 
 
 def _is_signed(
-    first: Verifier, keys: KeyRegistry, key: bytes | None, office: OfficeId, purpose: str, said: bytes, signature: bytes
+    first: Verifier,
+    keys: KeyRegistry,
+    key: bytes | None,
+    office: OfficeId,
+    purpose: str,
+    statement: bytes,
+    signature: bytes,
 ) -> bool:
     if key is None:
-        return first.verify(office, purpose, said, signature)
-    return signed_with(key, keys.history.network, office, purpose, said, signature)
+        return first.verify(office, purpose, statement, signature)
+    return signed_with(key, keys.history.network, office, purpose, statement, signature)

@@ -42,11 +42,20 @@ NextEpoch = Callable[[Height], Height]
 class KeyRegistry:
     """One office's replica. `height` is the last block that it knows of; the rest is to read.
 
-    Without `next_epoch` no consensus key can change here. Every block and every entry asks for `rests` and `history`,
+    Without `next_epoch` no consensus key can change. Every block and entry reads the public attributes,
     so they are no properties.
     """
 
-    __slots__ = ("_next_epoch", "_renewals", "_reread", "_since", "height", "history", "reseated", "rests")
+    __slots__ = (
+        "_next_epoch",
+        "_reading_key_changed",
+        "_renewals",
+        "_since",
+        "consensus_key_changed_at",
+        "event_keys_unchanged",
+        "height",
+        "history",
+    )
 
     def __init__(
         self, first: KeyHistory, renewals: Sequence[Renewal] = (), next_epoch: NextEpoch | None = None
@@ -58,11 +67,11 @@ class KeyRegistry:
         self._since: dict[OfficeId, Height] = {}
         """From which block on entries of these offices name their key."""
         self.height: Height = 0
-        self.rests = True
+        self.event_keys_unchanged = True
         """True while no entry has changed an event key: every entry is signed with the first one."""
-        self.reseated: dict[OfficeId, Height] = {}
+        self.consensus_key_changed_at: dict[OfficeId, Height] = {}
         """From which block on these offices have another consensus key than at first, or none."""
-        self._reread: set[OfficeId] = set()
+        self._reading_key_changed: set[OfficeId] = set()
         """Whose reading key has changed here."""
 
     def fault(self, content: Transaction, height: Height) -> str:
@@ -117,11 +126,11 @@ class KeyRegistry:
         assert begins is not None, signed
         if role is KeyRole.EVENT:
             self._since.setdefault(office, begins)
-            self.rests = False
+            self.event_keys_unchanged = False
         elif role is KeyRole.CONSENSUS:
-            self.reseated.setdefault(office, begins)
+            self.consensus_key_changed_at.setdefault(office, begins)
         elif role is KeyRole.READING:
-            self._reread.add(office)
+            self._reading_key_changed.add(office)
         return begins
 
     def vouches(self, verifier: Verifier, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
@@ -139,23 +148,26 @@ class KeyRegistry:
 
     def readers(self, first: Mapping[OfficeId, bytes]) -> Mapping[OfficeId, bytes]:
         """For which keys a text is sealed from now on; `first` are those of offices whose key has not changed here."""
-        if not self._reread:
+        if not self._reading_key_changed:
             return first
         self._enter_renewals(self.height + 1)
-        now = {office: self.history.key_at(office, KeyRole.READING, self.height + 1) for office in self._reread}
+        now = {
+            office: self.history.key_at(office, KeyRole.READING, self.height + 1)
+            for office in self._reading_key_changed
+        }
         kept = {office: key for office, key in first.items() if office not in now}
         return kept | {office: key for office, key in now.items() if key is not None}
 
     # ---- consensus keys --------------------------------------------------------------------------
 
-    def seat_key(self, office: OfficeId, height: Height) -> bytes | None:
+    def consensus_key(self, office: OfficeId, height: Height) -> bytes | None:
         """The consensus key that counts for the block at this height: None for the first one, nothing for none."""
-        since = self.reseated.get(office)
+        since = self.consensus_key_changed_at.get(office)
         if since is None or height < since:
             return None
         return self.history.key_at(office, KeyRole.CONSENSUS, height) or b""
 
-    def seat_keys_ever(self, office: OfficeId) -> tuple[bytes, ...]:
+    def all_consensus_keys(self, office: OfficeId) -> tuple[bytes, ...]:
         """All that this office was known to have."""
         return tuple(one.key for one in self.history.tenures.get((office, KeyRole.CONSENSUS), ()))
 

@@ -93,8 +93,8 @@ def sign_under(key: bytes | None, network: str, content: Transaction, signer: Si
     """The envelope under this event key of its office; None: under its first one, which is not named."""
     if key is None:
         return sign(content, signer)
-    said = {field: getattr(content, field) for field in Transaction.__struct_fields__}
-    return sign(KeyedTransaction(**said, network=network, key=key), signer)
+    fields = {field: getattr(content, field) for field in Transaction.__struct_fields__}
+    return sign(KeyedTransaction(**fields, network=network, key=key), signer)
 
 
 def is_signed_by_its_office(entry: SignedTransaction, verifier: Verifier) -> bool:

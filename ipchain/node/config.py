@@ -47,7 +47,7 @@ class NodeConfig:
     verifier: Verifier
     folder: Path
     broker: BrokerLogin
-    confidant: TextCipher
+    cipher: TextCipher
     waits: bool = False
     status_port: int | None = None
     failpoint: Failpoint | None = None

@@ -101,7 +101,7 @@ class ControlledNode(Protocol):
         ...
 
     @property
-    def confidant(self) -> TextCipher:
+    def cipher(self) -> TextCipher:
         """Who seals and opens confidential contents for it."""
         ...
 
@@ -358,12 +358,12 @@ class ControlServer:
 
     def _sealed(self, asked: ConfidentialRequest, reference: str) -> Request:
         """The request with its text sealed. Raises EncodingError where that cannot be done."""
-        confidant = self._inside.confidant
-        if strangers := sorted(set(asked.readers) - set(confidant.readers)):
+        cipher = self._inside.cipher
+        if strangers := sorted(set(asked.readers) - set(cipher.readers)):
             raise EncodingError(f"{strangers[0]} has no key for confidential contents")
         if len(asked.text.encode()) > MOST_TEXT_BYTES:
             raise EncodingError(f"a confidential text has at most {MOST_TEXT_BYTES:,} bytes")
-        return sealed(asked, reference, confidant)
+        return sealed(asked, reference, cipher)
 
     def _copied(self, asker: "_Asker", call: int, copied: asyncio.Future[None]) -> None:
         error = copied.exception()
@@ -378,7 +378,7 @@ class ControlServer:
         if host is None:
             asker.tell(_not_begun(call))
             return
-        reply = answer(host.office, self._inside.confidant, question)
+        reply = answer(host.office, self._inside.cipher, question)
         certificate, disclosed = (b"" if one is None else encode(one) for one in (reply.certificate, reply.disclosed))
         asker.tell(Answered(call, self._inside.now(), reply.reason, certificate, reply.newest_entry, disclosed))
 

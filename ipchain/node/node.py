@@ -111,7 +111,7 @@ class Node:
             replace(office_config, records=records, archive=self._ledger), EXECUTES_AFTER_US
         )
         self._lived_before = opened.sound > 0
-        book = self.office.voice.keys
+        book = self.office.consensus_keys.keys
         voice = (
             config.signer
             if config.keys is None
@@ -217,20 +217,20 @@ class Node:
         return self._config.waits
 
     @property
-    def confidant(self) -> TextCipher:
+    def cipher(self) -> TextCipher:
         """Who seals and opens confidential contents for it; by the reading keys of its ledger, where these change."""
-        confidant = self._config.confidant
-        if self._config.keys is not None and isinstance(confidant, SealingCipher):
-            confidant.heed(self.office.voice.keys)
-        return confidant
+        cipher = self._config.cipher
+        if self._config.keys is not None and isinstance(cipher, SealingCipher):
+            cipher.heed(self.office.consensus_keys.keys)
+        return cipher
 
     def take_key(self, seed: bytes, role: str) -> bool:
         """Hold a further key. False where none can change."""
-        keys, confidant = self._config.keys, self._config.confidant
+        keys, cipher = self._config.keys, self._config.cipher
         if keys is None or len(seed) != SEED_BYTES:
             return False
-        if role == KeyRole.READING.value and isinstance(confidant, SealingCipher):
-            confidant.hold(Secret(seed))
+        if role == KeyRole.READING.value and isinstance(cipher, SealingCipher):
+            cipher.hold(Secret(seed))
             return True
         if role not in {one.value for one in ON_LEDGER}:
             return False
@@ -296,7 +296,7 @@ class Node:
     def show_end(self, on: date) -> tuple[Event, ...]:
         """What it holds."""
         shown: list[Event] = []
-        at_end = AtEnd(self._config.me, self.office, (), self._config.confidant)
+        at_end = AtEnd(self._config.me, self.office, (), self._config.cipher)
         record_end_state(self.now(), on, [at_end], self._config.scenario.steps, lambda _now, event: shown.append(event))
         return tuple(shown)
 

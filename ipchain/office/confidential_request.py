@@ -35,7 +35,7 @@ def confidential_request(action: Action, readers: Sequence[OfficeId], text: str)
     return ConfidentialRequest(verb, payload, tuple(readers), text)
 
 
-def sealed(asked: ConfidentialRequest, reference: str, confidant: TextCipher) -> ConfidentialAction:
+def sealed(asked: ConfidentialRequest, reference: str, cipher: TextCipher) -> ConfidentialAction:
     """What the office enters. From here on the text is for its readers alone."""
-    bound_to = about(confidant.office, reference, asked.verb, asked.action)
-    return ConfidentialAction(asked.verb, asked.action, confidant.seal(bound_to, asked.readers, asked.text))
+    bound_to = about(cipher.office, reference, asked.verb, asked.action)
+    return ConfidentialAction(asked.verb, asked.action, cipher.seal(bound_to, asked.readers, asked.text))

@@ -24,37 +24,37 @@ EXECUTE_TIMER: Final = "office:execute"
 class DeferredExecutionOffice(Office):
     """`after_us` is how long a decision waits for the answer to leave."""
 
-    __slots__ = ("_after_us", "_put_off")
+    __slots__ = ("_after_us", "_deferred")
 
     def __init__(self, config: OfficeConfig, after_us: Micros) -> None:
         self._after_us = after_us
-        self._put_off: Sequence[Effect] = NOTHING
+        self._deferred: Sequence[Effect] = NOTHING
         """A decision, and what the core wanted after it."""
         super().__init__(config)
 
     def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Somebody files at this office."""
-        first = self._go_on(now)
+        first = self._run_deferred(now)
         effects = super().hand_in(now, legal_date, reference, request)
         return [*first, *effects] if first else effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """A timer ran out."""
-        first = self._go_on(now)
+        first = self._run_deferred(now)
         if timer == EXECUTE_TIMER:
             return first
         effects = super().timeout(now, timer)
         return [*first, *effects] if first else effects
 
-    def _take_in(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        first = self._go_on(now)
+    def _receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+        first = self._run_deferred(now)
         if type(message) is Relay:
-            effects = self._relayed(now, message)
+            effects = self._receive_relay(now, message)
         else:
-            effects = self._carry(now, self._answered(self._core.receive(now, sender, message)))
+            effects = self._apply_effects(now, self._defer_commit(self._core.receive(now, sender, message)))
         return [*first, *effects] if first else effects
 
-    def _answered(self, effects: Sequence[Effect]) -> Sequence[Effect]:
+    def _defer_commit(self, effects: Sequence[Effect]) -> Sequence[Effect]:
         """What is done at once: all of it, unless a decision can wait for an answer."""
         kinds = [type(effect) for effect in effects]
         if Commit not in kinds:
@@ -63,12 +63,12 @@ class DeferredExecutionOffice(Office):
         # A timer that is set or cancelled after the decision must not wait, and no word to others.
         if Persist not in kinds[:place] or not {Commit, Observe}.issuperset(kinds[place:]):
             return effects
-        self._put_off = effects[place:]
+        self._deferred = effects[place:]
         return [*effects[:place], SetTimer(EXECUTE_TIMER, self._after_us)]
 
-    def _go_on(self, now: Micros) -> Sequence[Effect]:
+    def _run_deferred(self, now: Micros) -> Sequence[Effect]:
         """Carry out what was put off."""
-        if not self._put_off:
+        if not self._deferred:
             return NOTHING
-        effects, self._put_off = self._put_off, NOTHING
-        return self._carry(now, effects)
+        effects, self._deferred = self._deferred, NOTHING
+        return self._apply_effects(now, effects)

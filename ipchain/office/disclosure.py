@@ -18,10 +18,10 @@ from ipchain.office.office import Office
 from ipchain.rights.confidential_action import confidential_contents_of
 from ipchain.rights.view import EntryAt
 
-NoLetter = Literal["no-contents"]
-Doubt = Literal["", "another-text"] | NoLetter
+NoContents = Literal["no-contents"]
+DisclosureFault = Literal["", "another-text"] | NoContents
 
-NO_LETTER: Final[NoLetter] = "no-contents"
+NO_CONTENTS: Final[NoContents] = "no-contents"
 """No such entry with confidential contents is on the ledger."""
 
 
@@ -33,37 +33,37 @@ class Disclosure(Struct, frozen=True, array_like=True, tag=13):
 
 
 def read_confidential(
-    office: Office, confidant: TextCipher, entered_by: OfficeId, reference: str
-) -> Disclosure | Unread | NoLetter:
+    office: Office, cipher: TextCipher, entered_by: OfficeId, reference: str
+) -> Disclosure | Unread | NoContents:
     """What the contents say to the office that asks its own copy of the ledger."""
     entry = _entry(office, entered_by, reference)
-    letter = None if entry is None else confidential_contents_of(entry)
-    if entry is None or letter is None:
-        return NO_LETTER
-    said = confidant.open(letter.about, letter.contents)
-    return Disclosure(entry, said) if isinstance(said, Opening) else said
+    bound = None if entry is None else confidential_contents_of(entry)
+    if entry is None or bound is None:
+        return NO_CONTENTS
+    opened = cipher.open(bound.about, bound.contents)
+    return Disclosure(entry, opened) if isinstance(opened, Opening) else opened
 
 
-def check_disclosure(office: Office, confidant: TextCipher, shown: Disclosure) -> Doubt:
+def check_disclosure(office: Office, cipher: TextCipher, shown: Disclosure) -> DisclosureFault:
     """Why what somebody shows is not what stands on the office's own copy of the ledger; empty when it is."""
-    letter = confidential_contents_of(shown.entry)
-    if letter is None:
-        return NO_LETTER
+    bound = confidential_contents_of(shown.entry)
+    if bound is None:
+        return NO_CONTENTS
     content = shown.entry.content
     own = _entry(office, content.office, content.reference)
     if own is None or own.body != shown.entry.body:
-        return NO_LETTER
-    return "" if confidant.fits(letter.about, letter.contents, shown.opening) else "another-text"
+        return NO_CONTENTS
+    return "" if cipher.fits(bound.about, bound.contents, shown.opening) else "another-text"
 
 
 def entries_with_contents(office: Office) -> Iterator[SignedTransaction]:
     """Every entry with confidential contents on the office's copy of the ledger, in its order; refused ones too."""
-    for at in office.registers.letters.values():
+    for at in office.registers.confidential_entries.values():
         yield _entry_at(office, at)
 
 
 def _entry(office: Office, entered_by: OfficeId, reference: str) -> SignedTransaction | None:
-    at = office.registers.letters.get((entered_by, reference))
+    at = office.registers.confidential_entries.get((entered_by, reference))
     return None if at is None else _entry_at(office, at)
 
 

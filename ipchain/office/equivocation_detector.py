@@ -45,7 +45,7 @@ class Notes(Struct, frozen=True, array_like=True, gc=False, tag=17):
     heard: tuple[Heard, ...]
 
 
-def among_now(settings: Settings, office: Office) -> MembersRef:
+def current_members(settings: Settings, office: Office) -> MembersRef:
     """Who agrees on this office's next block, as their statements name them."""
     roster, height = office.roster, office.height
     return MembersRef(roster.epoch_at(height), model_of(settings).message_table.among(settings, roster.at(height)))
@@ -75,8 +75,8 @@ class EquivocationDetector:
         if type(message) is Notes:
             return [effect for heard in message.heard[:MOST_TOLD] for effect in self._note(heard)]
         if type(message) is Evidence:
-            return self._shown(sender, message)
-        found = self._listen(sender, message)
+            return self._receive_evidence(sender, message)
+        found = self._inspect(sender, message)
         effects = self._office.receive(now, sender, message)
         return [*effects, *found] if found else effects
 
@@ -96,15 +96,15 @@ class EquivocationDetector:
 
     # ---- notes -----------------------------------------------------------------------------------
 
-    def _listen(self, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        word = self._message_table.words.get(type(message))
-        if word is None or word.signs is None:
+    def _inspect(self, sender: OfficeId, message: Message) -> Sequence[Effect]:
+        kind = self._message_table.words.get(type(message))
+        if kind is None or kind.signs is None:
             return NOTHING
         try:
-            statement = word.signs(message, among_now(self._settings, self._office))
+            statement = kind.signs(message, current_members(self._settings, self._office))
         except (TypeError, ValueError, OverflowError):
             return NOTHING  # numbers that nobody can encode; the core refuses them too
-        heard = Heard(sender, statement, field_of(message, word.signature))
+        heard = Heard(sender, statement, field_of(message, kind.signature))
         size = len(self._notes)
         found = self._note(heard)
         if len(self._notes) > size:
@@ -120,7 +120,7 @@ class EquivocationDetector:
         before = self._notes.setdefault(place, heard)
         if len(self._notes) > MOST_NOTES:
             del self._notes[next(iter(self._notes))]
-        if before.statement == heard.statement or self._is_enough(heard.office, question):
+        if before.statement == heard.statement or self._already_proven(heard.office, question):
             return NOTHING
         evidence = Evidence(
             heard.office,
@@ -131,21 +131,21 @@ class EquivocationDetector:
             heard.signature,
         )
         if proven(evidence, self._verifier) is not None:
-            return self._hold(evidence, question)
+            return self._publish(evidence, question)
         if self._verifier.verify(heard.office, self._message_table.purpose, heard.statement, heard.signature):
             self._notes[place] = heard  # what stood there was never signed
         return NOTHING
 
-    def _shown(self, sender: OfficeId, evidence: Evidence) -> Sequence[Effect]:
+    def _receive_evidence(self, sender: OfficeId, evidence: Evidence) -> Sequence[Effect]:
         question = proven(evidence, self._verifier)
         if question is None:
             return (Observe(Rejected(self._me, sender, type(evidence).__name__, PROVES_NOTHING)),)
-        return NOTHING if self._is_enough(evidence.against, question) else self._hold(evidence, question)
+        return NOTHING if self._already_proven(evidence.against, question) else self._publish(evidence, question)
 
-    def _is_enough(self, against: OfficeId, question: Asked) -> bool:
+    def _already_proven(self, against: OfficeId, question: Asked) -> bool:
         return (against, question.offence) in self._accused
 
-    def _hold(self, evidence: Evidence, question: Asked) -> Sequence[Effect]:
+    def _publish(self, evidence: Evidence, question: Asked) -> Sequence[Effect]:
         self._accused.add((evidence.against, question.offence))
         told = " ".join(part.hex()[:12] if isinstance(part, bytes) else str(part) for part in question.fields)
         event = EvidenceHeld(self._me, evidence.against, question.offence, f"{question.kind} {told}", encode(evidence))

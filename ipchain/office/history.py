@@ -90,15 +90,15 @@ class DecidedBlocks:
         self._proofs.append(proof)
         self._entries += _weight(block)
         if self._archive is not None and self._entries > 2 * HELD_ENTRIES and len(self._proofs) > 2 * HELD_BLOCKS:
-            self._let_go(min(self._archive.height, self.height - 1))
+            self._evict(min(self._archive.height, self.height - 1))
 
-    def _let_go(self, archived: Height) -> None:
+    def _evict(self, archived: Height) -> None:
         height = self.height - len(self._proofs)
         while self._entries > HELD_ENTRIES and len(self._proofs) > HELD_BLOCKS and height < archived:
             height += 1
             self._entries -= _weight(self.chain.at(height))
             self._proofs.popleft()
-        self.chain.let_go(height)
+        self.chain.evict(height)
 
     def _older(self, height: Height) -> Block:
         record = self._archived(height)
@@ -116,7 +116,7 @@ def _weight(block: Block) -> int:
 class CoreRecords(Sequence[Record]):
     """Those among the records of a disk that are its core's own, in the order of writing.
 
-    They are looked up where they lie when somebody reads them, and gone after `let_go`.
+    They are looked up where they lie when somebody reads them, and gone after `evict`.
     """
 
     __slots__ = ("_places", "_records")
@@ -129,7 +129,7 @@ class CoreRecords(Sequence[Record]):
         """The record at this place of the disk is one, counted from 0."""
         self._places.append(place)
 
-    def let_go(self) -> None:
+    def evict(self) -> None:
         """Everybody has taken from them what he needs."""
         self._records, self._places = (), array("Q")
 

@@ -29,7 +29,7 @@ MOST_BODY_BYTES: Final = 32 * 1024
 BATCH_BYTES: Final = 160 * 1024
 """All entries of a batch: a message has room for it, and for whatever proof stands beside it."""
 
-_BESIDE_BYTES: Final = 80
+_OVERHEAD_BYTES: Final = 80
 """The signature of an entry, and what keeps it apart from the next one."""
 
 NEW = "new"
@@ -48,7 +48,17 @@ class Mempool:
     `settled` are the entries on the ledger, where somebody else notes them already.
     """
 
-    __slots__ = ("_capacity", "_hand_counts", "_keys", "_me", "_noted", "_ready", "_settled", "_verifier", "_waiting")
+    __slots__ = (
+        "_capacity",
+        "_keys",
+        "_me",
+        "_noted",
+        "_own_key_verified",
+        "_ready",
+        "_settled",
+        "_verifier",
+        "_waiting",
+    )
 
     def __init__(
         self,
@@ -68,7 +78,7 @@ class Mempool:
         own = DigestSet()
         self._noted = own if settled is None else None
         self._settled: Container[Digest] = own if settled is None else settled
-        self._hand_counts = False
+        self._own_key_verified = False
         """True once the others' eyes were seen to take a signature of this office's own hand."""
 
     def __len__(self) -> int:
@@ -76,7 +86,7 @@ class Mempool:
 
     def admit(self, now: Micros, entry: SignedTransaction) -> str:
         """Take an entry in. Returns NEW, KNOWN, or why not, such as UNREADABLE, TOO_LONG, or what is with its key."""
-        return self._take(now, entry, is_proven=False)
+        return self._admit(now, entry, is_proven=False)
 
     def admit_own(self, now: Micros, entry: SignedTransaction) -> str:
         """Take in what this office signed a moment ago. Returns what `admit` does.
@@ -84,11 +94,11 @@ class Mempool:
         The first signature is checked like a stranger's, because the consortium may know another key. From then on hand
         and eye are known to fit, and to check what was just made would cost more than to make it.
         """
-        word = self._take(now, entry, is_proven=self._hand_counts)
-        self._hand_counts = self._hand_counts or word == NEW
-        return word
+        result = self._admit(now, entry, is_proven=self._own_key_verified)
+        self._own_key_verified = self._own_key_verified or result == NEW
+        return result
 
-    def _take(self, now: Micros, entry: SignedTransaction, *, is_proven: bool) -> str:
+    def _admit(self, now: Micros, entry: SignedTransaction, *, is_proven: bool) -> str:
         name = entry.digest
         if name in self._waiting or name in self._settled:
             return KNOWN
@@ -98,7 +108,7 @@ class Mempool:
         if not (is_proven or fault):
             content = entry.content
             # Said here and not in a method: nearly every entry is on rights, and no key has changed.
-            if not (self._keys.rests and type(content) is Transaction and content.kind not in KEY_VERBS):
+            if not (self._keys.event_keys_unchanged and type(content) is Transaction and content.kind not in KEY_VERBS):
                 fault = self._fault_of_key(entry)
         if fault:
             return fault
@@ -147,7 +157,7 @@ class Mempool:
             return None
         names, room = [], BATCH_BYTES
         for name, entry in islice(ready.items(), limit):
-            room -= len(entry.body) + _BESIDE_BYTES
+            room -= len(entry.body) + _OVERHEAD_BYTES
             if room < 0:
                 break
             names.append(name)

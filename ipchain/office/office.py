@@ -42,14 +42,14 @@ from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, Micros, OfficeId, RightId
 from ipchain.office.config import OfficeConfig
-from ipchain.office.consensus_keys import ConsensusKeys, seats_turned
+from ipchain.office.consensus_keys import ConsensusKeys, changed_consensus_keys
 from ipchain.office.epochs import Epochs
 from ipchain.office.history import CoreRecords, DecidedBlocks
 from ipchain.office.mempool import KNOWN, NEW, NO_KEY, Mempool
 from ipchain.office.messages import BlockRecord, Relay, SubmissionRecord
 from ipchain.office.obligations import CLOSE_TURN_US, closing_reference, closing_turn_us, closings_of, obligations
 from ipchain.office.own_entries import RELAY_TIMER, OwnEntries, RetransmissionTimer
-from ipchain.office.state import Inquiry, KeyTurned, Occurrence, Request, State, encode_request
+from ipchain.office.state import Inquiry, KeyChangeApplied, Occurrence, Request, State, encode_request
 from ipchain.office.trace_events import event_of, executed, key_changed
 from ipchain.rights.actions import Action
 from ipchain.rights.receipt import Receipt
@@ -69,18 +69,18 @@ class Office:
         "_config",
         "_core",
         "_decisions",
-        "_duties",
+        "_epochs",
         "_keys",
         "_me",
         "_mempool",
+        "_obligations",
         "_own",
         "_recovered",
         "_registers",
-        "_reminder",
-        "_seating",
+        "_retransmission",
         "_state",
+        "consensus_keys",
         "receive",
-        "voice",
     )  # fmt: skip
 
     def __init__(self, config: OfficeConfig) -> None:
@@ -93,36 +93,36 @@ class Office:
             config.renewals,
             None if config.consensus_ring is None else config.next_epoch,
         )
-        self.voice: Final = ConsensusKeys(config, self._keys)
+        self.consensus_keys: Final = ConsensusKeys(config, self._keys)
         executions = shared.executions if shared else None
         self._state = State(config.profiles, config.constitution, executions, self._keys, config.start)
         self._registers = self._state.registers
-        self._seating = Epochs(config.roster.at(0), config.next_epoch)
+        self._epochs = Epochs(config.roster.at(0), config.next_epoch)
         self._mempool = Mempool(config.me, config.verifier, keys=self._keys, settled=self._registers.executed)
         self._own = OwnEntries(config.me, config.ring or KeyRing(config.signer), self._keys)
-        self._reminder = RetransmissionTimer(config.retransmit_after_us)
-        self._duties: dict[str, Action] = {}
+        self._retransmission = RetransmissionTimer(config.retransmit_after_us)
+        self._obligations: dict[str, Action] = {}
         self._recovered = CoreRecords(config.records)
         for place, record in enumerate(config.records):
             if isinstance(record, BlockRecord):
-                self._enter(record)
+                self._replay_block(record)
             elif isinstance(record, SubmissionRecord):
                 self._own.keep(record.entry)
-                self._duties.pop(record.entry.content.reference, None)
+                self._obligations.pop(record.entry.content.reference, None)
             else:
                 self._recovered.add(place)
         seat = Seat(
             me=config.me,
-            roster=self._seating.roster,
+            roster=self._epochs.roster,
             pending=self._mempool,
             history=self._decisions,
-            signer=self.voice.signer,
-            verifier=self.voice.verifier,
+            signer=self.consensus_keys.signer,
+            verifier=self.consensus_keys.verifier,
             dice=config.dice,
             recovered=self._recovered,
         )
-        self._core = self.voice.of(HaltingCore(config.me, config.make_core(seat)))
-        self.receive: Receive = self._core.sieve(self._take_in)
+        self._core = self.consensus_keys.of(HaltingCore(config.me, config.make_core(seat)))
+        self.receive: Receive = self._core.sieve(self._receive)
         """A message from a member; the host vouches for the sender."""
 
     # ---- what it knows ---------------------------------------------------------------------------
@@ -160,7 +160,7 @@ class Office:
     @property
     def roster(self) -> Roster:
         """Who agrees on which block, as far as its ledger says; to read."""
-        return self._seating.roster
+        return self._epochs.roster
 
     def waiting(self) -> int:
         """How many entries it knows of that are not on its ledger."""
@@ -185,14 +185,14 @@ class Office:
         """Up, for the first time or again. Own entries that are not on the ledger are offered again."""
         for entry in self._own.waiting():
             self._mempool.admit(now, entry)
-        effects: list[Effect] = list(self._carry(now, self._core.start(now)))
-        self._recovered.let_go()
+        effects: list[Effect] = list(self._apply_effects(now, self._core.start(now)))
+        self._recovered.evict()
         if len(self._mempool):
-            effects += self._offer(now, self._mempool.own())
+            effects += self._relay(now, self._mempool.own())
         effects += self._sign_again(now)
-        effects += self._review()
+        effects += self._schedule_answers()
         for poll in self._state.council.polls:
-            effects += self._will_close(poll, max(poll.closes_at, now) - now)
+            effects += self._schedule_close(poll, max(poll.closes_at, now) - now)
         return effects
 
     def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
@@ -201,40 +201,49 @@ class Office:
             return NOTHING
         if isinstance(request, Inquiry):
             self._own.note(reference)
-            return [Observe(CopyAsked(self._me, reference)), *self._carry(now, self._core.confirm(now, reference))]
+            return [
+                Observe(CopyAsked(self._me, reference)),
+                *self._apply_effects(now, self._core.confirm(now, reference)),
+            ]
         kind, payload = encode_request(request)
         entry = self._own.sign(legal_date.toordinal(), reference, kind, payload)
         if entry is None:
             return (Observe(AdmissionRefused(self._me, "", NO_KEY)),)
-        return self._enter_own(now, entry)
+        return self._submit_own(now, entry)
 
-    def _enter_own(self, now: Micros, entry: SignedTransaction) -> Sequence[Effect]:
+    def _submit_own(self, now: Micros, entry: SignedTransaction) -> Sequence[Effect]:
         refusal = self._mempool.admit_own(now, entry)
         if refusal != NEW:
             return (Observe(AdmissionRefused(self._me, entry.digest.hex(), refusal)),)
         self._own.keep(entry)
         # Durable before anyone hears of it: a crash must not lose what the applicant was told is taken in,
         # nor let its number stand for something else.
-        return [Persist(SubmissionRecord(entry)), *self._offer(now, (entry,))]
+        return [Persist(SubmissionRecord(entry)), *self._relay(now, (entry,))]
 
-    def _take_in(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+    def _receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """What the core's sieve let through."""
         if type(message) is Relay:
-            return self._relayed(now, message)
+            return self._receive_relay(now, message)
         effects = self._core.receive(now, sender, message)
-        return self._carry(now, effects) if effects else effects
+        return self._apply_effects(now, effects) if effects else effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """A timer ran out: the core's, or one of the office's own."""
         if timer == RELAY_TIMER:
             waiting = self._mempool.own()
-            lost = self._reminder.rang(waiting)
-            return self._offer(now, lost) if lost else self._reminder.wind(self._own.count) if waiting else NOTHING
+            lost = self._retransmission.expired(waiting)
+            return (
+                self._relay(now, lost)
+                if lost
+                else self._retransmission.ensure_running(self._own.count)
+                if waiting
+                else NOTHING
+            )
         if timer.startswith(REVIEW_TIMER):
             return self._answer(now, timer.removeprefix(REVIEW_TIMER))
         if timer.startswith(CLOSE_TIMER):
             return self._close(now, timer.removeprefix(CLOSE_TIMER))
-        return self._carry(now, self._core.timeout(now, timer))
+        return self._apply_effects(now, self._core.timeout(now, timer))
 
     # ---- certificates ----------------------------------------------------------------------------
 
@@ -245,16 +254,16 @@ class Office:
             return None
         newest = view.newest_entry
         _batch, proof = self._decisions.decision(newest.height)
-        hand = self._own.hand
-        return None if hand is None else issue(self._decisions.chain.at(newest.height), proof, newest.index, hand)
+        signer = self._own.signer
+        return None if signer is None else issue(self._decisions.chain.at(newest.height), proof, newest.index, signer)
 
     def verify(self, certificate: Certificate) -> str:
         """Why a certificate proves nothing, or an empty word when it stands. Asks no other office."""
-        roster = self._seating.roster
+        roster = self._epochs.roster
         return check(
             certificate,
             roster.at(max(0, certificate.header.height - 1)),
-            self.voice.verifier,
+            self.consensus_keys.verifier,
             self._decisions.chain,
             needs_quorum=self._config.proves_decisions,
             issuers=roster.newest,
@@ -263,40 +272,40 @@ class Office:
 
     # ---- inside ----------------------------------------------------------------------------------
 
-    def _relayed(self, now: Micros, message: Relay) -> Sequence[Effect]:
+    def _receive_relay(self, now: Micros, message: Relay) -> Sequence[Effect]:
         gained = False
         refused: list[Effect] = []
         for entry in message.entries:
-            word = self._mempool.admit(now, entry)
-            if word == NEW:
+            result = self._mempool.admit(now, entry)
+            if result == NEW:
                 gained = True
-            elif word != KNOWN:
-                refused.append(Observe(AdmissionRefused(self._me, entry.digest.hex(), word)))
+            elif result != KNOWN:
+                refused.append(Observe(AdmissionRefused(self._me, entry.digest.hex(), result)))
         if not gained:
             return refused
-        return [*refused, *self._carry(now, self._core.request(now))]
+        return [*refused, *self._apply_effects(now, self._core.request(now))]
 
-    def _offer(self, now: Micros, entries: Sequence[SignedTransaction]) -> list[Effect]:
+    def _relay(self, now: Micros, entries: Sequence[SignedTransaction]) -> list[Effect]:
         """Tell everyone what waits here, and again later as long as it does."""
         return [
-            *self.voice.heard((Broadcast(Relay(tuple(entries[:RELAY_AT_MOST]))),)),
-            *self._reminder.wind(self._own.count),
-            *self._carry(now, self._core.request(now)),
+            *self.consensus_keys.without_unsigned((Broadcast(Relay(tuple(entries[:RELAY_AT_MOST]))),)),
+            *self._retransmission.ensure_running(self._own.count),
+            *self._apply_effects(now, self._core.request(now)),
         ]
 
-    def _review(self) -> list[Effect]:
+    def _schedule_answers(self) -> list[Effect]:
         """What it owes an answer to, it answers when it has looked at it."""
-        return [SetTimer(REVIEW_TIMER + reference, self._config.review_us) for reference in self._duties]
+        return [SetTimer(REVIEW_TIMER + reference, self._config.review_us) for reference in self._obligations]
 
     def _answer(self, now: Micros, reference: str) -> Sequence[Effect]:
         if self._me in self._state.council.suspended:
             return NOTHING
-        action = self._duties.pop(reference, None)
+        action = self._obligations.pop(reference, None)
         if action is None:
             return NOTHING
         return self.hand_in(now, self._registers.today, reference, action)
 
-    def _will_close(self, poll: Poll, ends_in_us: Micros) -> list[Effect]:
+    def _schedule_close(self, poll: Poll, ends_in_us: Micros) -> list[Effect]:
         """See to it that a vote ends, in its turn after the end."""
         turn_us = closing_turn_us(self._me, poll)
         if turn_us is None or poll.status != "open":
@@ -315,32 +324,32 @@ class Office:
         reference = closing_reference(motion, len(earlier))
         return [*self.hand_in(now, self._registers.today, reference, Close(motion)), look_again]
 
-    def _carry(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
+    def _apply_effects(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
         """The core's effects for the host: a decision becomes a durable block and what its execution shows."""
         if Commit not in map(type, effects):
             return effects  # most of the time: nothing was decided
-        carried: list[Effect] = []
-        epoch, keys = self._seating.roster.newest, self._keys.history
+        applied: list[Effect] = []
+        epoch, keys = self._epochs.roster.newest, self._keys.history
         for effect in effects:
             if type(effect) is Commit:
-                carried += self._commit(effect)
+                applied += self._commit(effect)
             else:
-                carried.append(effect)
-        if self._seating.roster.newest is not epoch:
+                applied.append(effect)
+        if self._epochs.roster.newest is not epoch:
             # The core has work that no entry brings: other members are to agree.
-            carried += self._carry(now, self._core.request(now))
+            applied += self._apply_effects(now, self._core.request(now))
         if self._keys.history is not keys:
-            carried += self._sign_again(now)
-        return carried
+            applied += self._sign_again(now)
+        return applied
 
     def _sign_again(self, now: Micros) -> list[Effect]:
         """Own entries whose key ended before a block took them: once more, under the key that counts now."""
         effects: list[Effect] = []
-        for entry in () if self._keys.rests else self._own.unsigned(self._mempool):
-            said = entry.content
-            again = self._own.sign(said.legal_date, said.reference, said.kind, said.payload)
+        for entry in () if self._keys.event_keys_unchanged else self._own.unsigned(self._mempool):
+            content = entry.content
+            again = self._own.sign(content.legal_date, content.reference, content.kind, content.payload)
             if again is not None:
-                effects += self._enter_own(now, again)
+                effects += self._submit_own(now, again)
         return effects
 
     def _commit(self, decided: Commit) -> list[Effect]:
@@ -363,29 +372,32 @@ class Office:
         for index, receipt in enumerate(receipts):
             effects.append(Observe(executed(me, height, index, batch.entries[index], receipt)))
         effects.extend(
-            SetTimer(REVIEW_TIMER + reference, self._config.review_us) for reference in self._settle(batch, receipts)
+            SetTimer(REVIEW_TIMER + reference, self._config.review_us)
+            for reference in self._mark_committed(batch, receipts)
         )
-        effects += self.voice.counted(height, batch, proof, self._seating.roster)
+        effects += self.consensus_keys.votes_counted(height, batch, proof, self._epochs.roster)
         for one in happened:
-            effects += self._decided(height, one)
+            effects += self._handle_outcome(height, one)
         if happened:
-            self._seating.follow(height, self._state.council.constitution.members, seats_turned(happened, self._keys))
+            self._epochs.follow(
+                height, self._state.council.constitution.members, changed_consensus_keys(happened, self._keys)
+            )
         return effects
 
-    def _decided(self, height: Height, one: Occurrence) -> list[Effect]:
+    def _handle_outcome(self, height: Height, one: Occurrence) -> list[Effect]:
         """Something about the consortium's decisions or its keys, and what the office does about it."""
-        if isinstance(one, KeyTurned):
+        if isinstance(one, KeyChangeApplied):
             changed = key_changed(self._me, one, self._keys, self._decisions.chain)
             gone = self._mempool.drop_invalid()
             return [Observe(changed), *(Observe(AdmissionRefused(self._me, entry.name, why)) for entry, why in gone)]
         effects: list[Effect] = [Observe(event_of(self._me, height, one))]
         if isinstance(one, Opened):
-            effects += self._will_close(one.poll, one.poll.closes_at - one.poll.opened_at)
+            effects += self._schedule_close(one.poll, one.poll.closes_at - one.poll.opened_at)
         elif isinstance(one, Enacted) and one.content == ReadmitOffice(self._me):
-            effects += self._review()
+            effects += self._schedule_answers()
         return effects
 
-    def _enter(self, record: BlockRecord) -> None:
+    def _replay_block(self, record: BlockRecord) -> None:
         """A block from the own disk: execute it again, and see that it gives the state that was recorded."""
         receipts, happened = self._state.apply(record.header.height, record.batch, self._decisions)
         invariant(
@@ -395,18 +407,18 @@ class Office:
             height=record.header.height,
         )
         self._decisions.add(Block(record.header, record.batch), record.proof)
-        self._settle(record.batch, receipts)
+        self._mark_committed(record.batch, receipts)
         if happened:
             members = self._state.council.constitution.members
-            self._seating.follow(record.header.height, members, seats_turned(happened, self._keys))
+            self._epochs.follow(record.header.height, members, changed_consensus_keys(happened, self._keys))
 
-    def _settle(self, batch: Batch, receipts: Sequence[Receipt]) -> list[str]:
+    def _mark_committed(self, batch: Batch, receipts: Sequence[Receipt]) -> list[str]:
         """The entries wait no longer. Returns the references of what the office now owes an answer to."""
         self._mempool.settle(batch)
         self._own.settle(batch, receipts)
         owed: list[str] = []
         for reference, action in obligations(self._me, batch, receipts, self._registers):
             if not self._own.knows(reference):
-                self._duties[reference] = action
+                self._obligations[reference] = action
                 owed.append(reference)
         return owed

@@ -42,30 +42,30 @@ RELAY_TIMER: Final = "office:relay"
 class RetransmissionTimer:
     """The timer of one office, and with which number of its own entries the present turn began."""
 
-    __slots__ = ("_after_us", "_newest", "_turns")
+    __slots__ = ("_after_us", "_is_running", "_newest")
 
     def __init__(self, after_us: Micros) -> None:
         self._after_us = after_us
-        self._turns = False
+        self._is_running = False
         self._newest = 0
 
-    def wind(self, newest: int) -> Sequence[Effect]:
+    def ensure_running(self, newest: int) -> Sequence[Effect]:
         """See to it that the timer runs. `newest` is the number of the office's newest entry."""
-        if self._turns:
+        if self._is_running:
             return NOTHING
-        self._turns, self._newest = True, newest
+        self._is_running, self._newest = True, newest
         return (SetTimer(RELAY_TIMER, self._after_us),)
 
-    def rang(self, waiting: Sequence[SignedTransaction]) -> Sequence[SignedTransaction]:
+    def expired(self, waiting: Sequence[SignedTransaction]) -> Sequence[SignedTransaction]:
         """A turn has ended: those that waited all through it."""
-        self._turns = False
+        self._is_running = False
         return [entry for entry in waiting if entry.content.number <= self._newest]
 
 
 class OwnEntries:
     """The entries of one office, the oldest first. `closings` are those that end a vote, all of them; to read."""
 
-    __slots__ = ("_keys", "_me", "_open", "_references", "_ring", "_turned_away", "closings", "count")
+    __slots__ = ("_keys", "_me", "_open", "_references", "_rejected", "_ring", "closings", "count")
 
     def __init__(self, me: OfficeId, ring: KeyRing, keys: KeyRegistry) -> None:
         self._me: Final = me
@@ -76,7 +76,7 @@ class OwnEntries:
         self._open: dict[str, SignedTransaction] = {}
         """The newest under each reference, until a block has taken it for good."""
         self._references = DigestSet()
-        self._turned_away: set[Digest] = set()
+        self._rejected: set[Digest] = set()
         self.closings: list[SignedTransaction] = []
 
     def knows(self, reference: str) -> bool:
@@ -98,22 +98,22 @@ class OwnEntries:
             self.closings.append(entry)
 
     @property
-    def hand(self) -> Signer | None:
+    def signer(self) -> Signer | None:
         """Who signs for the register now; None while the office does not hold the key that counts."""
         return self._ring.signer_for(self._keys.named_key(self._me))
 
     def sign(self, legal_day: int, reference: str, kind: str, payload: bytes) -> SignedTransaction | None:
         """The next entry; None without a key. A rotation may be signed with the key that it brings."""
         named = self._keys.named_key(self._me)
-        hand = self._ring.signer_for(named)
-        if hand is None and kind == ROTATE_PURPOSE:
+        signer = self._ring.signer_for(named)
+        if signer is None and kind == ROTATE_PURPOSE:
             act = decode_key_act(kind, payload)
             if isinstance(act, KeyRotation):
-                named, hand = act.new, self._ring.signer_for(act.new)
-        if hand is None:
+                named, signer = act.new, self._ring.signer_for(act.new)
+        if signer is None:
             return None
         content = Transaction(self._me, self.count + 1, legal_day, reference, kind, payload)
-        return sign_under(named, self._keys.history.network, content, hand)
+        return sign_under(named, self._keys.history.network, content, signer)
 
     def waiting(self) -> tuple[SignedTransaction, ...]:
         """Those that no block has taken for good."""
@@ -125,8 +125,8 @@ class OwnEntries:
             if receipt.signer != self._me:
                 continue
             if receipt.reason in KEY_FAULTS:
-                self._turned_away.add(entry.digest)
-            elif entry.digest not in self._turned_away and self._open.get(receipt.reference) == entry:
+                self._rejected.add(entry.digest)
+            elif entry.digest not in self._rejected and self._open.get(receipt.reference) == entry:
                 del self._open[receipt.reference]
 
     def unsigned(self, mempool: Mempool) -> tuple[SignedTransaction, ...]:
@@ -134,6 +134,5 @@ class OwnEntries:
         return tuple(
             entry
             for entry in self._open.values()
-            if self._keys.fault_now(entry.content)
-            and (entry.digest in self._turned_away or not mempool.is_settled(entry))
+            if self._keys.fault_now(entry.content) and (entry.digest in self._rejected or not mempool.is_settled(entry))
         )

@@ -36,7 +36,7 @@ from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.history import DecidedBlocks
 from ipchain.rights.actions import VERB_OF, Action, decode_action, encode_action
 from ipchain.rights.calendar import latest_day
-from ipchain.rights.confidential_action import ENCLOSING, ConfidentialAction
+from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction
 from ipchain.rights.law import OfficeLaw, laws_of
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.receipt import Outcome, Receipt
@@ -62,19 +62,19 @@ CONFIDE: Final = "confide"
 KEY: Final = "key"
 """`Receipt.kind` of an entry that changes one."""
 
-BESIDE_RIGHTS: Final = frozenset({*VERBS, *KEY_VERBS})
+NON_RIGHT_VERBS: Final = frozenset({*VERBS, *KEY_VERBS})
 """Verbs of entries that are about no right."""
 
 
 @dataclass(frozen=True, slots=True)
-class KeyTurned:
+class KeyChangeApplied:
     """A change of a key was taken in; it holds from this height on."""
 
     change: KeyChange
     from_height: Height
 
 
-Occurrence = Happening | KeyTurned
+Occurrence = Happening | KeyChangeApplied
 """What a block brought about beside the registers."""
 
 
@@ -107,7 +107,7 @@ class State:
         self.council: Final = Council(constitution, None if shared is None else shared.council)
         if self.council.suspended:
             # Who only reads may not write from the first block on.
-            self.registers.take_note(self.council.root, self.council.suspended)
+            self.registers.mix_into_root(self.council.root, self.council.suspended)
 
     @property
     def root(self) -> Digest:
@@ -122,7 +122,7 @@ class State:
         keys.height = height
         if self._start is not None:
             self.registers.latest_day = latest_day(self._start, decisions.next_time(batch))
-        if self.council.rests and keys.rests and not needs_a_look(batch):
+        if self.council.rests and keys.event_keys_unchanged and not needs_dispatch(batch):
             return self.registers.apply(height, batch), ()
         at = decisions.next_time(batch)
         receipts: list[Receipt] = []
@@ -135,7 +135,7 @@ class State:
                 receipts.append(receipt)
                 happened += turned
             elif fault:
-                receipts.append(self.registers.turn_away(height, index, entry, fault))
+                receipts.append(self.registers.reject_signature(height, index, entry, fault))
             elif content is None or content.kind not in VERBS:
                 receipts.append(self.registers.execute(height, index, entry))
             else:
@@ -145,29 +145,29 @@ class State:
         before = self.council.root
         happened += self.council.end_block(height, at)
         if self.council.root != before:
-            self.registers.take_note(self.council.root, self.council.suspended)
+            self.registers.mix_into_root(self.council.root, self.council.suspended)
         return receipts, tuple(happened)
 
     def _change_key(
         self, height: Height, index: int, entry: SignedTransaction, content: Transaction, fault: str
-    ) -> tuple[Receipt, tuple[KeyTurned, ...]]:
+    ) -> tuple[Receipt, tuple[KeyChangeApplied, ...]]:
         """One entry that changes a key. Only one that is taken, or its office's own, uses up a number."""
         act = key_act_of(content)
         if act is None:
-            return self.registers.turn_away(height, index, entry, fault or "unreadable"), ()
+            return self.registers.reject_signature(height, index, entry, fault or "unreadable"), ()
         signed = change_of_act(act)
         history, reason = self.keys.judge(signed, height)
         if fault and (reason or not brings_its_key(content, signed)):
-            return self.registers.turn_away(height, index, entry, fault), ()
-        refusal = self.registers.open_envelope(entry.digest, content.office, content.number)
+            return self.registers.reject_signature(height, index, entry, fault), ()
+        refusal = self.registers.use_number(entry.digest, content.office, content.number)
         if refusal == "repeated":
             return _key_receipt(entry.digest, content, act, "repeated", ""), ()
         refusal = refusal or reason
-        self.registers.take_note(digest_of(("key", height, index, entry.digest, refusal)), self.council.suspended)
+        self.registers.mix_into_root(digest_of(("key", height, index, entry.digest, refusal)), self.council.suspended)
         if refusal:
             return _key_receipt(entry.digest, content, act, "refused", refusal), ()
         begins = self.keys.take(history, signed, height)
-        return _key_receipt(entry.digest, content, act, "final", ""), (KeyTurned(signed.change, begins),)
+        return _key_receipt(entry.digest, content, act, "final", ""), (KeyChangeApplied(signed.change, begins),)
 
     def _execute(
         self, height: Height, index: int, at: Micros, entry: Digest, content: Transaction
@@ -175,23 +175,23 @@ class State:
         """One entry of governance."""
         council = self.council
         act = act_of(content)
-        refusal = self.registers.open_envelope(entry, content.office, content.number)
+        refusal = self.registers.use_number(entry, content.office, content.number)
         if refusal == "repeated":
             return _receipt(entry, content, act, "repeated", ""), ()
         if refusal:
-            self.registers.take_note(digest_of((council.root, height, index, entry, refusal)), council.suspended)
+            self.registers.mix_into_root(digest_of((council.root, height, index, entry, refusal)), council.suspended)
             return _receipt(entry, content, act, "refused", refusal), ()
         ruling, happened = council.enter(height, index, at, entry, content.office, act)
-        self.registers.take_note(council.root, council.suspended)
+        self.registers.mix_into_root(council.root, council.suspended)
         return _receipt(entry, content, act, "final" if ruling.taken else "refused", ruling.reason), happened
 
 
-def needs_a_look(batch: Batch) -> bool:
+def needs_dispatch(batch: Batch) -> bool:
     """False when all entries are on rights, and name no key. Asked of every block, so it looks at verbs and types."""
     try:
         for entry in batch.entries:
             content = entry.content
-            if type(content) is not Transaction or content.kind in BESIDE_RIGHTS:
+            if type(content) is not Transaction or content.kind in NON_RIGHT_VERBS:
                 return True
     except EncodingError:
         return True  # Bytes that say nothing: a closer look tells.
@@ -250,11 +250,11 @@ def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
     if verb in VERBS:
         return decode_act(verb, payload)
     action = decode_action(verb, payload)
-    return decode(payload, ConfidentialAction) if payload.startswith(ENCLOSING) else action
+    return decode(payload, ConfidentialAction) if payload.startswith(CONFIDENTIAL_PREFIX) else action
 
 
 def _receipt(entry: Digest, content: Transaction, act: Act | None, outcome: Outcome, reason: str) -> Receipt:
-    return _beside_rights(entry, content, MOTION, motion_of(act) if act is not None else "", outcome, reason)
+    return _non_right_receipt(entry, content, MOTION, motion_of(act) if act is not None else "", outcome, reason)
 
 
 def _registers(profiles: Mapping[OfficeId, LegalProfile], shared: SharedExecutions | None) -> Registers:
@@ -266,10 +266,10 @@ def _registers(profiles: Mapping[OfficeId, LegalProfile], shared: SharedExecutio
 
 
 def _key_receipt(entry: Digest, content: Transaction, act: KeyAct, outcome: Outcome, reason: str) -> Receipt:
-    return _beside_rights(entry, content, KEY, f"{act.office}/{act.role}", outcome, reason)
+    return _non_right_receipt(entry, content, KEY, f"{act.office}/{act.role}", outcome, reason)
 
 
-def _beside_rights(
+def _non_right_receipt(
     entry: Digest, content: Transaction, kind: str, about: str, outcome: Outcome, reason: str
 ) -> Receipt:
     return Receipt(

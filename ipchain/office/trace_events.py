@@ -26,7 +26,7 @@ from ipchain.ledger.chain import Chain
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, OfficeId
-from ipchain.office.state import KeyTurned, content_of
+from ipchain.office.state import KeyChangeApplied, content_of
 from ipchain.rights.receipt import Receipt
 from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, Event, KeyChanged, MotionDecided, MotionOpened
 
@@ -90,7 +90,7 @@ def event_of(me: OfficeId, height: Height, one: Happening) -> Event:
             assert_never(one)
 
 
-def key_changed(me: OfficeId, one: KeyTurned, keys: KeyRegistry, chain: Chain) -> KeyChanged:
+def key_changed(me: OfficeId, one: KeyChangeApplied, keys: KeyRegistry, chain: Chain) -> KeyChanged:
     """The event that this office leaves; `chain` is its ledger with the block that has the change."""
     change, last = one.change, one.from_height - 1
     stolen = change.contested_after if isinstance(change, RevokeKey) else None

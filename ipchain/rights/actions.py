@@ -17,7 +17,7 @@ from msgspec import Struct
 from ipchain.encoding import decode, decode_under, encode
 from ipchain.errors import EncodingError
 from ipchain.names import OfficeId, PartyId, RightId
-from ipchain.rights.confidential_action import ENCLOSING, ConfidentialAction
+from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction
 
 
 class Register(Struct, frozen=True, array_like=True, tag=70):
@@ -196,7 +196,7 @@ def encode_action(action: Action) -> tuple[str, bytes]:
 
 def decode_action(kind: str, payload: bytes) -> Action:
     """The action that these bytes under this verb word are. Raises EncodingError for anything else."""
-    if payload.startswith(ENCLOSING):
+    if payload.startswith(CONFIDENTIAL_PREFIX):
         enclosing = decode(payload, ConfidentialAction)
         if enclosing.verb != kind:
             raise EncodingError(f"an entry to {kind} encloses one to {enclosing.verb}")

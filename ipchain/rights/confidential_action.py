@@ -25,11 +25,11 @@ class ConfidentialAction(Struct, frozen=True, array_like=True, tag=82):
     contents: Contents
 
 
-ENCLOSING: Final = encode(ConfidentialAction("", b"", Contents(b"", (), b"")))[:2]
+CONFIDENTIAL_PREFIX: Final = encode(ConfidentialAction("", b"", Contents(b"", (), b"")))[:2]
 """How the canonical bytes of such a payload begin, and no action's do."""
 
 
-class Letter(Struct, frozen=True):
+class BoundContents(Struct, frozen=True):
     """Contents of an entry, and what they are bound to."""
 
     about: bytes
@@ -41,18 +41,18 @@ def about(office: OfficeId, reference: str, verb: str, action: bytes) -> bytes:
     return encode((office, reference, verb, action))
 
 
-def enclosing_in(payload: bytes) -> ConfidentialAction | None:
+def confidential_action_in(payload: bytes) -> ConfidentialAction | None:
     """The action and its contents; None where an action came alone. Raises EncodingError."""
-    return decode(payload, ConfidentialAction) if payload.startswith(ENCLOSING) else None
+    return decode(payload, ConfidentialAction) if payload.startswith(CONFIDENTIAL_PREFIX) else None
 
 
-def confidential_contents_of(entry: SignedTransaction) -> Letter | None:
+def confidential_contents_of(entry: SignedTransaction) -> BoundContents | None:
     """The contents that an entry carries; None where it has none, or says nothing."""
     try:
         content = entry.content
-        enclosing = enclosing_in(content.payload)
+        enclosing = confidential_action_in(content.payload)
     except EncodingError:
         return None
     if enclosing is None:
         return None
-    return Letter(about(content.office, content.reference, content.kind, enclosing.action), enclosing.contents)
+    return BoundContents(about(content.office, content.reference, content.kind, enclosing.action), enclosing.contents)

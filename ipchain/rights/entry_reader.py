@@ -6,13 +6,13 @@ from ipchain.errors import EncodingError
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import Action, decode_action
-from ipchain.rights.confidential_action import ENCLOSING
+from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX
 
 
-class Reading(Struct, frozen=True):
+class ParsedEntry(Struct, frozen=True):
     """What an entry says. `action` None: the bytes are no action. `legal_date` is an ordinal, judged later.
 
-    `encloses`: confidential contents came with it.
+    `is_confidential`: confidential contents came with it.
 
     `number` 0 and an empty `signer` mean that not even the envelope could be read.
     """
@@ -25,22 +25,22 @@ class Reading(Struct, frozen=True):
     verb: str
     right: RightId
     action: Action | None
-    encloses: bool = False
+    is_confidential: bool = False
 
 
-def read(entry: SignedTransaction) -> Reading:
+def read(entry: SignedTransaction) -> ParsedEntry:
     """The entry's envelope and action."""
     try:
         content = entry.content
     except EncodingError:
-        return Reading(entry.digest, OfficeId(""), 0, 0, "", "", RightId(""), None)
+        return ParsedEntry(entry.digest, OfficeId(""), 0, 0, "", "", RightId(""), None)
     action: Action | None
     try:
         action = decode_action(content.kind, content.payload)
         right = action.right
     except EncodingError:
         action, right = None, RightId("")
-    return Reading(
+    return ParsedEntry(
         entry.digest,
         content.office,
         content.number,
@@ -49,5 +49,5 @@ def read(entry: SignedTransaction) -> Reading:
         content.kind,
         right,
         action,
-        action is not None and content.payload.startswith(ENCLOSING),
+        action is not None and content.payload.startswith(CONFIDENTIAL_PREFIX),
     )

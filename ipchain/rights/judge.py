@@ -3,8 +3,7 @@
 from typing import assert_never
 
 from ipchain.names import RightId
-from ipchain.rights import dealing, filing
-from ipchain.rights import maintenance as upkeep
+from ipchain.rights import dealing, filing, maintenance
 from ipchain.rights.actions import (
     Action,
     Answer,
@@ -48,14 +47,14 @@ def judge(act: Action, case: Case) -> Ruling:
     if right is None:
         return Refused("unknown-right")
     if isinstance(act, Answer):
-        return _on_record(filing.answer(act, case, right), case)
+        return _add_to_history(filing.answer(act, case, right), case)
     part = right.part(case.office, case.today)
     if part is None:
         return Refused("no-part-here")
     event = EVENT_OF.get(type(act))
     if event is not None and not part.allows(event):
         return Refused("life-cycle")
-    return _on_record(_by_rule(act, case, right, part), case)
+    return _add_to_history(_by_rule(act, case, right, part), case)
 
 
 def _by_rule(
@@ -74,24 +73,24 @@ def _by_rule(
         case License():
             return dealing.license_use(act, case, right, part)
         case Renew():
-            return upkeep.renew(case, right, part)
+            return maintenance.renew(case, right, part)
         case Surrender():
-            return upkeep.surrender(act, case, right, part)
+            return maintenance.surrender(act, case, right, part)
         case Oppose():
-            return upkeep.oppose(act, case, right, part)
+            return maintenance.oppose(act, case, right, part)
         case Decide():
-            return upkeep.decide(act, case, right, part)
+            return maintenance.decide(act, case, right, part)
         case Correct():
-            return upkeep.correct(act, case, right)
+            return maintenance.correct(act, case, right)
         case Freeze():
-            return upkeep.freeze(act, right, part)
+            return maintenance.freeze(act, right, part)
         case Unfreeze():
-            return upkeep.unfreeze(right, part)
+            return maintenance.unfreeze(right, part)
         case _:
             assert_never(act)
 
 
-def _on_record(ruling: Ruling, case: Case) -> Ruling:
+def _add_to_history(ruling: Ruling, case: Case) -> Ruling:
     """An entry that stands joins the record of the right it changed."""
     if isinstance(ruling, Refused):
         return ruling

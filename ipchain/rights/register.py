@@ -10,8 +10,8 @@ height, index, entry, outcome, reason, legal date, the rights it wrote). Repeate
 it as it is, so equal histories have equal roots. What the calendar alone brings about is no entry: it follows
 from the dates in the root and the legal date.
 
-Other entries may share the ledger. Their numbers are used up here (`open_envelope`), so that an office uses each of
-its numbers once, and what came of them is taken into the root (`take_note`): it may decide who can write here.
+Other entries may share the ledger. Their numbers are used up here (`use_number`), so that an office uses each of
+its numbers once, and what came of them is taken into the root (`mix_into_root`): it may decide who can write here.
 
 Not here: whose signature an entry bears and whether it may enter the ledger at all; the office checks that.
 """
@@ -28,7 +28,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, RightId
 from ipchain.rights.actions import Action, Answer, Register
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
-from ipchain.rights.entry_reader import Reading, read
+from ipchain.rights.entry_reader import ParsedEntry, read
 from ipchain.rights.filing import obstacle
 from ipchain.rights.judge import judge
 from ipchain.rights.law import OfficeLaw, laws_of
@@ -49,22 +49,22 @@ from ipchain.rights.view import EntryAt, RightView
 # has another root and executes for itself. A run with and without memory leaves the same trace (tested).
 
 
-Question = tuple[Digest, Height, int, Digest, int]
+ExecutionKey = tuple[Digest, Height, int, Digest, int]
 """(root before, height, index, entry, latest day): everything that an execution depends on."""
 
 
 @dataclass(frozen=True, slots=True)
-class Remembered:
+class CachedExecution:
     """One execution: what was read, the receipt, the rights as written; date and root of the state afterwards."""
 
-    reading: Reading
+    parsed: ParsedEntry
     receipt: Receipt
     written: Sequence[Right]
     today: date
     root: Digest
 
 
-ExecutionMemory = dict[Question, Remembered]
+ExecutionMemory = dict[ExecutionKey, CachedExecution]
 """Shared by the offices of one run; empty at its start."""
 
 
@@ -97,8 +97,20 @@ class Registers:
     """Every office's replica of every register: executes ledger entries, one receipt each, and never raises."""
 
     __slots__ = (
-        "_acts", "_awaiting", "_barred", "_laws", "_letters", "_memory", "_numbers", "_profiles", "_rights", "_root",
-        "_taken", "_today", "executed", "latest_day",
+        "_acts",
+        "_awaiting",
+        "_confidential_entries",
+        "_laws",
+        "_memory",
+        "_numbers",
+        "_profiles",
+        "_rights",
+        "_root",
+        "_suspended",
+        "_taken",
+        "_today",
+        "executed",
+        "latest_day",
     )  # fmt: skip
 
     def __init__(
@@ -111,7 +123,7 @@ class Registers:
         self._memory = memory
         self._profiles = profiles
         self._acts: list[Act] | Dealings = Dealings() if memory is None else []
-        self._letters: dict[tuple[OfficeId, str], EntryAt] = {}
+        self._confidential_entries: dict[tuple[OfficeId, str], EntryAt] = {}
         self._laws = laws or laws_of(profiles)
         self._root = digest_of(("ipchain", "rights"))
         self._today = date.min
@@ -124,7 +136,7 @@ class Registers:
         """No entry counts as dated later (`calendar.latest_day`). Set for each block by whoever knows its time."""
         self._taken: DigestSet | set[Digest] = DigestSet() if memory is None else set()
         self._awaiting: dict[OfficeId, dict[RightId, None]] = {office: {} for office in self._laws}
-        self._barred: tuple[OfficeId, ...] = ()
+        self._suspended: tuple[OfficeId, ...] = ()
 
     @property
     def root(self) -> Digest:
@@ -160,9 +172,9 @@ class Registers:
         return effects_at(office, tuple(self._acts), self._rights, self._profiles[office], max(on, self._today))
 
     @property
-    def letters(self) -> Mapping[tuple[OfficeId, str], EntryAt]:
+    def confidential_entries(self) -> Mapping[tuple[OfficeId, str], EntryAt]:
         """Where entries with confidential contents stand, refused ones too, by office and reference."""
-        return self._letters
+        return self._confidential_entries
 
     def life(self, right: RightId, office: OfficeId, on: date) -> LifeView | None:
         """The states of a right in this office's register up to a legal date; None where it has no part there."""
@@ -194,92 +206,92 @@ class Registers:
         """One entry: looked up where this very execution was done before, judged and written otherwise."""
         if self._memory is None or entry.digest in self.executed:
             return self._judge_and_write(height, index, read(entry))[0]
-        question = (self._root, height, index, entry.digest, self.latest_day)
-        known = self._memory.get(question)
+        key = (self._root, height, index, entry.digest, self.latest_day)
+        known = self._memory.get(key)
         if known is not None:
-            return self._write_again(known, height, index)
-        reading = read(entry)
-        receipt, written = self._judge_and_write(height, index, reading)
-        self._memory[question] = Remembered(reading, receipt, written, self._today, self._root)
+            return self._apply_cached(known, height, index)
+        parsed = read(entry)
+        receipt, written = self._judge_and_write(height, index, parsed)
+        self._memory[key] = CachedExecution(parsed, receipt, written, self._today, self._root)
         return receipt
 
     # ---- other entries of the same ledger --------------------------------------------------------
 
-    def open_envelope(self, entry: Digest, office: OfficeId, number: int) -> str:
+    def use_number(self, entry: Digest, office: OfficeId, number: int) -> str:
         """Take in an entry that is about something else: `repeated`, the code for which it is refused, or nothing."""
         if entry in self.executed:
             return "repeated"
         self.executed.add(entry)
         return self._refusal_of_number(office, number)
 
-    def turn_away(self, height: Height, index: int, entry: SignedTransaction, reason: str) -> Receipt:
+    def reject_signature(self, height: Height, index: int, entry: SignedTransaction, reason: str) -> Receipt:
         """Refuse an entry that is not signed as it must be. It was nobody's, so its number stays free."""
-        reading = read(entry)
-        status = self._status(reading)
-        if reading.entry in self.executed:
-            return self._receipt(reading, "repeated", "", status)
-        self.executed.add(reading.entry)
-        receipt = self._receipt(reading, "refused", reason, status)
-        self._fold(EntryAt(height, index, reading.entry, reading.signer), receipt, ())
+        parsed = read(entry)
+        status = self._status(parsed)
+        if parsed.entry in self.executed:
+            return self._receipt(parsed, "repeated", "", status)
+        self.executed.add(parsed.entry)
+        receipt = self._receipt(parsed, "refused", reason, status)
+        self._update_root(EntryAt(height, index, parsed.entry, parsed.signer), receipt, ())
         return receipt
 
-    def take_note(self, root: Digest, barred: tuple[OfficeId, ...]) -> None:
-        """Something else came to the state of this root; `barred` are the offices whose entries are refused now."""
+    def mix_into_root(self, root: Digest, suspended: tuple[OfficeId, ...]) -> None:
+        """Something else came to the state of this root; `suspended` are the offices whose entries are refused now."""
         self._root = digest_of((self._root, root))
-        self._barred = barred
+        self._suspended = suspended
 
     # ---- execution ------------------------------------------------------------------------------
 
-    def _write_again(self, known: Remembered, height: Height, index: int) -> Receipt:
+    def _apply_cached(self, known: CachedExecution, height: Height, index: int) -> Receipt:
         """What was found out on an equal state holds on this one."""
-        reading = known.reading
-        self.executed.add(reading.entry)
-        if reading.signer in self._laws:
-            self._numbers[reading.signer].use(reading.number)
-        self._write(known.written, reading)
+        parsed = known.parsed
+        self.executed.add(parsed.entry)
+        if parsed.signer in self._laws:
+            self._numbers[parsed.signer].use(parsed.number)
+        self._write(known.written, parsed)
         self._today = known.today
         self._root = known.root
-        self._note_act(reading, known.receipt, height, index)
+        self._index_act(parsed, known.receipt, height, index)
         return known.receipt
 
-    def _judge_and_write(self, height: Height, index: int, reading: Reading) -> tuple[Receipt, Sequence[Right]]:
+    def _judge_and_write(self, height: Height, index: int, parsed: ParsedEntry) -> tuple[Receipt, Sequence[Right]]:
         """The receipt, and the rights that were written."""
-        if reading.entry in self.executed:
-            return self._receipt(reading, "repeated", "", self._status(reading)), ()
-        self.executed.add(reading.entry)
-        at = EntryAt(height, index, reading.entry, reading.signer)
-        refusal = self._refusal_of_envelope(reading)
-        before = self._status(reading)
-        ruling = Refused(refusal) if refusal or reading.action is None else self._judged(reading.action, at)
+        if parsed.entry in self.executed:
+            return self._receipt(parsed, "repeated", "", self._status(parsed)), ()
+        self.executed.add(parsed.entry)
+        at = EntryAt(height, index, parsed.entry, parsed.signer)
+        refusal = self._refusal_of_envelope(parsed)
+        before = self._status(parsed)
+        ruling = Refused(refusal) if refusal or parsed.action is None else self._judged(parsed.action, at)
         written: Sequence[Right] = ()
         if isinstance(ruling, Refused):
-            receipt = self._receipt(reading, "refused", ruling.reason, before)
+            receipt = self._receipt(parsed, "refused", ruling.reason, before)
         else:
             written = (ruling.right,) if ruling.divided is None else (ruling.right, ruling.divided)
-            self._write(written, reading)
-            receipt = self._receipt(reading, ruling.outcome, "", before, written)
-        self._fold(at, receipt, written)
-        self._note_act(reading, receipt, height, index)
+            self._write(written, parsed)
+            receipt = self._receipt(parsed, ruling.outcome, "", before, written)
+        self._update_root(at, receipt, written)
+        self._index_act(parsed, receipt, height, index)
         return receipt, written
 
-    def _refusal_of_envelope(self, reading: Reading) -> str:
+    def _refusal_of_envelope(self, parsed: ParsedEntry) -> str:
         """The reason code for which the entry is not judged at all, else empty; from here on its number is used."""
-        if not reading.signer:
+        if not parsed.signer:
             return "unreadable"
-        refusal = self._refusal_of_number(reading.signer, reading.number)
+        refusal = self._refusal_of_number(parsed.signer, parsed.number)
         if refusal:
             return refusal
-        if reading.signer in self._barred:
+        if parsed.signer in self._suspended:
             return "office-suspended"
-        if not is_ordinal(reading.legal_date):
+        if not is_ordinal(parsed.legal_date):
             return "date-impossible"
         # Legal time is monotone: an office whose calendar is behind acts on the latest date of the ledger.
-        self._today = max(self._today, self._dated(reading))
-        return "" if reading.action is not None else "unreadable"
+        self._today = max(self._today, self._dated(parsed))
+        return "" if parsed.action is not None else "unreadable"
 
-    def _dated(self, reading: Reading) -> date:
+    def _dated(self, parsed: ParsedEntry) -> date:
         """The entry's date, but none that had not begun: one wrong year would end every term at every office."""
-        return date.fromordinal(min(reading.legal_date, self.latest_day))
+        return date.fromordinal(min(parsed.legal_date, self.latest_day))
 
     def _refusal_of_number(self, office: OfficeId, number: int) -> str:
         if office not in self._laws:
@@ -289,31 +301,31 @@ class Registers:
     def _judged(self, action: Action, at: EntryAt) -> Ruling:
         return judge(action, Case(at.office, self._laws[at.office], self._laws, self, self._today, at))
 
-    def _write(self, written: Sequence[Right], reading: Reading) -> None:
+    def _write(self, written: Sequence[Right], parsed: ParsedEntry) -> None:
         """Put the rights into the state; this is its only writer."""
         for right in written:
             before = self._rights.get(right.id)
             self._rights[right.id] = right
             if right.awaiting or (before is not None and before.awaiting):
-                self._note_designations(right)
-        action = reading.action
+                self._index_designations(right)
+        action = parsed.action
         if written and isinstance(action, Register) and action.number:
-            self._taken.add(digest_of((reading.signer, written[0].kind.value, action.number)))
+            self._taken.add(digest_of((parsed.signer, written[0].kind.value, action.number)))
 
-    def _note_act(self, reading: Reading, receipt: Receipt, height: Height, index: int) -> None:
+    def _index_act(self, parsed: ParsedEntry, receipt: Receipt, height: Height, index: int) -> None:
         """Keep dealings for those who ask what they do in law, and letters. They rule nothing."""
-        if reading.encloses:
-            at = EntryAt(height, index, reading.entry, reading.signer)
-            self._letters.setdefault((reading.signer, reading.reference), at)
-        if isinstance(reading.action, RECORDED) and is_ordinal(reading.legal_date):
+        if parsed.is_confidential:
+            at = EntryAt(height, index, parsed.entry, parsed.signer)
+            self._confidential_entries.setdefault((parsed.signer, parsed.reference), at)
+        if isinstance(parsed.action, RECORDED) and is_ordinal(parsed.legal_date):
             self._acts.append(
                 Act(
-                    reading.reference, reading.signer, reading.entry, reading.action, self._dated(reading), self._today,
+                    parsed.reference, parsed.signer, parsed.entry, parsed.action, self._dated(parsed), self._today,
                     receipt.reason,
                 )
             )  # fmt: skip
 
-    def _note_designations(self, right: Right) -> None:
+    def _index_designations(self, right: Right) -> None:
         """Keep the offices' lists of unanswered designations in step with the right."""
         asked = {designation.office for designation in right.awaiting}
         for office, names in self._awaiting.items():
@@ -322,33 +334,33 @@ class Registers:
             else:
                 names.pop(right.id, None)
 
-    def _status(self, reading: Reading) -> str:
+    def _status(self, parsed: ParsedEntry) -> str:
         """The right's state in the signer's register now; empty where it has none."""
-        right = self._rights.get(reading.right)
-        part = right.part(reading.signer, self._today) if right is not None else None
+        right = self._rights.get(parsed.right)
+        part = right.part(parsed.signer, self._today) if right is not None else None
         return part.state.value if part is not None else ""
 
     def _receipt(
-        self, reading: Reading, outcome: Outcome, reason: str, before: str, written: Sequence[Right] = ()
+        self, parsed: ParsedEntry, outcome: Outcome, reason: str, before: str, written: Sequence[Right] = ()
     ) -> Receipt:
-        right = self._rights.get(reading.right)
+        right = self._rights.get(parsed.right)
         return Receipt(
-            entry=reading.entry,
-            signer=reading.signer,
-            reference=reading.reference,
-            verb=reading.verb,
-            right=reading.right,
+            entry=parsed.entry,
+            signer=parsed.signer,
+            reference=parsed.reference,
+            verb=parsed.verb,
+            right=parsed.right,
             kind=right.kind.value if right is not None else "",
             outcome=outcome,
             reason=reason,
             status_before=before,
-            status_after=self._status(reading) if written else before,
+            status_after=self._status(parsed) if written else before,
             owners=right.title.owners() if right is not None else (),
-            changed=(reading.signer,) if written else (),
+            changed=(parsed.signer,) if written else (),
             divided=written[1].id if len(written) > 1 else "",
         )
 
-    def _fold(self, at: EntryAt, receipt: Receipt, written: Sequence[Right]) -> None:
+    def _update_root(self, at: EntryAt, receipt: Receipt, written: Sequence[Right]) -> None:
         """Take the entry and all that it wrote into the root."""
         self._root = digest_of(
             (

@@ -27,13 +27,13 @@ from ipchain.trace import ContentsTried, EffectShown, Event, LedgerShown, LifeSh
 class OfficeAtEnd:
     """How one office stands at the end: the office itself, None while it is down; and what is durable of it.
 
-    `confidant` opens confidential contents for it; none is needed for an office that is down.
+    `cipher` opens confidential contents for it; none is needed for an office that is down.
     """
 
     office_id: OfficeId
     office: Office | None
     durable: Sequence[Record]
-    confidant: TextCipher | None = None
+    cipher: TextCipher | None = None
 
 
 def record_end_state(
@@ -70,17 +70,17 @@ def record_end_state(
         for one in registers.effects(host.office_id, today):
             leave(now, _effect_shown(one))
         for entry in entries_with_contents(host.office):
-            assert host.confidant is not None, host.office_id
-            leave(now, _tried(host.confidant, entry))
+            assert host.cipher is not None, host.office_id
+            leave(now, _tried(host.cipher, entry))
 
 
-def _tried(confidant: TextCipher, entry: SignedTransaction) -> ContentsTried:
+def _tried(cipher: TextCipher, entry: SignedTransaction) -> ContentsTried:
     """An office tries, whether it is named or not. What it reads stays with it."""
     letter, content = confidential_contents_of(entry), entry.content
     assert letter is not None, entry.name
-    said = confidant.open(letter.about, letter.contents)
+    said = cipher.open(letter.about, letter.contents)
     return ContentsTried(
-        office=confidant.office,
+        office=cipher.office,
         right=decode_action(content.kind, content.payload).right,
         act=content.reference,
         entered_by=content.office,

@@ -267,8 +267,8 @@ class DriverHost(Protocol):
         ...
 
 
-def answer(office: Office, confidant: TextCipher, question: Question) -> Answer:
-    """What the office says, from its own copy alone; `confidant` is its own."""
+def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
+    """What the office says, from its own copy alone; `cipher` is its own."""
     match question:
         case CertificateQuery(right, on):
             certificate = office.certify(right, on)
@@ -279,7 +279,7 @@ def answer(office: Office, confidant: TextCipher, question: Question) -> Answer:
             seen = office.view(right, on)
             return Answer(UNKNOWN_RIGHT) if seen is None else Answer(newest_entry=seen.newest_entry.entry.hex())
         case ContentsQuery(entered_by, reference):
-            said = read_confidential(office, confidant, entered_by, reference)
+            said = read_confidential(office, cipher, entered_by, reference)
             return Answer(disclosed=said) if isinstance(said, Disclosure) else Answer(said)
         case ContentsCheck(shown):
-            return Answer(check_disclosure(office, confidant, shown))
+            return Answer(check_disclosure(office, cipher, shown))

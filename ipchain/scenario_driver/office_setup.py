@@ -41,7 +41,7 @@ def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office:
     settings = scenario.consensus.settings
     if not byzantine_offices(scenario) or not model_of(settings).message_table.questions:
         return office
-    return EquivocationDetector(office, config.me, settings, office.voice.verifier)
+    return EquivocationDetector(office, config.me, settings, office.consensus_keys.verifier)
 
 
 def make_byzantine(
@@ -50,7 +50,7 @@ def make_byzantine(
     """The office, wrapped. `config` is the one it was opened with, `durable` gives what its disk holds by now."""
     mind = AttackContext(
         honest=office,
-        hand=office.voice.signer,
+        hand=office.consensus_keys.signer,
         settings=scenario.consensus.settings,
         dice=RandomStream(scenario.seed, f"adversary:{config.me}"),
         others=tuple(sorted(one.code for one in scenario.offices if one.code != config.me)),
@@ -81,11 +81,11 @@ def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[di
     return {office: notary.signer(office) for office in offices}, notary
 
 
-def ideal_confidants(scenario: Scenario) -> dict[OfficeId, TextCipher]:
+def ideal_ciphers(scenario: Scenario) -> dict[OfficeId, TextCipher]:
     """Who seals and opens confidential contents for each office, all in one process and by the run's own chance."""
     offices = [office.code for office in scenario.offices]
     vault = IdealCiphers(scenario.seed, offices)
-    return {office: vault.confidant(office) for office in offices}
+    return {office: vault.cipher(office) for office in offices}
 
 
 def office_configs(

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Final
 
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.office.disclosure import NO_LETTER
+from ipchain.office.disclosure import NO_CONTENTS
 from ipchain.scenario.steps import Disclose
 from ipchain.scenario_driver.host import Answer, ContentsCheck, ContentsQuery, DriverHost, Question
 
@@ -79,7 +79,7 @@ class Disclosure:
         """Ask an office, and one that does not have the entry yet again: its copy is behind."""
 
         def told(then: Micros, reply: Answer) -> None:
-            if reply.reason == NO_LETTER:
+            if reply.reason == NO_CONTENTS:
                 self._stage.at(then + ASK_AGAIN_US, lambda later: self._ask(later, office, question, answered))
             else:
                 answered(then, reply)

@@ -70,12 +70,12 @@ class StagedWorld:
         taken: Taken,
     ) -> None:
         """The office takes it at once, or when it is free."""
-        host, confidant = self._world.hosts[office], self._world.confidants[office]
+        host, cipher = self._world.hosts[office], self._world.ciphers[office]
 
         def give(then: Micros) -> Sequence[Effect]:
             assert host.front is not None
             assert host.office is not None
-            filed = sealed(request, reference, confidant) if isinstance(request, ConfidentialRequest) else request
+            filed = sealed(request, reference, cipher) if isinstance(request, ConfidentialRequest) else request
             effects = host.front.hand_in(host.reads(then), on(then), reference, filed)
             taken(then, host.office.knows(reference))
             return effects
@@ -100,7 +100,7 @@ class StagedWorld:
         """Answered at once."""
         host = self._world.hosts[office]
         assert host.office is not None
-        answered(now, answer(host.office, self._world.confidants[office], question))
+        answered(now, answer(host.office, self._world.ciphers[office], question))
 
     # ---- staging.breakable.Breakable ----------------------------------------------------------------
 

@@ -30,7 +30,7 @@ from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.scenario_driver.office_setup import (
     Signatures,
     config_at_start,
-    ideal_confidants,
+    ideal_ciphers,
     make_byzantine,
     office_configs,
     signers_and_verifier,
@@ -100,7 +100,7 @@ class SimulatedWorld:
         network = scenario.network
         self._noise = GarbledLinks(noise, self.network, self.scheduler, self.trace) if noise is not None else None
         self._configs = office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
-        self.confidants = ideal_confidants(scenario)
+        self.ciphers = ideal_ciphers(scenario)
         self.hosts: dict[OfficeId, OfficeHost] = {
             office: OfficeHost(office, self.trace, Disk(network.disk_us)) for office in self._offices
         }
@@ -145,7 +145,7 @@ class SimulatedWorld:
         self.faults.close(end)
         self.clients.close(end)
         standings = [
-            OfficeAtEnd(host.office_id, host.office, host.disk.durable, self.confidants[host.office_id])
+            OfficeAtEnd(host.office_id, host.office, host.disk.durable, self.ciphers[host.office_id])
             for host in self.hosts.values()
         ]
         record_end_state(end, self.legal_date(end), standings, scenario.steps, self.trace.record)

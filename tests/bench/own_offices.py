@@ -36,7 +36,7 @@ from ipchain.node.config import NodeConfig
 from ipchain.node.control_client import connect
 from ipchain.node.control_messages import Happened, unpacked
 from ipchain.node.host import AsyncOfficeHost, Submitted
-from ipchain.node.keys.confidential import confidants_of_a_run
+from ipchain.node.keys.confidential import ciphers_of_a_run
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.record_writer import StoreWriter
@@ -456,7 +456,7 @@ def over_broker(model, size, *, durable=True, signed=True):
         folder = Path(ends.enter_context(tempfile.TemporaryDirectory(prefix="bench-offices-")))
         broker = ends.enter_context(running_broker(folder / "broker", NETWORK, members.offices))
         pids = {}
-        confidants = confidants_of_a_run(NETWORK, members.offices)
+        ciphers = ciphers_of_a_run(NETWORK, members.offices)
 
         def end():
             for pid in pids.values():
@@ -471,7 +471,7 @@ def over_broker(model, size, *, durable=True, signed=True):
                 verifier=verifier,
                 folder=folder / office,
                 broker=BrokerLogin(broker.address),
-                confidant=confidants[office],
+                cipher=ciphers[office],
                 waits=True,
             )
             pids[office] = _forked(config, folder / f"{office}.log", durable=durable)

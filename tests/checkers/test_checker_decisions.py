@@ -159,8 +159,8 @@ def suspended_offices_write(monkeypatch):
     def deaf(self, root, barred):
         note(self, root, ())
 
-    note = Registers.take_note
-    monkeypatch.setattr(Registers, "take_note", deaf)
+    note = Registers.mix_into_root
+    monkeypatch.setattr(Registers, "mix_into_root", deaf)
 
 
 def decisions_come_into_force_a_block_late(monkeypatch):

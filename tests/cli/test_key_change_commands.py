@@ -112,46 +112,46 @@ def test_a_store_stays_with_its_office_when_the_old_key_agreed_and_only_then(net
 
 
 def test_a_replaced_reading_key_still_opens_what_was_sealed_for_it(network):
-    def confidant(office="EM"):
+    def cipher(office="EM"):
         consortium = read_consortium(network / "consortium.yaml")
         return open_confidant(network / office / "keys", consortium, office, Secret(SECRET.encode()))
 
-    first = confidant("AU").seal(b"entry", ("EM",), "4 %")
+    first = cipher("AU").seal(b"entry", ("EM",), "4 %")
     assert node(network, "rotate", "EM", "reading").code == 0
     assert renew(network, "EM-reading-change.yaml").code == 0
-    second = confidant("AU").seal(b"entry", ("EM",), "5 %")
+    second = cipher("AU").seal(b"entry", ("EM",), "5 %")
 
     for _ in ("the new key takes its place", "and at every later start"):
-        assert [confidant().open(b"entry", one).text for one in (first, second)] == ["4 %", "5 %"]
+        assert [cipher().open(b"entry", one).text for one in (first, second)] == ["4 %", "5 %"]
     (former,) = (network / "EM" / "keys").glob("reading.until-*")
     former.unlink()
-    assert confidant().open(b"entry", first) == "unreadable"
-    assert confidant().open(b"entry", second).text == "5 %"
+    assert cipher().open(b"entry", first) == "unreadable"
+    assert cipher().open(b"entry", second).text == "5 %"
 
 
 def test_an_office_that_lost_its_reading_key_reads_nothing_and_does_all_else(network):
-    def confidant():
+    def cipher():
         consortium = read_consortium(network / "consortium.yaml")
         return open_confidant(network / "EM" / "keys", consortium, "EM", Secret(SECRET.encode()))
 
-    assert confidant().reads
+    assert cipher().reads
     (network / "EM" / "keys" / "reading.key.json").unlink()
-    assert not confidant().reads
-    assert confidant().open(b"entry", confidant().seal(b"entry", ("EM",), "4 %")) == "unreadable"
+    assert not cipher().reads
+    assert cipher().open(b"entry", cipher().seal(b"entry", ("EM",), "4 %")) == "unreadable"
 
     assert node(network, "rotate", "EM", "reading", "--recovery", "safe/EM").code == 0
     assert renew(network, "EM-reading-change.yaml").code == 0
-    assert confidant().open(b"entry", confidant().seal(b"entry", ("EM",), "5 %")).text == "5 %"
+    assert cipher().open(b"entry", cipher().seal(b"entry", ("EM",), "5 %")).text == "5 %"
 
 
 def test_an_office_whose_reading_key_was_revoked_is_written_to_no_more(network):
     assert node(network, "revoke", "EM", "reading", "--recovery", "safe/EM").code == 0
     assert renew(network, "EM-reading-change.yaml").code == 0
     consortium = read_consortium(network / "consortium.yaml")
-    confidant = open_confidant(network / "AU" / "keys", consortium, "AU", Secret(SECRET.encode()))
+    cipher = open_confidant(network / "AU" / "keys", consortium, "AU", Secret(SECRET.encode()))
 
     with pytest.raises(InvariantViolation, match="readers-have-keys"):
-        confidant.seal(b"entry", ("EM",), "4 %")
+        cipher.seal(b"entry", ("EM",), "4 %")
     assert hand(network).office == "EM"
 
 

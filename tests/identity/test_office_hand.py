@@ -20,8 +20,8 @@ SEEDS = {"EM": (b"c" * 32, b"e" * 32), "AU": (b"C" * 32, b"E" * 32)}
 HANDS = {office: OfficeSigner(office, NETWORK, Secret(seeds[0]), Secret(seeds[1])) for office, seeds in SEEDS.items()}
 VERIFIER = MembersVerifier(
     NETWORK,
-    consensus={office: hand.public_key(KeyRole.CONSENSUS) for office, hand in HANDS.items()},
-    event={office: hand.public_key(KeyRole.EVENT) for office, hand in HANDS.items()},
+    consensus={office: signer.public_key(KeyRole.CONSENSUS) for office, signer in HANDS.items()},
+    event={office: signer.public_key(KeyRole.EVENT) for office, signer in HANDS.items()},
 )
 
 
@@ -78,10 +78,10 @@ def test_one_key_never_has_two_roles():
 
 
 def test_a_hand_signs_like_the_single_key_behind_it():
-    hand = HANDS["EM"]
-    single = Ed25519Verifier(NETWORK, {"EM": hand.public_key(KeyRole.CONSENSUS)})
+    signer = HANDS["EM"]
+    single = Ed25519Verifier(NETWORK, {"EM": signer.public_key(KeyRole.CONSENSUS)})
 
-    assert single.verify("EM", "frame", b"said", hand.sign("frame", b"said"))
+    assert single.verify("EM", "frame", b"said", signer.sign("frame", b"said"))
 
 
 # ---- secrets -------------------------------------------------------------------------------------

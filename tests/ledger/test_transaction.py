@@ -29,10 +29,10 @@ def test_only_the_office_named_inside_can_have_signed():
 
 def test_a_signature_for_another_purpose_network_or_body_does_not_count():
     body = entry(3).body
-    hand = NOTARY.signer("EM")
+    signer = NOTARY.signer("EM")
 
-    assert not is_signed_by_its_office(SignedTransaction(body, hand.sign("pbft", body)), NOTARY)
-    assert not is_signed_by_its_office(SignedTransaction(body, hand.sign(PURPOSE, entry(4).body)), NOTARY)
+    assert not is_signed_by_its_office(SignedTransaction(body, signer.sign("pbft", body)), NOTARY)
+    assert not is_signed_by_its_office(SignedTransaction(body, signer.sign(PURPOSE, entry(4).body)), NOTARY)
     assert not is_signed_by_its_office(entry(3, notary=IdealSignatures("elsewhere")), NOTARY)
 
 

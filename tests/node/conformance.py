@@ -2,7 +2,7 @@
 
 from ipchain.experiment.runner import run
 from ipchain.ledger.transaction import transaction_of
-from ipchain.rights.confidential_action import enclosing_in
+from ipchain.rights.confidential_action import confidential_action_in
 from ipchain.trace import NEVER, EntryExecuted, Lost, Sent
 
 VOTED_IN = {
@@ -32,7 +32,7 @@ def committed(trace):
 
 def _asked(payload):
     """What an entry asks for. A confidential text is sealed with other keys in every run; for whom it is stays."""
-    enclosing = enclosing_in(payload)
+    enclosing = confidential_action_in(payload)
     return payload if enclosing is None else (enclosing.action, enclosing.contents.readers)
 
 

@@ -20,45 +20,45 @@ ABOUT = b"the entry"
 SECRETS = {office: Secret(office.encode() * 16) for office in ("EM", "GB", "US")}
 
 
-def confidant(office, network="pacific", **more):
+def cipher(office, network="pacific", **more):
     readers = {one: public_half(secret) for one, secret in SECRETS.items()}
     return SealingCipher(office, network, [SECRETS[office]], readers, **more)
 
 
 def sealed(text=TEXT, readers=("EM", "GB")):
-    return confidant("EM").seal(ABOUT, readers, text)
+    return cipher("EM").seal(ABOUT, readers, text)
 
 
 def test_the_named_offices_read_the_text_and_nobody_else_does():
     contents = sealed()
 
     assert contents.readers == ("EM", "GB")
-    assert confidant("EM").open(ABOUT, contents).text == confidant("GB").open(ABOUT, contents).text == TEXT
-    assert confidant("US").open(ABOUT, contents) == "not-named"
+    assert cipher("EM").open(ABOUT, contents).text == cipher("GB").open(ABOUT, contents).text == TEXT
+    assert cipher("US").open(ABOUT, contents) == "not-named"
 
 
 def test_an_office_that_puts_its_name_on_contents_still_cannot_read_them():
     contents = sealed()
     (_, key), *_ = contents.keys
 
-    assert confidant("US").open(ABOUT, msgspec.structs.replace(contents, keys=(("US", key),))) == "unreadable"
+    assert cipher("US").open(ABOUT, msgspec.structs.replace(contents, keys=(("US", key),))) == "unreadable"
 
 
 def test_contents_copied_into_another_entry_are_noise():
     contents = sealed()
 
-    assert confidant("GB").open(b"another entry", contents) == "unreadable"
-    assert confidant("GB", "atlantic").open(ABOUT, contents) == "unreadable"
+    assert cipher("GB").open(b"another entry", contents) == "unreadable"
+    assert cipher("GB", "atlantic").open(ABOUT, contents) == "unreadable"
 
 
 def test_anybody_can_check_a_text_that_is_shown_and_no_other_text_fits():
     contents = sealed()
-    shown = confidant("GB").open(ABOUT, contents)
+    shown = cipher("GB").open(ABOUT, contents)
 
-    assert confidant("US").fits(ABOUT, contents, shown)
+    assert cipher("US").fits(ABOUT, contents, shown)
     for wrong in (Opening(TEXT + " ", shown.salt), Opening(TEXT, bytes(32)), Opening("", shown.salt)):
-        assert not confidant("US").fits(ABOUT, contents, wrong)
-    assert not confidant("US").fits(b"another entry", contents, shown)
+        assert not cipher("US").fits(ABOUT, contents, wrong)
+    assert not cipher("US").fits(b"another entry", contents, shown)
 
 
 def test_whoever_enters_another_text_than_it_commits_to_is_found_out():
@@ -71,8 +71,8 @@ def test_whoever_enters_another_text_than_it_commits_to_is_found_out():
     readers = {one: public_half(secret) for one, secret in SECRETS.items()}
     lie = Liar("US", "pacific", [SECRETS["US"]], readers).seal(ABOUT, ("GB",), TEXT)
 
-    assert confidant("GB").open(ABOUT, msgspec.structs.replace(lie, commitment=b"c" * 32)) == "not-as-committed"
-    assert confidant("GB").open(ABOUT, lie) == "unreadable"
+    assert cipher("GB").open(ABOUT, msgspec.structs.replace(lie, commitment=b"c" * 32)) == "not-as-committed"
+    assert cipher("GB").open(ABOUT, lie) == "unreadable"
 
 
 @pytest.mark.parametrize("field", ["commitment", "ciphertext"])
@@ -81,15 +81,15 @@ def test_a_changed_bit_makes_contents_unreadable(field):
     raw = bytearray(getattr(contents, field))
     raw[-1] ^= 1
 
-    assert confidant("GB").open(ABOUT, msgspec.structs.replace(contents, **{field: bytes(raw)})) == "unreadable"
+    assert cipher("GB").open(ABOUT, msgspec.structs.replace(contents, **{field: bytes(raw)})) == "unreadable"
 
 
 @given(st.binary(max_size=99), st.binary(max_size=99), st.binary(max_size=99))
 def test_no_contents_of_a_peer_raise_an_error(commitment, key, ciphertext):
-    assert confidant("GB").open(ABOUT, Contents(commitment, (("GB", key),), ciphertext)) == "unreadable"
+    assert cipher("GB").open(ABOUT, Contents(commitment, (("GB", key),), ciphertext)) == "unreadable"
     whole = sealed()
     changed = msgspec.structs.replace(whole, commitment=commitment, ciphertext=ciphertext)
-    assert confidant("GB").open(ABOUT, changed) == "unreadable"
+    assert cipher("GB").open(ABOUT, changed) == "unreadable"
 
 
 def test_equal_texts_look_different_and_have_equal_lengths():
@@ -122,7 +122,7 @@ def test_padding_is_undone_and_has_whole_buckets(text, salt):
 def test_the_longest_text_fits_and_a_longer_one_is_our_own_mistake():
     longest = "x" * MOST_TEXT_BYTES
 
-    assert confidant("GB").open(ABOUT, sealed(longest)).text == longest
+    assert cipher("GB").open(ABOUT, sealed(longest)).text == longest
     assert len(encode(sealed(longest))) < 2_600
     with pytest.raises(InvariantViolation, match="size-in-bounds"):
         sealed(longest + "x")
@@ -131,7 +131,7 @@ def test_the_longest_text_fits_and_a_longer_one_is_our_own_mistake():
 
 
 def test_a_confidant_shows_its_secret_to_nobody():
-    one = confidant("EM")
+    one = cipher("EM")
 
     assert "not shown" in repr(one)
     for take in (pickle.dumps, copy.copy):

@@ -32,10 +32,10 @@ def made(tmp_path_factory):
     """A consortium, and what a reader of EM's entry can show."""
     folder = tmp_path_factory.mktemp("keys")
     consortium = consortium_in(folder)
-    confidant, hand = (
+    cipher, hand = (
         opened(folder / "EM", consortium, "EM", None, test_keys=True) for opened in (open_confidant, open_hand)
     )
-    kind, payload = encode_request(sealed(confidential_request(mark(1), ("EM", "RU"), TEXT), "step", confidant))
+    kind, payload = encode_request(sealed(confidential_request(mark(1), ("EM", "RU"), TEXT), "step", cipher))
     entry = sign(Transaction("EM", 1, DAY.toordinal(), "step", kind, payload), hand)
     reader = open_confidant(folder / "RU", consortium, "RU", None, test_keys=True)
     letter = confidential_contents_of(entry)

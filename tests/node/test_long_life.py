@@ -135,7 +135,7 @@ def test_memory_grows_by_the_right_and_not_by_its_entry(tmp_path):
 @pytest.mark.parametrize(
     ("where", "name", "leak"),
     [
-        (Chain, "let_go", lambda _chain, _up_to: None),
+        (Chain, "evict", lambda _chain, _up_to: None),
         (PackedRights, "_pack", lambda _shelf: None),
         (OwnEntries, "settle", lambda _own, _batch, _receipts: None),
     ],

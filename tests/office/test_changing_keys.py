@@ -272,9 +272,9 @@ def test_a_new_recovery_key_takes_over_from_the_next_block_on():
 def test_texts_are_sealed_for_the_reading_key_that_the_ledger_has():
     room = KeyRoom(B)
     first = {office: key(office, role=KeyRole.READING) for office in (A, B)}
-    assert room.office.voice.keys.readers(first) == first
+    assert room.office.consensus_keys.keys.readers(first) == first
     room.enter(room.signed(A, 1, turned(KeyRole.READING)))
-    assert room.office.voice.keys.readers(first) == {B: first[B], A: key(A, 1, KeyRole.READING)}
+    assert room.office.consensus_keys.keys.readers(first) == {B: first[B], A: key(A, 1, KeyRole.READING)}
 
 
 def test_a_certificate_is_signed_with_the_key_of_today():

@@ -16,7 +16,7 @@ def world():
 
 
 def asked(world, office, act, *words):
-    return act(world.hosts[office].office, world.confidants[office], *words)
+    return act(world.hosts[office].office, world.ciphers[office], *words)
 
 
 def test_every_office_confirms_the_text_and_no_other(world):

@@ -17,7 +17,7 @@ VAULT = IdealCiphers(1, ("EM", "RU", "AU"))
 
 
 def enclosing(action=FILING, reference="step", office="EM", text="4 %"):
-    return sealed(confidential_request(action, ("EM", "RU"), text), reference, VAULT.confidant(office))
+    return sealed(confidential_request(action, ("EM", "RU"), text), reference, VAULT.cipher(office))
 
 
 def test_whoever_reads_the_action_sees_no_difference():
@@ -49,12 +49,12 @@ def test_the_register_takes_it_like_any_other_and_knows_where_it_stands():
     (other,) = plain.hand_in(plain.raw("EM", *encode_action(FILING)))
 
     assert (receipt.outcome, receipt.owners, receipt.status_after) == (other.outcome, other.owners, other.status_after)
-    assert plain.registers.letters == {}
-    ((place, at),) = desk.registers.letters.items()
+    assert plain.registers.confidential_entries == {}
+    ((place, at),) = desk.registers.confidential_entries.items()
     assert (place, at.height, at.index) == (("EM", "step"), 1, 0)
-    letter = confidential_contents_of(entry)
-    assert VAULT.confidant("RU").open(letter.about, letter.contents).text == "4 %"
-    assert VAULT.confidant("AU").open(letter.about, letter.contents) == "not-named"
+    bound = confidential_contents_of(entry)
+    assert VAULT.cipher("RU").open(bound.about, bound.contents).text == "4 %"
+    assert VAULT.cipher("AU").open(bound.about, bound.contents) == "not-named"
 
 
 def test_contents_that_another_office_copies_are_noise_there():
@@ -63,7 +63,7 @@ def test_contents_that_another_office_copies_are_noise_there():
     copied = confidential_contents_of(Desk().raw("RU", verb, encode(ConfidentialAction(verb, action, stolen))))
 
     assert copied.contents == stolen
-    assert VAULT.confidant("EM").open(copied.about, copied.contents) == "unreadable"
+    assert VAULT.cipher("EM").open(copied.about, copied.contents) == "unreadable"
 
 
 def test_what_is_no_entry_carries_no_letter():

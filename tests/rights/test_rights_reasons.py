@@ -157,7 +157,7 @@ def frozen_elsewhere(act):
 
 def suspended():
     desk = filed()
-    desk.registers.take_note(Digest(bytes(32)), ("EM",))
+    desk.registers.mix_into_root(Digest(bytes(32)), ("EM",))
     desk.must("RU", filing("other"))
     return desk.refused("EM", sale("aurora", "borealis"))
 
@@ -166,7 +166,7 @@ def under_a_wrong_key(code):
     desk = filed()
     kind, payload = encode_action(sale("aurora", "borealis"))
     body = encode(Transaction("EM", 1, DAY.toordinal(), "r", kind, payload))
-    return desk.registers.turn_away(9, 0, SignedTransaction(body, b""), code).reason
+    return desk.registers.reject_signature(9, 0, SignedTransaction(body, b""), code).reason
 
 
 def extended():

@@ -7,7 +7,7 @@ import pytest
 from ipchain.governance.reasons import REASONS as OF_VOTES
 from ipchain.identity.confidential import Unread
 from ipchain.interop import certificate as proof
-from ipchain.office.disclosure import NO_LETTER
+from ipchain.office.disclosure import NO_CONTENTS
 from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.rights.reasons import REASONS as OF_REGISTERS
 from ipchain.scenario.explain import explain
@@ -24,7 +24,7 @@ PRINTED = {
     *get_args(Unread),
     *OF_CERTIFICATES,
     "another-text",
-    NO_LETTER,
+    NO_CONTENTS,
     NO_KEY,
 }
 

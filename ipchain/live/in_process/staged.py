@@ -67,8 +67,8 @@ class StagedLive:
         taken: Taken,
     ) -> None:
         """The office takes it in its next turn, and says so when it is durable."""
-        confidant = self._world.confidants[office]
-        filed = sealed(request, reference, confidant) if isinstance(request, ConfidentialRequest) else request
+        cipher = self._world.ciphers[office]
+        filed = sealed(request, reference, cipher) if isinstance(request, ConfidentialRequest) else request
 
         def told(then: Micros) -> None:
             taken(then, self.knows(office, reference))
@@ -86,7 +86,7 @@ class StagedLive:
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
         """Answered at once."""
         there = self._world.seats[office].office
-        answered(now, None if there is None else answer(there, self._world.confidants[office], question))
+        answered(now, None if there is None else answer(there, self._world.ciphers[office], question))
 
     # ---- staging.breakable.Breakable ----------------------------------------------------------------
 

@@ -34,7 +34,7 @@ from ipchain.live.looking import end_in_time, look_now_and_then
 from ipchain.live.schedule import Parcel, RunSchedule
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
-from ipchain.node.keys.confidential import confidants_of_a_run
+from ipchain.node.keys.confidential import ciphers_of_a_run
 from ipchain.node.record_writer import MemoryWriter
 from ipchain.node.recording import Recorder, recorder_in
 from ipchain.office.history import blocks_of
@@ -94,7 +94,7 @@ class InProcessWorld:
         listeners = {**self.clients.listeners, **self.faults.listeners}
         self.trace = Trace(shown, listeners=listeners, keep_messages=keep_messages)
         self._network = wires.at_work(scenario.seed)
-        self.confidants = confidants_of_a_run(scenario.name, self._offices)
+        self.ciphers = ciphers_of_a_run(scenario.name, self._offices)
         self._configs = office_configs(scenario, signers, self.verifier, None)
         self._timeliness = LatenessMeter(allowed_us(wires.lanes()))
         self._speed = speed
@@ -174,7 +174,7 @@ class InProcessWorld:
         self.faults.close(end)
         self.clients.close(end)
         standings = [
-            OfficeAtEnd(seat.office_id, seat.office, seat.keeper.durable, self.confidants[seat.office_id])
+            OfficeAtEnd(seat.office_id, seat.office, seat.keeper.durable, self.ciphers[seat.office_id])
             for seat in self.seats.values()
         ]
         record_end_state(end, self.legal_date(end), standings, self.scenario.steps, self.record)

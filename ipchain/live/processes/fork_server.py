@@ -34,7 +34,7 @@ from ipchain.names import Height, OfficeId
 from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.config import NodeConfig
 from ipchain.node.control_messages import packed
-from ipchain.node.keys.confidential import confidants_of_a_run
+from ipchain.node.keys.confidential import ciphers_of_a_run
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.start import configure_process, run_node
@@ -57,7 +57,7 @@ class ForkServer:
         self._household = household
         # Whoever knows the seed knows these keys. They are good for this run alone, which ends with its folder.
         self._signers, self._verifier = signers_and_verifier(scenario, "ed25519")
-        self._confidants = confidants_of_a_run(household.network, [office.code for office in scenario.offices])
+        self._ciphers = ciphers_of_a_run(household.network, [office.code for office in scenario.offices])
         power_of = scenario.consensus.power_of
         members = Membership(tuple(Member(office.code, weight=power_of(office)) for office in scenario.offices))
         self._consortium = Consortium(
@@ -119,7 +119,7 @@ class ForkServer:
             broker=BrokerLogin(
                 BrokerAddress(birth.host, birth.port, secured=household.is_secured), household.credentials_of(office)
             ),
-            confidant=self._confidants[office],
+            cipher=self._ciphers[office],
             waits=True,
             recordings=None if household.recordings is None else Path(household.recordings),
             is_remembered=False,

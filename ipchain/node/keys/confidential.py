@@ -136,7 +136,7 @@ class SealingCipher:
         raise TypeError("a confidant is never pickled or copied")
 
 
-def confidants_of_a_run(network: str, offices: Sequence[OfficeId]) -> dict[OfficeId, TextCipher]:
+def ciphers_of_a_run(network: str, offices: Sequence[OfficeId]) -> dict[OfficeId, TextCipher]:
     """For each office of a run in real time, with keys that nobody writes down.
 
     Its signing keys follow from the seed, which lies in the run's folder; these do not. So when the run is over, what

@@ -69,7 +69,7 @@ class FrameVerifier:
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """True when a key that counts for frames made this signature."""
         keys = self._keys
-        since = keys.reseated.get(office)
+        since = keys.consensus_key_changed_at.get(office)
         if since is None:
             return self._first.verify(office, purpose, statement, signature)
         if _is_distrusted(keys, office, purpose, statement, signature):
@@ -111,7 +111,7 @@ def _seen_by(consortium: Consortium, eye: Callable[[Verifier], Verifier]) -> Con
 
 def _is_distrusted(keys: KeyRegistry, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
     """True when a key made this signature that is revoked, or after which one came without its predecessor's word."""
-    if office not in keys.reseated:
+    if office not in keys.consensus_key_changed_at:
         return False
     tenures = keys.history.tenures[office, KeyRole.CONSENSUS]
     broke = max((index for index, one in enumerate(tenures) if index and not one.succeeds), default=0)

@@ -23,7 +23,7 @@ from ipchain.rights.actions import (
     Unfreeze,
     decode_action,
 )
-from ipchain.rights.confidential_action import enclosing_in
+from ipchain.rights.confidential_action import confidential_action_in
 
 NO_TERM: Final = (0, 0, 0)
 
@@ -53,7 +53,7 @@ def details_of(body: bytes) -> tuple[Details, date | None]:
     try:
         content = transaction_of(body)
         action = decode_action(content.kind, content.payload)
-        enclosing = enclosing_in(content.payload)
+        enclosing = confidential_action_in(content.payload)
     except EncodingError:
         return Details(), None
     day = content.legal_date

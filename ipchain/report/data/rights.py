@@ -16,7 +16,7 @@ from msgspec import Meta, Struct
 from ipchain.checkers.lifecycle import HAPPENINGS, by_the_calendar
 from ipchain.experiment.runner import Result
 from ipchain.names import Micros, OfficeId
-from ipchain.office.state import BESIDE_RIGHTS
+from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.report.data.entry import Details, details_of
 from ipchain.report.data.said import LocalizedText
 from ipchain.report.data.story import Story, reason_said
@@ -195,7 +195,7 @@ class _Seen:
                 case EntryExecuted():
                     if event.right in named or event.right.rpartition("/")[0] in named:
                         self._executed(at, event)
-                    elif event.verb not in BESIDE_RIGHTS:
+                    elif event.verb not in NON_RIGHT_VERBS:
                         self.others.add(event.right)
                 case RegisterShown():
                     self.shown.setdefault(event.right, event)
