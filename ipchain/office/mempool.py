@@ -53,6 +53,7 @@ class Mempool:
         "_keys",
         "_me",
         "_noted",
+        "_own",
         "_own_key_verified",
         "_ready",
         "_settled",
@@ -74,6 +75,8 @@ class Mempool:
         self._capacity = capacity
         self._waiting: dict[Digest, tuple[Micros, SignedTransaction]] = {}
         """Entries with the moment of their admission, the oldest first."""
+        self._own: dict[Digest, SignedTransaction] = {}
+        """The waiting entries of this office, so that a retransmission need not scan all others."""
         self._ready: dict[Digest, SignedTransaction] = {}
         own = DigestSet()
         self._noted = own if settled is None else None
@@ -116,6 +119,8 @@ class Mempool:
             return FULL
         self._waiting[name] = (now, entry)
         self._ready[name] = entry
+        if entry.content.office == self._me:
+            self._own[name] = entry
         return NEW
 
     def settle(self, batch: Batch) -> None:
@@ -126,6 +131,7 @@ class Mempool:
                 self._noted.add(name)
             if self._waiting.pop(name, None) is not None:
                 self._ready.pop(name, None)
+                self._own.pop(name, None)
 
     def drop_invalid(self) -> tuple[tuple[SignedTransaction, str], ...]:
         """A key has changed: entries whose key counts no longer wait no longer. Returns them, each with the reason."""
@@ -134,6 +140,7 @@ class Mempool:
         for entry, _ in gone:
             del self._waiting[entry.digest]
             self._ready.pop(entry.digest, None)
+            self._own.pop(entry.digest, None)
         return gone
 
     def is_settled(self, entry: SignedTransaction) -> bool:
@@ -146,7 +153,7 @@ class Mempool:
 
     def own(self) -> tuple[SignedTransaction, ...]:
         """What this office handed in itself and still waits, the oldest first."""
-        return tuple(entry for _, entry in self._waiting.values() if entry.content.office == self._me)
+        return tuple(self._own.values())
 
     # ---- consensus.core.Pending ------------------------------------------------------------------
 

@@ -150,3 +150,14 @@ def test_a_batch_is_acceptable_when_each_entry_is_signed_by_its_office(room, poo
     assert not pool.acceptable(batch(one, SignedTransaction(two.body, bytes(64))), 1)
     assert not pool.acceptable(batch(SignedTransaction(one.body, bytes(64))), 1), "known, under a false signature"
     assert not pool.acceptable(batch(SignedTransaction(b"\xc1", bytes(64))), 1)
+
+
+def test_listing_own_entries_does_not_read_those_of_other_offices(room, pool, monkeypatch):
+    (own,) = entries(room, 1, office=A)
+    for entry in (own, *entries(room, 20)):
+        pool.admit(0, entry)
+    read = []
+    monkeypatch.setattr(type(own), "content", property(read.append))
+
+    assert pool.own() == (own,)
+    assert read == []
