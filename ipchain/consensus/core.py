@@ -180,6 +180,23 @@ class Confirms(Protocol):
         ...
 
 
+@runtime_checkable
+class FastPath(Protocol):
+    """Optional interface of a core that receives many votes and only has to count most of them."""
+
+    def fast_path(self, fallback: Receive) -> Receive:
+        """Return a handler that counts such votes directly and passes every other message to `fallback`.
+
+        `fallback` leads to `Core.receive`. The fast path saves calls and must not change behaviour.
+        """
+        ...
+
+
+def with_fast_path(core: object, fallback: Receive) -> Receive:
+    """Put the core's fast path, if it has one, in front of `fallback`."""
+    return core.fast_path(fallback) if isinstance(core, FastPath) else fallback
+
+
 class Core(Protocol):
     """One replica of one consensus protocol."""
 
@@ -193,13 +210,6 @@ class Core(Protocol):
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """A message came; the host vouches for its sender, nobody for its content."""
-        ...
-
-    def sieve(self, rest: Receive) -> Receive:
-        """The way in for messages where they are many: the same as `rest`, which leads to `receive`, but quicker.
-
-        It may deal at once with a vote that is only to be counted; one that has none to deal with is `rest` itself.
-        """
         ...
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from ipchain.consensus.anti_entropy import PAGE, page
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Receive, Seat, Send, SetTimer
+from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Seat, Send, SetTimer
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
@@ -71,10 +71,6 @@ class ProofLearner:
             return self._take(decision)
         first = self._words.first_of(message)
         return NOTHING if first is None else self._serve(sender, first)
-
-    def sieve(self, rest: Receive) -> Receive:
-        """Nothing to sieve."""
-        return rest
 
     def timeout(self, _now: Micros, timer: str) -> Sequence[Effect]:
         """Go on with what is here, or ask the next member."""

@@ -7,8 +7,8 @@ protocol, which is asked when the record is written and again when it is read af
 back knows exactly what it is bound to.
 
     signature = kernel.sign(view, PREPARE, sequence, statement)     # another statement than before: WouldEquivocate
-    kernel.keep(Accepted(proposal), out)                            # durable before everything later in `out`
-    kernel.speak(view, PREPARE, sequence)                           # no record behind it: WouldEquivocate
+    kernel.persist(Accepted(proposal), out)                            # durable before everything later in `out`
+    kernel.require_durable(view, PREPARE, sequence)                           # no record behind it: WouldEquivocate
 
 `sign` may come before `keep`, because a record may hold the signature itself. A term that was left never comes back.
 A kernel that refuses has found a mistake of ours, or a disk that was tampered with. `Halting` then silences the office,
@@ -37,6 +37,7 @@ from ipchain.consensus.core import (
     Persist,
     Receive,
     Record,
+    with_fast_path,
 )
 from ipchain.errors import InvariantViolation
 from ipchain.identity.keys import Signer
@@ -116,12 +117,12 @@ class SafetyKernel(Generic[TermT]):
         """The signature on a fact that follows from the durable ledger and leaves the office no choice."""
         return self.signer.sign(self._purpose, statement)
 
-    def keep(self, record: Record, out: list[Effect]) -> None:
+    def persist(self, record: Record, out: list[Effect]) -> None:
         """Make a record durable before whatever comes later in `out`. Raises WouldEquivocate as `sign` does."""
-        self.recall(record)
+        self.replay(record)
         out.append(Persist(record))
 
-    def recall(self, record: Record) -> None:
+    def replay(self, record: Record) -> None:
         """A record that is durable, or about to be: the office is bound to what it says."""
         promise = self._promises(record)
         if promise is None:
@@ -136,7 +137,7 @@ class SafetyKernel(Generic[TermT]):
             self._bind(question, statement)
             self._kept.add(question)
 
-    def speak(self, term: TermT, phase: str, height: int) -> None:
+    def require_durable(self, term: TermT, phase: str, height: int) -> None:
         """The answer is about to leave. Raises WouldEquivocate when no record holds it: a crash would forget it."""
         if (term, phase, height) not in self._kept:
             raise WouldEquivocate("safety.answer-is-durable", term=term, phase=phase, height=height)
@@ -192,9 +193,9 @@ class HaltingCore:
         except WouldEquivocate as refusal:
             return self._halt(refusal)
 
-    def sieve(self, rest: Receive) -> Receive:
+    def fast_path(self, fallback: Receive) -> Receive:
         """The core's own. A halted one may go on counting votes: nothing follows from that."""
-        return self._core.sieve(rest)
+        return with_fast_path(self._core, fallback)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """A timer ran out."""

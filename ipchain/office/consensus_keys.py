@@ -11,7 +11,18 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS, proves
-from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Effect, Message, Observe, Proof, Receive, Send
+from ipchain.consensus.core import (
+    NOTHING,
+    Broadcast,
+    CoreStatus,
+    Effect,
+    Message,
+    Observe,
+    Proof,
+    Receive,
+    Send,
+    with_fast_path,
+)
 from ipchain.consensus.message_table import field_of
 from ipchain.consensus.safety_kernel import HaltingCore
 from ipchain.identity.keys import Signer, Verifier
@@ -95,9 +106,9 @@ class KeyedCore:
         effects = self._core.receive(now, sender, message)
         return self._consensus_keys.without_unsigned(effects) if effects else NOTHING
 
-    def sieve(self, rest: Receive) -> Receive:
+    def fast_path(self, fallback: Receive) -> Receive:
         """The core's own: it says nothing."""
-        return self._core.sieve(rest)
+        return with_fast_path(self._core, fallback)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """A timer ran out."""

@@ -27,6 +27,7 @@ from ipchain.consensus.core import (
     Receive,
     Seat,
     SetTimer,
+    with_fast_path,
 )
 from ipchain.consensus.safety_kernel import HaltingCore
 from ipchain.errors import invariant
@@ -122,7 +123,7 @@ class Office:
             recovered=self._recovered,
         )
         self._core = self.consensus_keys.of(HaltingCore(config.me, config.make_core(seat)))
-        self.receive: Receive = self._core.sieve(self._receive)
+        self.receive: Receive = with_fast_path(self._core, self._receive)
         """A message from a member; the host vouches for the sender."""
 
     # ---- what it knows ---------------------------------------------------------------------------
@@ -221,7 +222,7 @@ class Office:
         return [Persist(SubmissionRecord(entry)), *self._relay(now, (entry,))]
 
     def _receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """What the core's sieve let through."""
+        """What the core's fast path let through."""
         if type(message) is Relay:
             return self._receive_relay(now, message)
         effects = self._core.receive(now, sender, message)

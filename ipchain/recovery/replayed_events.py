@@ -10,7 +10,7 @@ Not here: when the disk is asked (each host).
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe, Receive
+from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.messages import BlockRecord
@@ -39,9 +39,6 @@ class _Decided:
 
     def receive(self, _now: Micros, _sender: OfficeId, _message: Message) -> Sequence[Effect]:
         return NOTHING
-
-    def sieve(self, rest: Receive) -> Receive:
-        return rest
 
     def timeout(self, _now: Micros, _timer: str) -> Sequence[Effect]:
         return NOTHING

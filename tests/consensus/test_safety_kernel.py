@@ -34,7 +34,7 @@ def promise_of(record):
 def kernel(*records, first_term=0):
     made = SafetyKernel(IdealSignatures("test").signer(ME), "pbft", first_term, promise_of)
     for record in records:
-        made.recall(record)
+        made.replay(record)
     return made
 
 
@@ -55,16 +55,16 @@ def test_the_same_question_again_has_the_same_signature_and_another_answer_has_n
 def test_an_answer_leaves_only_when_a_record_holds_it():
     safety, out = kernel(), []
     safety.sign(1, VOTE, 7, b"yes")
-    assert refusal(safety.speak, 1, VOTE, 7) == "safety.answer-is-durable"
-    safety.keep(Bound(1, 7, b"yes"), out)
-    safety.speak(1, VOTE, 7)
+    assert refusal(safety.require_durable, 1, VOTE, 7) == "safety.answer-is-durable"
+    safety.persist(Bound(1, 7, b"yes"), out)
+    safety.require_durable(1, VOTE, 7)
     assert out == [Persist(Bound(1, 7, b"yes"))]
 
 
 def test_a_record_that_contradicts_a_signature_is_not_written():
     safety, out = kernel(), []
     safety.sign(1, VOTE, 7, b"yes")
-    assert refusal(safety.keep, Bound(1, 7, b"no"), out) == "safety.one-answer"
+    assert refusal(safety.persist, Bound(1, 7, b"no"), out) == "safety.one-answer"
     assert out == []
 
 
@@ -72,21 +72,21 @@ def test_after_a_crash_an_office_is_bound_by_its_records():
     safety = kernel(Bound(1, 7, b"yes"), Unrelated(), Bound(2, 7, b"no"))
     assert refusal(safety.sign, 2, VOTE, 7, b"yes") == "safety.one-answer"
     safety.sign(2, VOTE, 7, b"no")
-    safety.speak(2, VOTE, 7)
+    safety.require_durable(2, VOTE, 7)
 
 
 def test_a_term_that_was_left_never_comes_back():
     safety, out = kernel(Bound(2, WHOLE_TERM, b"left for 2")), []
     assert refusal(safety.sign, 1, VOTE, 7, b"yes") == "safety.question-is-open"
-    assert refusal(safety.keep, Bound(1, 7, b"yes"), out) == "safety.terms-only-grow"
-    assert refusal(safety.speak, 1, VOTE, 7) == "safety.answer-is-durable"
+    assert refusal(safety.persist, Bound(1, 7, b"yes"), out) == "safety.terms-only-grow"
+    assert refusal(safety.require_durable, 1, VOTE, 7) == "safety.answer-is-durable"
 
 
 def test_a_signature_made_for_the_next_term_still_binds_in_it():
     """The record that begins a term may hold a signature of that term."""
     safety, out = kernel(Bound(1, 7, b"yes")), []
     safety.sign(2, VOTE, 7, b"no")
-    assert refusal(safety.keep, Bound(2, 7, b"yes"), out) == "safety.one-answer"
+    assert refusal(safety.persist, Bound(2, 7, b"yes"), out) == "safety.one-answer"
 
 
 def test_what_is_settled_is_forgotten_and_not_asked_again_in_this_term():
@@ -95,7 +95,7 @@ def test_what_is_settled_is_forgotten_and_not_asked_again_in_this_term():
     assert len(safety) == 2
     assert refusal(safety.sign, 1, VOTE, 7, b"no") == "safety.question-is-open"
     safety.sign(1, VOTE, 8, b"yes")
-    safety.keep(Bound(2, 7, b"no"), out)
+    safety.persist(Bound(2, 7, b"no"), out)
     assert safety.sign(2, VOTE, 7, b"no"), "a new term may carry over what is settled here, for others"
 
 
@@ -129,11 +129,8 @@ class Forgetful:
     def receive(self, _now, _sender, message):
         out = []
         self._safety.sign(1, VOTE, 7, message)
-        self._safety.keep(Bound(1, 7, message), out)
+        self._safety.persist(Bound(1, 7, message), out)
         return [*out, Broadcast(message)]
-
-    def sieve(self, rest):
-        return rest
 
     def timeout(self, now, timer):
         return self.receive(now, ME, timer)
@@ -153,7 +150,7 @@ def test_an_office_that_would_contradict_itself_halts_and_says_nothing_more(cont
     assert "b'yes'" in halted.event.why
     assert "b'no'" in halted.event.why
     assert core.status == CoreStatus("halted", 1, None, 6)
-    assert core.sieve(core.receive)(2, ME, b"yes") == core.request(2) == core.timeout(2, b"yes") == NOTHING
+    assert core.fast_path(core.receive)(2, ME, b"yes") == core.request(2) == core.timeout(2, b"yes") == NOTHING
 
 
 def test_a_copy_is_confirmed_only_by_a_core_that_can_find_out_and_never_by_a_halted_one():

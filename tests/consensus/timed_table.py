@@ -14,7 +14,19 @@ from functools import partial
 from one_table import NETWORK, Place, Table
 
 from ipchain.consensus.catalogue import core_factory, next_epoch_of
-from ipchain.consensus.core import Broadcast, Commit, Effect, Message, Observe, Persist, Record, Seat, Send, SetTimer
+from ipchain.consensus.core import (
+    Broadcast,
+    Commit,
+    Effect,
+    Message,
+    Observe,
+    Persist,
+    Record,
+    Seat,
+    Send,
+    SetTimer,
+    with_fast_path,
+)
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, simulated_seed
 from ipchain.identity.roster import Roster
 from ipchain.ledger.block import Batch
@@ -125,7 +137,7 @@ class TimedTable(Table):
                 self._follow(office, height, batch)
             super().start(office)
             if place.up:
-                self.ears[office] = place.core.sieve(partial(self._receive, place))
+                self.ears[office] = with_fast_path(place.core, partial(self._receive, place))
         return self
 
     def _receive(self, place, *heard):

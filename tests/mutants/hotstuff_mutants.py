@@ -25,15 +25,15 @@ def _two_f(members):
 
 def _lock_is_forgotten(patches):
     """Neither what was written down, nor what the proposals from before the crash show."""
-    recall = SafetyRecord.recall
+    replay = SafetyRecord.replay
 
     def forgetful(self, record):
         before = self.lock
-        recall(self, record)
+        replay(self, record)
         self.lock = before
 
     patches.setattr(recovery, "_recall", does_nothing)
-    patches.setattr(SafetyRecord, "recall", forgetful)
+    patches.setattr(SafetyRecord, "replay", forgetful)
 
 
 def _repeats_are_signers(honest):
@@ -138,7 +138,7 @@ MUTANTS = (
         "the last vote is forgotten in a crash",
         "tendermint 44, diem 4390, bsc 2598",
         TWO_VOTES,
-        put(SafetyRecord, "recall", does_nothing),
+        put(SafetyRecord, "replay", does_nothing),
     ),
     # Two mistakes of the lists do no harm: no quorum of honest votes ever leads to a lower lock (m57), and a
     # certificate as old as the lock is that of the lock itself (m62). The next and H04 take their place.

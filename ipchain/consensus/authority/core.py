@@ -24,7 +24,7 @@ from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.signing import BlockSigner
 from ipchain.consensus.backoff import TimeoutStep, next_step
 from ipchain.consensus.block_timing import BATCH
-from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Effect, Message, Receive, Seat, SetTimer
+from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Effect, Message, Seat, SetTimer
 from ipchain.consensus.safety_kernel import drop_effects_after_halt
 from ipchain.names import Micros, OfficeId
 
@@ -107,10 +107,6 @@ class AuthorityCore:
         else:
             handler(now, sender, message, out)
         return self._settled(now, out)
-
-    def sieve(self, rest: Receive) -> Receive:
-        """Nothing to sieve: every block changes whose turn it is."""
-        return rest
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """A timer ran out."""

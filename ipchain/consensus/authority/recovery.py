@@ -25,7 +25,7 @@ def recover(replica: Replica, pen: SafetyRecord, deciding: Finalizer, records: S
     for record in records:
         if not isinstance(record, Kept):
             raise InvariantViolation("authority.record-is-known", record=record)
-        pen.recall(record)
+        pen.replay(record)
         for block in record.blocks:
             header = block.header
             if (

@@ -90,7 +90,7 @@ class SafetyRecord:
         signature = self._kernel.sign(signing_term(turn), SIGN, WHOLE_TERM, statement)
         block = Signed(Header(*about, self._signer.office, signature), batch)
         self._keep(committee, chain, (block,), (), out)
-        self._kernel.speak(signing_term(turn), SIGN, WHOLE_TERM)
+        self._kernel.require_durable(signing_term(turn), SIGN, WHOLE_TERM)
         self.signed = turn
         out.append(Observe(VoteCast(self._signer.office, SIGN, turn, 0, block.header.name.hex())))
         return block
@@ -99,14 +99,14 @@ class SafetyRecord:
         """Sign nothing up to this turn any more, and stand by the chain that is here."""
         said = GiveUp(committee.epoch, turn, chain.turn, chain.head)
         self._keep(committee, chain, (), (said,), out)
-        self._kernel.speak(leaving_term(turn), GIVE_UP, WHOLE_TERM)
+        self._kernel.require_durable(leaving_term(turn), GIVE_UP, WHOLE_TERM)
         self.said = said
         out.append(Observe(VoteCast(self._signer.office, GIVE_UP, turn, 0, chain.head.hex())))
         return said
 
-    def recall(self, record: Kept) -> None:
+    def replay(self, record: Kept) -> None:
         """A durable record, after a crash, in the order of writing."""
-        self._kernel.recall(record)
+        self._kernel.replay(record)
         self._remember(record.blocks)
         if record.gave_up:
             self.said = record.gave_up[0]
@@ -122,7 +122,7 @@ class SafetyRecord:
         out: list[Effect],
     ) -> None:
         new = [block for block in chain.blocks if block.header.name not in self._durable]
-        self._kernel.keep(Kept(committee.name, (*new, *own), said), out)
+        self._kernel.persist(Kept(committee.name, (*new, *own), said), out)
         self._durable = {name: height for name, height in self._durable.items() if height > chain.height}
         self._remember((*new, *own))
 

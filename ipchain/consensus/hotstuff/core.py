@@ -85,7 +85,7 @@ class HotStuffCore:
     # ---- the four inputs ------------------------------------------------------------------------
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came. Votes that are only to be counted rarely get here (see `sieve`)."""
+        """A message came. Votes that are only to be counted rarely get here (see `fast_path`)."""
         if type(message) is Status and self._catch_up.took_status(sender, message):
             return NOTHING
         replica = self._replica
@@ -103,9 +103,9 @@ class HotStuffCore:
             self._settle(now, out)
         return out or NOTHING
 
-    def sieve(self, rest: Receive) -> Receive:
+    def fast_path(self, fallback: Receive) -> Receive:
         """Of the votes for a proposal all but one change nothing: those go no further."""
-        return self._voting.ballot.sieve(rest)
+        return self._voting.ballot.fast_path(fallback)
 
     def request(self, now: Micros) -> Sequence[Effect]:
         """The mempool gained work, or other members sit: propose, or begin to wait for the leader to do so."""

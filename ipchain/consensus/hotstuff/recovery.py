@@ -24,7 +24,7 @@ def recover(replica: Replica, chaining: Chaining, records: Sequence[Record]) -> 
     for record in records:
         if not isinstance(record, Accepted | GaveUp):
             raise InvariantViolation("hotstuff.record-is-known", record=record)
-        replica.safety.recall(record)
+        replica.safety.replay(record)
         if isinstance(record, GaveUp):
             _recall_way_in(replica, record)
         elif record.proposal.node.epoch == replica.committee.epoch:

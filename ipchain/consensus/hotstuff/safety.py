@@ -53,8 +53,8 @@ class SafetyRecord:
     def bind(self, committee: Committee, proposal: Proposal, out: list[Effect]) -> None:
         """Vote for this node and no other in its view: durable before everything later in `out`."""
         node = proposal.node
-        self._kernel.keep(Accepted(committee.name, proposal, self.lock.view, self.lock.node), out)
-        self._kernel.speak(voting_term(node.view), VOTE, WHOLE_TERM)
+        self._kernel.persist(Accepted(committee.name, proposal, self.lock.view, self.lock.node), out)
+        self._kernel.require_durable(voting_term(node.view), VOTE, WHOLE_TERM)
         self.voted_view, self.voted_for = node.view, node.name
         self._show_vote(proposal, out)
 
@@ -70,15 +70,15 @@ class SafetyRecord:
         term = leaving_term(view)
         statement = timeout_statement(committee.name, view, high.view)
         timeout = Timeout(committee.epoch, view, high, self._kernel.sign(term, TIMEOUT, WHOLE_TERM, statement))
-        self._kernel.keep(GaveUp(committee.name, timeout, (way_in,) if way_in else ()), out)
-        self._kernel.speak(term, TIMEOUT, WHOLE_TERM)
+        self._kernel.persist(GaveUp(committee.name, timeout, (way_in,) if way_in else ()), out)
+        self._kernel.require_durable(term, TIMEOUT, WHOLE_TERM)
         self.gave_up, self.timeout = view, timeout
         self._show_timeout(timeout, out)
         return timeout
 
-    def recall(self, record: Accepted | GaveUp) -> None:
+    def replay(self, record: Accepted | GaveUp) -> None:
         """A durable record, after a crash, in the order of writing."""
-        self._kernel.recall(record)
+        self._kernel.replay(record)
         if isinstance(record, Accepted):
             node = record.proposal.node
             self.voted_view, self.voted_for = node.view, node.name

@@ -70,10 +70,10 @@ class VoteCollector:
         self.count -= len(liars)
         return None, liars
 
-    def sieve(self, rest: Receive) -> Receive:
-        """What counts a vote that changes nothing, and gives every other message to `rest`, untouched.
+    def fast_path(self, fallback: Receive) -> Receive:
+        """What counts a vote that changes nothing, and gives every other message to `fallback`, untouched.
 
-        The hot path: `rest` would have done the same with the vote, only later.
+        The hot path: `fallback` would have done the same with the vote, only later.
         """
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
@@ -86,6 +86,6 @@ class VoteCollector:
                     self.count = count
                     self.votes[seat] = message
                     return NOTHING
-            return rest(now, sender, message)
+            return fallback(now, sender, message)
 
         return receive

@@ -109,7 +109,7 @@ class Voting:
         self._pacemaker.tell(out)
 
     def on_vote(self, now: Micros, sender: OfficeId, message: Vote, out: list[Effect]) -> None:
-        """A vote that is more than one to count (see `Ballot.sieve`)."""
+        """A vote that is more than one to count (see `Ballot.fast_path`)."""
         replica, ballot = self._replica, self.ballot
         if not (is_number(message.view) and len(message.node) == 32):
             replica.refuse(sender, message, refusals.MALFORMED, out)

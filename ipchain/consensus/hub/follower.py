@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe, Receive, Seat, Send, SetTimer
+from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe, Seat, Send, SetTimer
 from ipchain.consensus.hub import orderer as pages
 from ipchain.consensus.hub import refusals
 from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Standing
@@ -80,10 +80,6 @@ class HubFollower:
                 return pages.send_decisions(self._seat, sender, message)
             case _:
                 return refusals.refused(self._me, sender, message, refusals.UNKNOWN_KIND)
-
-    def sieve(self, rest: Receive) -> Receive:
-        """Nothing to sieve."""
-        return rest
 
     def timeout(self, _now: Micros, _timer: str) -> Sequence[Effect]:
         """What was missed has not come by itself, or not from the office that was asked: ask the next one."""

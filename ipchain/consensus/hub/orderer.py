@@ -23,7 +23,6 @@ from ipchain.consensus.core import (
     Message,
     Observe,
     Persist,
-    Receive,
     Record,
     Seat,
     Send,
@@ -111,10 +110,6 @@ class Orderer:
                 return send_decisions(self._seat, sender, message)
             case _:
                 return refusals.refused(self._me, sender, message, refusals.UNKNOWN_KIND)
-
-    def sieve(self, rest: Receive) -> Receive:
-        """Nothing to sieve."""
-        return rest
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """The next block is due, or somebody may have missed one."""

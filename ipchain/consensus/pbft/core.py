@@ -12,7 +12,7 @@ Not here: when an epoch ends (`epochs`), tentative execution, proactive recovery
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ipchain.consensus.core import CancelTimer, CoreStatus, Effect, Message, Receive, Record, Seat
+from ipchain.consensus.core import CancelTimer, CoreStatus, Effect, Message, Receive, Record, Seat, with_fast_path
 from ipchain.consensus.pbft.certificates import state_digest_at
 from ipchain.consensus.pbft.committee import NO_CHECKPOINT, Committee
 from ipchain.consensus.pbft.epochs import interval_for
@@ -46,7 +46,7 @@ class PbftCore:
         self._reading = ReadOnlyRequests(seat, catch_up_wait_us(settings))
         recovered = tuple(seat.recovered)
         for record in recovered:
-            self._safety.recall(record)
+            self._safety.replay(record)
         began = seat.roster.since(seat.history.height)
         kept = (record.certificate for record in recovered if isinstance(record, StableKept))
         self._base = max(
@@ -80,9 +80,9 @@ class PbftCore:
             return [*self._change(now), *self._deal(now, sender, message)]
         return self._deal(now, sender, message)
 
-    def sieve(self, rest: Receive) -> Receive:
+    def fast_path(self, fallback: Receive) -> Receive:
         """That of the present epoch; in later ones `receive` has a sieve behind it."""
-        return self.part.sieve(rest)
+        return with_fast_path(self.part, fallback)
 
     def confirm(self, now: Micros, reference: str) -> Sequence[Effect]:
         """As `ipchain.consensus.core.Confirms` says; by asking the members."""
@@ -120,7 +120,7 @@ class PbftCore:
         self._base = before.base or self._base
         self._seat.pending.take_back()
         self.part = self._take_part(())
-        self._deal = self.part.sieve(self.part.receive)
+        self._deal = with_fast_path(self.part, self.part.receive)
         self._look_ahead()
         effects: list[Effect] = [CancelTimer(timer) for timer in before.timers]
         effects += self.part.take_over(now, is_behind=before.is_behind)

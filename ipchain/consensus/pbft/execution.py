@@ -243,7 +243,7 @@ class Execution:
             replica.halt(DIVERGED, out)
             return
         # The proof must outlive a crash: P and the votes below it are dropped now (checklist P-31).
-        replica.safety.keep(StableKept(certificate), out)
+        replica.safety.persist(StableKept(certificate), out)
         out.append(Observe(CheckpointStable(replica.me, sequence, certificate.digest.hex())))
         replica.rest_on(certificate)
         replica.slots.drop_up_to(sequence)

@@ -12,7 +12,7 @@ Not here: how an observer becomes a member (`core`).
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe, Receive, Seat, SetTimer
+from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe, Seat, SetTimer
 from ipchain.consensus.learner import ASK, ASK_AGAIN_US, GO_ON
 from ipchain.consensus.pbft.learner import PbftLearner
 from ipchain.consensus.pbft.messages import (
@@ -117,10 +117,6 @@ class PbftFollower:
         # Something before it was missed, or its body. It may still come; if not, do not wait for the next question.
         self._hurries = True
         return (SetTimer(ASK, self._answer_wait_us),)
-
-    def sieve(self, rest: Receive) -> Receive:
-        """Nothing to sieve."""
-        return rest
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Go on, or ask the next member."""

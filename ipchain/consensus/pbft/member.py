@@ -146,7 +146,7 @@ class PbftMember:
     # ---- the four inputs ------------------------------------------------------------------------
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came. Votes that are only to be counted rarely get here (see `sieve`)."""
+        """A message came. Votes that are only to be counted rarely get here (see `fast_path`)."""
         if type(message) is Status and self._catch_up.took_status(sender, message):
             return NOTHING
         replica = self._replica
@@ -169,9 +169,9 @@ class PbftMember:
                 self._settle(now, out)
         return out or NOTHING
 
-    def sieve(self, rest: Receive) -> Receive:
+    def fast_path(self, fallback: Receive) -> Receive:
         """Of the 2(n - 1) votes a replica gets for one decision all but two change nothing: those go no further."""
-        return self._replica.slots.sieve(rest)
+        return self._replica.slots.fast_path(fallback)
 
     def request(self, now: Micros) -> Sequence[Effect]:
         """The mempool gained work: propose it, or begin to wait for the primary to do so."""

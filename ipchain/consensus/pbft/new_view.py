@@ -100,7 +100,7 @@ class NewViewContents:
         slot.batch = batch
         self._voting.keep_body(slot.sequence, batch)
         # Our PREPARE tells others that we can give the body, also after a crash.
-        replica.safety.keep(BodyKept(slot.sequence, batch), out)
+        replica.safety.persist(BodyKept(slot.sequence, batch), out)
         self._go_on(slot, batch, out)
 
     # ---- sending again --------------------------------------------------------------------------

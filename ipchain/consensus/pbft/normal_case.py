@@ -109,7 +109,7 @@ class NormalCase:
         self._voting.advance(slot, out)
 
     def on_prepare(self, now: Micros, sender: OfficeId, message: Prepare, out: list[Effect]) -> None:
-        """A PREPARE that is more than one to count (see `Slots.sieve`)."""
+        """A PREPARE that is more than one to count (see `Slots.fast_path`)."""
         replica = self._replica
         slot = self._slot_of(sender, message, out)
         if slot is None:
@@ -122,7 +122,7 @@ class NormalCase:
             self._voting.advance(slot, out)
 
     def on_commit(self, now: Micros, sender: OfficeId, message: CommitVote, out: list[Effect]) -> None:
-        """A COMMIT that is more than one to count (see `Slots.sieve`)."""
+        """A COMMIT that is more than one to count (see `Slots.fast_path`)."""
         slot = self._slot_of(sender, message, out)
         if slot is None:
             return

@@ -173,7 +173,7 @@ class Replica:
 
         `choice` is a digest in hexadecimal.
         """
-        self.safety.speak(view, phase, sequence)
+        self.safety.require_durable(view, phase, sequence)
         out.append(Observe(VoteCast(self.me, phase, view, sequence, choice)))
 
     def refuse(self, sender: OfficeId, message: Message, reason: str, out: list[Effect]) -> None:

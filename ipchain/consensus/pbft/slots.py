@@ -129,10 +129,10 @@ class Slots:
         for sequence in [sequence for sequence in self.by_sequence if sequence <= low]:
             del self.by_sequence[sequence]
 
-    def sieve(self, rest: Receive) -> Receive:
-        """What counts a vote that changes nothing, and gives every other message to `rest`, untouched.
+    def fast_path(self, fallback: Receive) -> Receive:
+        """What counts a vote that changes nothing, and gives every other message to `fallback`, untouched.
 
-        The hot path: one call for a vote, everything it needs in variables of its own. `rest` would have done the
+        The hot path: one call for a vote, everything it needs in variables of its own. `fallback` would have done the
         same with the vote, only later.
         """
         by_sequence, seat_of = self.by_sequence, self._seat_of
@@ -162,7 +162,7 @@ class Slots:
                             return NOTHING
             except KeyError:
                 pass  # a sequence that is not open here, or a stranger
-            return rest(now, sender, message)
+            return fallback(now, sender, message)
 
         return receive
 

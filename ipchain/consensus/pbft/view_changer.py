@@ -93,7 +93,7 @@ class ViewChanger:
         message = ViewChange(view, replica.me, replica.stable, prepared, signature)
         replica.view_change = message
         self._repeats = 0
-        replica.safety.keep(ViewLeft(message), out)
+        replica.safety.persist(ViewLeft(message), out)
         replica.bind(VIEW_CHANGE, view, WHOLE_TERM, content.hex(), out)
         replica.show_all(now, message, out)
         out.append(CancelTimer(timing.VIEW_CHANGE))
@@ -244,7 +244,7 @@ class ViewChanger:
         replica = self._replica
         view = message.view
         # V and O must be durable before NEW-VIEW, and before any vote in the view, leaves.
-        replica.safety.keep(ViewEntered(message), out)
+        replica.safety.persist(ViewEntered(message), out)
         replica.move_to(view, active=True)
         replica.view_changed = True
         replica.new_view = message

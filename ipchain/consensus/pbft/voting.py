@@ -35,7 +35,7 @@ class Voting:
         slot.accept(now, message.digest, message.signature)
         slot.batch = message.batch
         replica.highest_accepted = max(replica.highest_accepted, message.sequence)
-        replica.safety.keep(Accepted(message), out)
+        replica.safety.persist(Accepted(message), out)
 
     def keep_body(self, sequence: int, batch: Batch) -> None:
         """Hold a body for this and later views, beside the one prepared here."""
@@ -81,7 +81,7 @@ class Voting:
             slot.prepared = certificate
             replica.prepared[slot.sequence] = certificate
             # Whoever counts our COMMIT relies on our showing this in every later view (section 4.4).
-            replica.safety.keep(Prepared(certificate), out)
+            replica.safety.persist(Prepared(certificate), out)
             self.send_commit(slot, out)
         if slot.prepared is not None and slot.decided is None and slot.commit_count >= replica.committee.quorum:
             decision = self._commit_certificate(slot, slot.digest, out)

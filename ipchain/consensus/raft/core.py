@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 from ipchain.consensus.block_timing import BATCH
-from ipchain.consensus.core import NOTHING, CoreStatus, Effect, Message, Receive, Seat
+from ipchain.consensus.core import NOTHING, CoreStatus, Effect, Message, Seat
 from ipchain.consensus.raft import election, following, leading, messages, reasons, replication
 from ipchain.consensus.raft import leadership_transfer as handover
 from ipchain.consensus.raft import membership_change as changing
@@ -101,10 +101,6 @@ class RaftCore:
         if reason is not None:
             return (r.rejected(sender, message, reason),)
         return handle(r, now, sender, message)
-
-    def sieve(self, rest: Receive) -> Receive:
-        """Every message of this protocol may have consequences."""
-        return rest
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """A timer of ours ran out. One that belongs to a role no longer held does nothing."""

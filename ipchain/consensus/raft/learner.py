@@ -9,7 +9,7 @@ Not here: why a member listens only (`ipchain.node.quarantine`).
 
 from collections.abc import Sequence
 
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Receive, Seat, Send
+from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Seat, Send
 from ipchain.consensus.raft import validation as form
 from ipchain.consensus.raft.messages import AppendEntries, Heartbeat, LedgerWanted
 from ipchain.names import Micros, OfficeId
@@ -43,10 +43,6 @@ class RaftLearner:
                 return self._follow(sender, message)
             case _:
                 return NOTHING
-
-    def sieve(self, rest: Receive) -> Receive:
-        """Nothing to sieve."""
-        return rest
 
     def timeout(self, _now: Micros, _timer: str) -> Sequence[Effect]:
         """It has no timers."""

@@ -173,8 +173,8 @@ class Algorithm:
         statement = proposal_statement(height, round_, -1 if polka is None else polka.round, digest)
         signature = state.kernel.sign((height, round_), PROPOSAL, height, statement)
         proposal = Proposal(height, round_, digest, signature, batch, () if polka is None else (polka,))
-        state.kernel.keep(Proposed(proposal), out)
-        state.kernel.speak((height, round_), PROPOSAL, height)
+        state.kernel.persist(Proposed(proposal), out)
+        state.kernel.require_durable((height, round_), PROPOSAL, height)
         state.now_in.proposal = proposal
         state.bodies[digest] = batch
         out.append(cast(state.me, proposal))
@@ -220,8 +220,8 @@ class Algorithm:
     def _say(self, phase: str, vote: Vote, record: TendermintRecord, out: list[Effect]) -> None:
         """Make a vote durable, then show it, send it and count it."""
         state = self._state
-        state.kernel.keep(record, out)
-        state.kernel.speak((vote.height, vote.round), phase, vote.height)
+        state.kernel.persist(record, out)
+        state.kernel.require_durable((vote.height, vote.round), phase, vote.height)
         out.append(cast(state.me, vote))
         out.append(Broadcast(vote))
         self._counting.count(state.now_in, state.validators.seat_of[state.me], vote, out)

@@ -70,7 +70,7 @@ class TendermintCore:
     # ---- the four inputs ------------------------------------------------------------------------
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came. Votes that are only to be counted rarely get here (see `sieve`)."""
+        """A message came. Votes that are only to be counted rarely get here (see `fast_path`)."""
         state = self._state
         if state.halted or (type(message) is Status and not self._repair.is_news(sender, message)):
             return NOTHING
@@ -84,9 +84,9 @@ class TendermintCore:
             state.refuse(sender, message, refusals.UNKNOWN_KIND, out)
         return self._settled(now, out)
 
-    def sieve(self, rest: Receive) -> Receive:
+    def fast_path(self, fallback: Receive) -> Receive:
         """Of the 2(n - 1) votes a validator gets for one decision all but two change nothing: those go no further."""
-        return self._state.present.sieve(rest)
+        return self._state.present.fast_path(fallback)
 
     def request(self, now: Micros) -> Sequence[Effect]:
         """The mempool gained work: propose it, or begin to wait for whoever does."""

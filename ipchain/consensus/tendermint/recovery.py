@@ -19,7 +19,7 @@ from ipchain.errors import InvariantViolation
 def recover(state: State, records: Sequence[Record]) -> None:
     """Bring a new validator to where these records, in the order they were persisted, say it was."""
     for record in records:
-        state.kernel.recall(record)
+        state.kernel.replay(record)
         match record:
             case Proposed(said):
                 if _is_of_this_height(state, said):

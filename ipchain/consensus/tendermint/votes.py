@@ -120,10 +120,10 @@ class Present:
         self.seat_of = validators.seat_of
         self.power = validators.power
 
-    def sieve(self, rest: Receive) -> Receive:
-        """What counts a vote that changes nothing, drops one that is late, and gives every other message to `rest`.
+    def fast_path(self, fallback: Receive) -> Receive:
+        """What counts a vote that changes nothing, drops one that is late, and gives every other message to `fallback`.
 
-        The hot path: one call for a vote. `rest` would have done the same with the vote, only later.
+        The hot path: one call for a vote. `fallback` would have done the same with the vote, only later.
         """
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
@@ -132,7 +132,7 @@ class Present:
             elif type(message) is Precommit:
                 ballot = self.precommits
             else:
-                return rest(now, sender, message)
+                return fallback(now, sender, message)
             if message.height == self.height:
                 if message.round == self.round:
                     seat = self.seat_of.get(sender)
@@ -144,6 +144,6 @@ class Present:
                             return NOTHING
             elif message.height < self.height:
                 return NOTHING
-            return rest(now, sender, message)
+            return fallback(now, sender, message)
 
         return receive

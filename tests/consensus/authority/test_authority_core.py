@@ -24,7 +24,7 @@ from ipchain.consensus.authority.model import AUTHORITY, AuthorityLearner
 from ipchain.consensus.authority.rotation import Committee, committee_name
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, sign_statement
-from ipchain.consensus.core import Broadcast, Persist
+from ipchain.consensus.core import Broadcast, Persist, with_fast_path
 from ipchain.errors import InvariantViolation
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.block import Batch
@@ -84,7 +84,7 @@ def test_the_offices_take_turns_and_fall_silent_when_everything_is_final():
 def test_no_block_is_sieved_out_since_each_changes_whose_turn_it_is():
     core = table().places["AB"].core
 
-    assert core.sieve(core.receive) == core.receive
+    assert with_fast_path(core, core.receive) == core.receive
 
 
 def test_an_office_signs_again_only_after_the_stated_share_has_signed():

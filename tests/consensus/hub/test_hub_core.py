@@ -7,7 +7,7 @@ import pytest
 from one_table import Table
 
 from ipchain.consensus.anti_entropy import PAGE
-from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send
+from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send, with_fast_path
 from ipchain.consensus.hub import refusals
 from ipchain.consensus.hub.core import hub_of, listen, take_seat
 from ipchain.consensus.hub.follower import ASK
@@ -118,7 +118,7 @@ def test_a_hub_with_a_block_interval_puts_what_came_meanwhile_into_one_block():
 def test_a_hub_without_work_says_nothing():
     made = table()
     for office in ("AA", "AB"):
-        assert made.places[office].core.sieve(made.give) == made.give
+        assert with_fast_path(made.places[office].core, made.give) == made.give
 
     assert made.places["AA"].core.request(5) == ()
     assert made.places["AB"].core.request(5) == ()

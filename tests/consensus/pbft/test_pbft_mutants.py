@@ -132,8 +132,8 @@ def test_joining_nobody_is_caught(monkeypatch):
 def _trust_the_kernel_no_longer(monkeypatch):
     """The office signs whatever it is asked, as if the protocol's own rules were all there is."""
     monkeypatch.setattr(SafetyKernel, "sign", lambda self, _term, _phase, _height, statement: self.attest(statement))
-    monkeypatch.setattr(SafetyKernel, "recall", does_nothing)
-    monkeypatch.setattr(SafetyKernel, "speak", does_nothing)
+    monkeypatch.setattr(SafetyKernel, "replay", does_nothing)
+    monkeypatch.setattr(SafetyKernel, "require_durable", does_nothing)
 
 
 @pytest.mark.parametrize(("members", "guarded"), [(4, True), (4, False), (7, False)])

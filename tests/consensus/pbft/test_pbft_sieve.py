@@ -68,7 +68,7 @@ def test_of_the_votes_of_a_quorum_only_the_last_gets_through(kind, handled):
     net.give(office, net.offices[0], net.pre_prepare(0, 0, 1, net.batch(1)))
     replica = net.replica(ME)
     through = []
-    receive = net.core(ME).sieve(lambda _now, _sender, message: through.append(message) or NOTHING)
+    receive = net.core(ME).fast_path(lambda _now, _sender, message: through.append(message) or NOTHING)
     needed = replica.committee.prepares_needed if kind == "prepare" else replica.committee.quorum
     own = 1 if kind == "prepare" else 0
     voters = [seat for seat in range(1, MEMBERS) if seat != ME]

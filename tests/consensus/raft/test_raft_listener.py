@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from raft_network import AA, AB, AC, AT_ONCE, Ledger, Network, batch, entry, offices_of, seat, transaction
 
-from ipchain.consensus.core import NOTHING, Commit, Message, Send
+from ipchain.consensus.core import NOTHING, Commit, Message, Send, with_fast_path
 from ipchain.consensus.raft.learner import RaftLearner
 from ipchain.consensus.raft.messages import (
     AppendEntries,
@@ -23,7 +23,7 @@ def test_it_says_nothing_by_itself_and_votes_for_nobody():
     core = listener()
     assert core.start(0) is core.request(0) is core.timeout(0, "election") is NOTHING
     assert core.receive(0, AB, RequestVote(9, 9, 8)) is NOTHING
-    assert core.sieve(core.receive) == core.receive
+    assert with_fast_path(core, core.receive) == core.receive
 
 
 def test_it_answers_a_leader_only_by_asking_for_what_is_final():

@@ -20,7 +20,7 @@ from raft_network import (
     reasons_of,
 )
 
-from ipchain.consensus.core import Observe
+from ipchain.consensus.core import Observe, with_fast_path
 from ipchain.consensus.raft import messages, reasons
 from ipchain.consensus.raft.core import RaftCore
 from ipchain.consensus.raft.messages import (
@@ -208,9 +208,9 @@ def test_every_reason_of_the_closed_list_is_shown_above():
 
 
 def test_no_message_is_dealt_with_before_it_is_checked():
-    """Contract of `core.Core.sieve`: Raft has no votes that are only to be counted."""
+    """Contract of `core.FastPath`: Raft has no votes that are only to be counted."""
     core = follower()
-    assert core.sieve(core.receive) == core.receive
+    assert with_fast_path(core, core.receive) == core.receive
 
 
 NUMBERS = st.one_of(st.integers(-2, 8), st.sampled_from([HUGE, 1 << 62, 1 << 70]))
