@@ -1,1 +1,1 @@
-"""One office: consensus core, chain, register and mempool, still without clock, socket or disk."""
+"""One office: consensus core, chain, registers and mempool, without clock, socket or disk."""

@@ -1,10 +1,9 @@
-"""A request with a text that only some offices may read, before and after it is sealed.
+"""A request with a confidential text, before and after encryption.
 
-Whoever files hands the text to the office alone. Its host has it sealed before the office takes the request down: no
-record, message or recording ever holds the text.
+The client gives the text to one office. The host encrypts it before the office sees the request, so no record, message
+or recording contains the plain text.
 
-Not here: how it is sealed (`ipchain.identity.confidential`), reading and showing it (`disclosed`), other requests
-(`state`).
+Not here: encryption (`ipchain.identity.confidential`), reading and disclosing the text (`disclosure`).
 """
 
 from collections.abc import Sequence
@@ -18,7 +17,7 @@ from ipchain.rights.confidential_action import ConfidentialAction, about
 
 
 class ConfidentialRequest(Struct, frozen=True, array_like=True, tag=12):
-    """Please enter this action, and let only these offices read the text. `action` are its canonical bytes."""
+    """An action (as canonical bytes) with a text that only `readers` may read."""
 
     verb: str
     action: bytes
@@ -30,12 +29,12 @@ class ConfidentialRequest(Struct, frozen=True, array_like=True, tag=12):
 
 
 def confidential_request(action: Action, readers: Sequence[OfficeId], text: str) -> ConfidentialRequest:
-    """The request for an action with such a text."""
+    """Build the request for an action with a confidential text."""
     verb, payload = encode_action(action)
     return ConfidentialRequest(verb, payload, tuple(readers), text)
 
 
 def sealed(asked: ConfidentialRequest, reference: str, cipher: TextCipher) -> ConfidentialAction:
-    """What the office enters. From here on the text is for its readers alone."""
+    """Encrypt the text for its readers and return the action that goes on the ledger."""
     bound_to = about(cipher.office, reference, asked.verb, asked.action)
     return ConfidentialAction(asked.verb, asked.action, cipher.seal(bound_to, asked.readers, asked.text))

@@ -1,6 +1,6 @@
-"""Everything an office is opened with, at first or after a crash.
+"""The configuration with which an office starts or restarts.
 
-Not here: where it comes from (`ipchain.scenario_driver.office_setup` and the hosts).
+Not here: building it (`ipchain.scenario_driver.office_setup`, `ipchain.node.config`).
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -25,15 +25,15 @@ from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import LegalProfile
 
 RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
-"""The longest that what an office took in waits to be told again."""
+"""The interval at which an office resends its uncommitted entries."""
 
 
 @dataclass(frozen=True, slots=True)
 class SharedExecution:
-    """What follows from a ledger alone and is the same for all who hold it: executions and blocks.
+    """A cache of executions and blocks that the offices of one simulation share.
 
-    Kept by what it follows from, so that an office whose ledger or state differs finds nothing and works for
-    itself. A simulation gives one to all its offices; a run with and without leaves the same trace.
+    Results are keyed by all their inputs, so an office with a different ledger or state misses the cache. A run gives
+    the same trace with and without it.
     """
 
     executions: SharedExecutions = field(default_factory=SharedExecutions)
@@ -42,17 +42,16 @@ class SharedExecution:
 
 @dataclass(frozen=True, slots=True)
 class OfficeConfig:
-    """Everything an office is opened with, at first or after a crash.
+    """Everything that an office needs to start or restart.
 
-    `records` are those that were durable, in the order of writing; `review_us` is how long the office takes
-    before it answers an extension, `retransmit_after_us` how long before it tells the others again what waits with it;
-    `proves_decisions` whether the model's decisions carry a quorum's signatures;
-    `shared` is what offices with equal ledgers in one process need to work out only once. `roster` has the members
-    before the first block, `next_epoch` says when those sit whom the ledger names later. `keys` are the public keys
-    of all offices, without which none can be changed on the ledger, `renewals` changes that did not go over it; `ring`
-    has the event keys of this office where they can change, `consensus_ring` its consensus keys. `archive` is
-    where an office that runs for long finds its older blocks; without one all stay in memory. `start` is the latest
-    legal date that moment 0 of the ledger's time can stand for; None where no block bounds a date.
+    - `roster`: the members before the first block. `next_epoch`: when a change of members takes effect.
+    - `records`: the durable records, in write order.
+    - `review_us`: how long the office examines an extension before it answers.
+    - `proves_decisions`: whether the model's decisions carry a quorum of signatures.
+    - `keys`: the public keys of all offices, needed for key changes on the ledger. `renewals`: key changes made in the
+      consortium file. `ring`, `consensus_ring`: this office's event and consensus keys, where they can change.
+    - `archive`: the source of older blocks. Without it all blocks stay in memory.
+    - `start`: the latest legal date that ledger time 0 can stand for. None: block times do not bound dates.
     """
 
     me: OfficeId
@@ -77,7 +76,7 @@ class OfficeConfig:
     start: date | None = None
 
     def changing_ring(self, role: KeyRole) -> KeyRing:
-        """The event or consensus keys of an office whose keys can change. Asked only where they can."""
+        """Return the ring of event or consensus keys. The office's keys must be changeable."""
         ring = self.consensus_ring if role is KeyRole.CONSENSUS else self.ring
         invariant(ring is not None, "desk.keys-change", office=self.me, role=role.value)
         assert ring is not None

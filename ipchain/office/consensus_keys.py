@@ -1,10 +1,9 @@
-"""How an office speaks in the protocol: with the consensus key that its ledger has for it, and not at all without one.
+"""Signs protocol messages with the office's current consensus key, and drops them while it has none.
 
-An office whose key was revoked, and who has no other yet, keeps its seat and hears everything: so the others need as
-many votes as before. Nothing that it would say could be believed, so nothing of it leaves. With a new key it goes on
-like one whose line was cut: at once it may ask for what it missed, and from the next epoch on it votes.
+An office whose key is revoked remains a member and receives all messages, so the quorum size stays the same. It sends
+nothing, because peers could not verify it. With a new key it may catch up at once, and votes from the next epoch on.
 
-Not here: which key counts (`ipchain.ledger.consensus_signer`), and keys of entries (`submissions`).
+Not here: which key is valid (`ipchain.ledger.consensus_signer`), and the keys of entries (`own_entries`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -40,7 +39,7 @@ _MESSAGE_KINDS: Final = {kind: kind for model in MODELS.values() for kind, kind 
 
 
 class ConsensusKeys:
-    """Hand and eye of one office in the protocol. Where no consensus key can change they are those of its desk."""
+    """The signer and verifier of protocol messages. They are the configured ones if consensus keys cannot change."""
 
     __slots__ = ("_first", "_signer", "keys", "signer", "verifier")
 
@@ -53,7 +52,7 @@ class ConsensusKeys:
         self.verifier: Verifier = config.verifier if ring is None else ConsensusVerifier(config.verifier, keys)
 
     def of(self, core: HaltingCore) -> "HaltingCore | KeyedCore":
-        """The core, heard only while the office has a key."""
+        """Wrap the core so that it sends messages only while the office has a key."""
         return core if self._signer is None else KeyedCore(core, self)
 
     def votes_counted(self, height: Height, batch: Batch, proof: Proof | None, roster: Roster) -> Sequence[Effect]:
@@ -79,7 +78,7 @@ class ConsensusKeys:
 
 
 def _is_unsigned(message: Message) -> bool:
-    """True for a vote, or whatever else needs a signature, that has none."""
+    """True if the message needs a signature and has none."""
     kind = _MESSAGE_KINDS.get(type(message))
     return kind is not None and bool(kind.signature) and field_of(message, kind.signature) == UNSIGNED
 
@@ -94,15 +93,15 @@ class KeyedCore:
         self._consensus_keys = consensus_keys
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """The office is up."""
+        """Start the core."""
         return self._consensus_keys.without_unsigned(self._core.start(now))
 
     def request(self, now: Micros) -> Sequence[Effect]:
-        """The mempool gained work, or the ledger other members."""
+        """Tell the core about new entries or new members."""
         return self._consensus_keys.without_unsigned(self._core.request(now))
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came."""
+        """Handle a message."""
         effects = self._core.receive(now, sender, message)
         return self._consensus_keys.without_unsigned(effects) if effects else NOTHING
 
@@ -111,16 +110,16 @@ class KeyedCore:
         return with_fast_path(self._core, fallback)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out."""
+        """Handle an expired timer."""
         return self._consensus_keys.without_unsigned(self._core.timeout(now, timer))
 
     def confirm(self, now: Micros, reference: str) -> Sequence[Effect]:
-        """The core's."""
+        """Ask the core to confirm that this copy is up to date."""
         return self._consensus_keys.without_unsigned(self._core.confirm(now, reference))
 
     @property
     def status(self) -> CoreStatus:
-        """The core's."""
+        """The core's status."""
         return self._core.status
 
 

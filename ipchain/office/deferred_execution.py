@@ -1,10 +1,8 @@
-"""An office that answers its colleagues before it executes what they have decided.
+"""An office that replies to its peers before it executes a committed block.
 
-A follower of Raft learns with one message what to keep next and what is final by now. The others wait for its answer,
-and nobody for its copy of the register. So where a decision comes with a record that an answer rests on, the answer
-goes first, and the decision is carried out a moment later: when the disk has had its time, or before the next input.
-
-To the outside nothing else changes; a simulation, where thinking takes no time, has no use for it.
+One message tells a Raft follower both what to append and what is committed. The leader waits for the reply, not for the
+execution. So if a commit arrives with a record that a reply depends on, the reply goes first. The block is executed
+after a short timer or before the next input. Simulations do not use this, because execution takes no time there.
 """
 
 from collections.abc import Sequence
@@ -22,7 +20,7 @@ EXECUTE_TIMER: Final = "office:execute"
 
 
 class DeferredExecutionOffice(Office):
-    """`after_us` is how long a decision waits for the answer to leave."""
+    """`after_us` is how long execution waits for the reply to be sent."""
 
     __slots__ = ("_after_us", "_deferred")
 
@@ -33,13 +31,13 @@ class DeferredExecutionOffice(Office):
         super().__init__(config)
 
     def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
-        """Somebody files at this office."""
+        """Accept a client's request."""
         first = self._run_deferred(now)
         effects = super().hand_in(now, legal_date, reference, request)
         return [*first, *effects] if first else effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out."""
+        """Handle an expired timer."""
         first = self._run_deferred(now)
         if timer == EXECUTE_TIMER:
             return first
@@ -60,7 +58,7 @@ class DeferredExecutionOffice(Office):
         if Commit not in kinds:
             return effects
         place = kinds.index(Commit)
-        # A timer that is set or cancelled after the decision must not wait, and no word to others.
+        # Timers and messages that follow the commit must not be delayed.
         if Persist not in kinds[:place] or not {Commit, Observe}.issuperset(kinds[place:]):
             return effects
         self._deferred = effects[place:]

@@ -1,9 +1,9 @@
-"""A confidential text that a reader shows to others, and how each of them checks it.
+"""Disclosure of a confidential text by a reader, and its check by any other office.
 
-    shown = read_from(office, confidant, "EM", reference)        # a reader's `Disclosed`, or why it reads nothing
-    doubt = doubt_of(office, confidant, shown)                   # what any other office makes of it
+    shown = read_confidential(office, cipher, "EM", reference)   # a `Disclosure`, or why it cannot be read
+    fault = check_disclosure(office, cipher, shown)              # empty if it matches the ledger
 
-Not here: how texts come onto the ledger (`confided`), and a check without a ledger (`ipchain.node.disclosure_file`).
+Not here: submitting texts (`confidential_request`), and checks without a ledger (`ipchain.node.disclosure_file`).
 """
 
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ NO_CONTENTS: Final[NoContents] = "no-contents"
 
 
 class Disclosure(Struct, frozen=True, array_like=True, tag=13):
-    """The entry of an office, as it signed it, and the text that it carries for its readers."""
+    """A signed entry and its confidential text."""
 
     entry: SignedTransaction
     opening: Opening
@@ -35,7 +35,7 @@ class Disclosure(Struct, frozen=True, array_like=True, tag=13):
 def read_confidential(
     office: Office, cipher: TextCipher, entered_by: OfficeId, reference: str
 ) -> Disclosure | Unread | NoContents:
-    """What the contents say to the office that asks its own copy of the ledger."""
+    """Decrypt the contents of an entry in the office's own copy of the ledger."""
     entry = _entry(office, entered_by, reference)
     bound = None if entry is None else confidential_contents_of(entry)
     if entry is None or bound is None:
@@ -45,7 +45,7 @@ def read_confidential(
 
 
 def check_disclosure(office: Office, cipher: TextCipher, shown: Disclosure) -> DisclosureFault:
-    """Why what somebody shows is not what stands on the office's own copy of the ledger; empty when it is."""
+    """Return why the disclosure does not match the office's ledger; empty if it matches."""
     bound = confidential_contents_of(shown.entry)
     if bound is None:
         return NO_CONTENTS

@@ -1,16 +1,14 @@
-"""From decisions on the ledger to those who agree on its blocks: who sits in consensus, and from which block on.
+"""Turns membership decisions on the ledger into epochs of the consensus roster.
 
-The constitution's members are the members of consensus. When a block changes them, the new ones cannot sit at once:
-other blocks may be under way already, and a quorum must not change while it forms. How long that takes is a matter of
-the protocol, which says for a block at which the members changed when its next epoch begins (`NextEpoch`). A member
-that gets another consensus key, or loses it, begins an epoch in the same way: so a vote has one epoch, and one key.
+The constitution's members are the consensus members. A change cannot apply at once: other blocks may be in progress,
+and a quorum must not change while it forms. The protocol defines when the next epoch begins (`NextEpoch`). A changed or
+revoked consensus key also begins an epoch, so each vote belongs to one epoch and one key.
 
-So a core never keeps a list of members for good. Those who agree on the block at `height` are
-`seat.roster.at(height - 1)`, which is settled as soon as all blocks are executed that may still change it; and when a
-block that the office has executed brings a new epoch, it calls the core's `request`, also when no entry waits.
+A core therefore never caches the members. The block at `height` is decided by `seat.roster.at(height - 1)`, which is
+fixed once all blocks that could change it are executed. When a block brings a new epoch, the office calls the core's
+`request` even if the mempool is empty.
 
-Not here: how a protocol hands over from one epoch to the next (`ipchain.consensus`), what makes somebody a member
-(`ipchain.governance.amendment`).
+Not here: the handover between epochs (`ipchain.consensus`), and admission (`ipchain.governance.amendment`).
 """
 
 from collections.abc import Mapping
@@ -24,7 +22,7 @@ from ipchain.names import Height, OfficeId
 
 
 class Epochs:
-    """One office's roster, in step with its own ledger. Without `next_epoch` the first members sit for ever."""
+    """One office's roster, kept in step with its ledger. Without `next_epoch` the members never change."""
 
     __slots__ = ("_next_epoch", "roster")
 
@@ -35,10 +33,7 @@ class Epochs:
     def follow(
         self, height: Height, members: tuple[OfficeId, ...], keys: Mapping[OfficeId, bytes] = MappingProxyType({})
     ) -> bool:
-        """The block at this height made these the members by law, and gave these offices other consensus keys.
-
-        True when an epoch begins by it.
-        """
+        """Record the members and changed consensus keys after the block at `height`. True if a new epoch results."""
         if self._next_epoch is None:
             return False
         begins = self._next_epoch(height)

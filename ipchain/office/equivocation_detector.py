@@ -1,15 +1,13 @@
-"""An office that takes notes: who said what, with which signature; and what two notes prove.
+"""Detects equivocation: two conflicting statements signed by one office.
 
-A liar tells each office another story, so that nobody hears both. Offices therefore compare notes: now and then each
-tells the others what it heard since the last time. Whoever sees two signed answers to one question holds a proof, and
-hands it on once. One proof against an office is enough, so a liar cannot make the others talk for ever.
+An equivocating office sends different statements to different peers. So offices periodically broadcast the signed
+statements they received. An office that finds two conflicting ones broadcasts them as evidence, once per offender and
+offence, which bounds the traffic that an offender can cause.
 
-The office inside knows nothing of this. Notes cost messages, so offices take them only where somebody may lie
-(`ipchain.scenario_driver.office_setup`).
+The exchange costs messages, so it runs only in scenarios with Byzantine offices. An office keeps the newest
+`MOST_NOTES` statements and sends at most `MOST_TOLD` in one message.
 
-Bounded: the newest `MOST_NOTES` answers, `MOST_TOLD` in one message.
-
-Not here: what proves what (`ipchain.consensus.evidence`), and what follows for the liar, which the members decide.
+Not here: what counts as evidence (`ipchain.consensus.evidence`), and sanctions, which the members decide.
 """
 
 from collections.abc import Sequence
@@ -40,7 +38,7 @@ PROVES_NOTHING: Final = "proves-nothing"
 
 
 class Notes(Struct, frozen=True, array_like=True, gc=False, tag=17):
-    """What the sender heard from others since the last time."""
+    """The signed statements that the sender received since its last broadcast."""
 
     heard: tuple[Heard, ...]
 
@@ -52,7 +50,7 @@ def current_members(settings: Settings, office: Office) -> MembersRef:
 
 
 class EquivocationDetector:
-    """Wraps an office, with the same four ways in."""
+    """Wraps an office and has the same four inputs."""
 
     def __init__(self, office: Office, me: OfficeId, settings: Settings, verifier: Verifier) -> None:
         self._office = office
@@ -67,11 +65,11 @@ class EquivocationDetector:
     # ---- inputs ----------------------------------------------------------------------------------
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """Up, for the first time or again. Notes are not kept on disk."""
+        """Start or restart. Notes are not persisted."""
         return [*self._office.start(now), SetTimer(COMPARE, COMPARE_US)]
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message from a member: for the office, or about what somebody else said."""
+        """Handle notes and evidence; inspect other messages and pass them to the office."""
         if type(message) is Notes:
             return [effect for heard in message.heard[:MOST_TOLD] for effect in self._note(heard)]
         if type(message) is Evidence:
@@ -81,11 +79,11 @@ class EquivocationDetector:
         return [*effects, *found] if found else effects
 
     def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
-        """Somebody files at this office."""
+        """Accept a client's request."""
         return self._office.hand_in(now, legal_date, reference, request)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """Time to compare notes; or one of the office's own timers."""
+        """Broadcast the new notes, or pass the timer to the office."""
         if timer != COMPARE:
             return self._office.timeout(now, timer)
         again = SetTimer(COMPARE, COMPARE_US)
@@ -103,7 +101,7 @@ class EquivocationDetector:
         try:
             statement = kind.signs(message, current_members(self._settings, self._office))
         except (TypeError, ValueError, OverflowError):
-            return NOTHING  # numbers that nobody can encode; the core refuses them too
+            return NOTHING  # the numbers cannot be encoded; the core rejects them too
         heard = Heard(sender, statement, field_of(message, kind.signature))
         size = len(self._notes)
         found = self._note(heard)
@@ -112,7 +110,7 @@ class EquivocationDetector:
         return found
 
     def _note(self, heard: Heard) -> Sequence[Effect]:
-        """Write it down; or hold it against what the office said before."""
+        """Store a statement, or compare it with the signer's earlier one."""
         question = asked(self._message_table.purpose, heard.statement)
         if question is None or heard.office == self._me:
             return NOTHING
@@ -133,7 +131,7 @@ class EquivocationDetector:
         if proven(evidence, self._verifier) is not None:
             return self._publish(evidence, question)
         if self._verifier.verify(heard.office, self._message_table.purpose, heard.statement, heard.signature):
-            self._notes[place] = heard  # what stood there was never signed
+            self._notes[place] = heard  # the stored statement was forged
         return NOTHING
 
     def _receive_evidence(self, sender: OfficeId, evidence: Evidence) -> Sequence[Effect]:

@@ -1,12 +1,9 @@
-"""What an office knows of the past: for itself after a crash, and for colleagues who were away.
+"""An office's committed blocks and their proofs, for restarts and for peers that catch up.
 
-Satisfies `consensus.core.History`: a core answers a laggard from here, with the proofs that lie beside the
-blocks. `CoreRecords` are what a disk holds for the core.
+`DecidedBlocks` implements `consensus.core.History`. With an `Archive` it evicts older durable blocks from memory and
+reads them back on demand. `CoreRecords` selects the consensus core's records from a disk.
 
-An office that runs for long has an `Archive`: of a durable block memory keeps nothing but its place there, once enough
-newer ones have come. Whoever asks for it gets it all the same.
-
-Not here: how an archive reads (`ipchain.node.storage.ledger_reader`).
+Not here: reading an archive (`ipchain.node.storage.ledger_reader`).
 """
 
 from array import array
@@ -24,10 +21,10 @@ from ipchain.names import Digest, Height, Micros
 from ipchain.office.messages import BlockRecord
 
 HELD_ENTRIES: Final = 256
-"""So many of the newest entries stay in memory beside an archive, and twice as many at most; a block counts as one."""
+"""With an archive, between this many entries and twice as many stay in memory. Each block counts as one more."""
 
 HELD_BLOCKS: Final = 64
-"""But always so many blocks, however large: whoever is only a little behind should not make the office read."""
+"""At least this many blocks stay in memory, so that a peer that is slightly behind causes no disk reads."""
 
 
 class Archive(Protocol):
@@ -35,16 +32,16 @@ class Archive(Protocol):
 
     @property
     def height(self) -> Height:
-        """It has the blocks from 1 up to this height, each with its proof."""
+        """The archive has all blocks up to this height, with their proofs."""
         ...
 
     def read(self, height: Height) -> BlockRecord:
-        """The block at a height that it has, as it was decided."""
+        """Read the block at this height."""
         ...
 
 
 class DecidedBlocks:
-    """The chain with the proof of every block beside it."""
+    """The chain and the proof of each block."""
 
     __slots__ = ("_archive", "_entries", "_proofs", "chain")
 
@@ -52,13 +49,13 @@ class DecidedBlocks:
         self.chain = Chain(built=built, older=self._older)
         self._archive = archive
         self._proofs: deque[Proof | None] = deque()
-        """Of the blocks in memory."""
+        """The proofs of the blocks in memory."""
         self._entries = 0
-        """How many there are in memory, as `HELD_ENTRIES` counts them."""
+        """The number of entries in memory, counted as for `HELD_ENTRIES`."""
 
     @property
     def height(self) -> Height:
-        """How far this office has committed."""
+        """The height of the last committed block."""
         return self.chain.height
 
     def next_time(self, batch: Batch) -> Micros:
@@ -66,19 +63,19 @@ class DecidedBlocks:
         return self.chain.next_time(batch)
 
     def add(self, block: Block, proof: Struct | None) -> None:
-        """A block from the own disk, the next one, and its proof."""
+        """Append a block that was read from disk, with its proof."""
         self.chain.append(block)
         self._hold(block, proof)
         invariant(self.height == block.header.height, "history.proof-beside-block", height=self.height)
 
     def extend(self, batch: Batch, state_root: Digest, proof: Struct | None) -> Block:
-        """The block of the next decision, on the ledger with its proof."""
+        """Build the next block from a decided batch and append it with its proof."""
         block = self.chain.extend(batch, state_root)
         self._hold(block, proof)
         return block
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
-        """What was decided at a height this office holds; 1 <= height <= self.height."""
+        """Return the batch and proof at a height; 1 <= height <= self.height."""
         above = self.height - height
         if above < len(self._proofs):
             return self.chain.at(height).batch, self._proofs[-1 - above]
@@ -86,7 +83,7 @@ class DecidedBlocks:
         return record.batch, record.proof
 
     def _hold(self, block: Block, proof: Proof | None) -> None:
-        """Keep the newest block's proof, and let go of old blocks when there are many."""
+        """Store the newest block's proof, and evict old blocks if there are too many."""
         self._proofs.append(proof)
         self._entries += _weight(block)
         if self._archive is not None and self._entries > 2 * HELD_ENTRIES and len(self._proofs) > 2 * HELD_BLOCKS:
@@ -126,7 +123,7 @@ class CoreRecords(Sequence[Record]):
         self._places = array("Q")
 
     def add(self, place: int) -> None:
-        """The record at this place of the disk is one, counted from 0."""
+        """Include the disk's record at this index, counted from 0."""
         self._places.append(place)
 
     def evict(self) -> None:
@@ -149,5 +146,5 @@ class CoreRecords(Sequence[Record]):
 
 
 def blocks_of(records: Sequence[Record]) -> tuple[BlockRecord, ...]:
-    """The ledger among the records of a disk: blocks with the proofs beside them."""
+    """Return the block records among the records of a disk."""
     return tuple(record for record in records if isinstance(record, BlockRecord))

@@ -1,9 +1,7 @@
-"""What was admitted and is not on the ledger yet: admission, order, duplicates.
+"""The mempool: validates, orders and deduplicates entries that are not committed yet.
 
-Satisfies `consensus.core.Pending`. Entries leave only when a block with them is committed; being handed out
-to a proposer is no more than a mark, so nothing is lost when a leader falls.
-
-An entry waits only as long as the key counts that signed it: when a key changes, those under the old one go.
+It implements `consensus.core.Pending`. An entry stays until its block is committed. Proposing only marks it, so a
+leader's failure loses nothing. When a key changes, the entries signed with the old key are dropped.
 """
 
 from collections.abc import Container
@@ -24,10 +22,10 @@ from ipchain.names import Digest, Height, Micros, OfficeId
 CAPACITY = 100_000
 
 MOST_BODY_BYTES: Final = 32 * 1024
-"""One entry. What fits no message would wait for ever, and hold up all that its office proposes."""
+"""The size limit of an entry. One that fits no message would block all proposals of its office."""
 
 BATCH_BYTES: Final = 160 * 1024
-"""All entries of a batch: a message has room for it, and for whatever proof stands beside it."""
+"""The size limit of a batch. It leaves room for a proof in the same message."""
 
 _OVERHEAD_BYTES: Final = 80
 """The signature of an entry, and what keeps it apart from the next one."""
@@ -43,9 +41,9 @@ NO_KEY = "no-key"
 
 
 class Mempool:
-    """The waiting entries of one office, oldest first.
+    """The uncommitted entries that one office knows, oldest first.
 
-    `settled` are the entries on the ledger, where somebody else notes them already.
+    `settled` is the set of committed entries, if the caller already maintains one.
     """
 
     __slots__ = (
@@ -88,14 +86,14 @@ class Mempool:
         return len(self._waiting)
 
     def admit(self, now: Micros, entry: SignedTransaction) -> str:
-        """Take an entry in. Returns NEW, KNOWN, or why not, such as UNREADABLE, TOO_LONG, or what is with its key."""
+        """Add an entry. Returns NEW, KNOWN, or the reason for refusal, such as TOO_LONG or a key fault."""
         return self._admit(now, entry, is_proven=False)
 
     def admit_own(self, now: Micros, entry: SignedTransaction) -> str:
-        """Take in what this office signed a moment ago. Returns what `admit` does.
+        """Add an entry that this office just signed. Returns the same as `admit`.
 
-        The first signature is checked like a stranger's, because the consortium may know another key. From then on hand
-        and eye are known to fit, and to check what was just made would cost more than to make it.
+        Only the first signature is verified, because the consortium may list another key. Verifying every one would
+        cost more than signing.
         """
         result = self._admit(now, entry, is_proven=self._own_key_verified)
         self._own_key_verified = self._own_key_verified or result == NEW
@@ -110,7 +108,7 @@ class Mempool:
         fault = "" if is_proven else _fault_of(entry, self._verifier)
         if not (is_proven or fault):
             content = entry.content
-            # Said here and not in a method: nearly every entry is on rights, and no key has changed.
+            # Inlined for speed: nearly every entry is about a right, and no key has changed.
             if not (self._keys.event_keys_unchanged and type(content) is Transaction and content.kind not in KEY_VERBS):
                 fault = self._fault_of_key(entry)
         if fault:
@@ -124,7 +122,7 @@ class Mempool:
         return NEW
 
     def settle(self, batch: Batch) -> None:
-        """These entries are on the ledger now."""
+        """Remove the entries of a committed batch."""
         for entry in batch.entries:
             name = entry.digest
             if self._noted is not None:
@@ -134,7 +132,7 @@ class Mempool:
                 self._own.pop(name, None)
 
     def drop_invalid(self) -> tuple[tuple[SignedTransaction, str], ...]:
-        """A key has changed: entries whose key counts no longer wait no longer. Returns them, each with the reason."""
+        """Remove the entries whose key is no longer valid. Returns each with the reason."""
         faults = ((entry, self._fault_of_key(entry)) for _, entry in self._waiting.values())
         gone = tuple((entry, fault) for entry, fault in faults if fault)
         for entry, _ in gone:
@@ -152,13 +150,13 @@ class Mempool:
         return entry.digest in self._waiting
 
     def own(self) -> tuple[SignedTransaction, ...]:
-        """What this office handed in itself and still waits, the oldest first."""
+        """Return this office's own uncommitted entries, oldest first."""
         return tuple(self._own.values())
 
     # ---- consensus.core.Pending ------------------------------------------------------------------
 
     def next_batch(self, now: Micros, limit: int) -> Batch | None:
-        """The oldest entries not handed out yet, at most `limit` and `BATCH_BYTES`; None when there are none."""
+        """Batch the oldest unproposed entries, at most `limit` and `BATCH_BYTES`; None if there are none."""
         ready = self._ready
         if not ready:
             return None
@@ -171,12 +169,12 @@ class Mempool:
         return Batch(self._me, now, tuple(map(ready.pop, names)))
 
     def hand_out(self, batch: Batch) -> None:
-        """These entries are on their way in a proposal the core holds."""
+        """Mark the entries of this batch as proposed."""
         for entry in batch.entries:
             self._ready.pop(entry.digest, None)
 
     def take_back(self) -> None:
-        """Everything that is not on the ledger counts as new again."""
+        """Mark all uncommitted entries as unproposed."""
         self._ready = {name: entry for name, (_, entry) in self._waiting.items()}
 
     def oldest_since(self) -> Micros | None:
@@ -186,7 +184,7 @@ class Mempool:
         return None
 
     def acceptable(self, batch: Batch, height: Height) -> bool:
-        """True when every entry decodes and is signed by its office, with a key that counts at this height."""
+        """True if every entry decodes and is signed by its office with a key that is valid at this height."""
         verifier = self._verifier.about(height)
         for entry in batch.entries:
             known = self._waiting.get(entry.digest)
@@ -206,7 +204,7 @@ class Mempool:
             return UNREADABLE
         _, reason = keys.judge(signed, keys.height + 1)
         if reason == "no-such-key" and not fault:
-            # The change that brings that key may be on its way too; the ledger has both in their order, and says so.
+            # The change that adds that key may be pending too. Execution checks both in ledger order.
             return ""
         return reason or ("" if brings_its_key(content, signed) else fault)
 

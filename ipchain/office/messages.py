@@ -1,4 +1,4 @@
-"""What offices say to one another beside consensus, and what an office itself must never forget."""
+"""The messages and records of an office that are not part of the consensus protocol."""
 
 from msgspec import Struct
 
@@ -7,13 +7,13 @@ from ipchain.ledger.transaction import SignedTransaction
 
 
 class Relay(Struct, frozen=True, array_like=True, tag=10):
-    """Entries that wait at an office: any member may come to lead, so every member must know them."""
+    """Uncommitted entries, sent to all members because any of them may become the leader."""
 
     entries: tuple[SignedTransaction, ...]
 
 
 class BlockRecord(Struct, frozen=True, array_like=True, tag=110):
-    """A committed block with the proof that lies beside it."""
+    """A committed block and its proof."""
 
     header: Header
     batch: Batch
@@ -21,6 +21,6 @@ class BlockRecord(Struct, frozen=True, array_like=True, tag=110):
 
 
 class SubmissionRecord(Struct, frozen=True, array_like=True, tag=111):
-    """An entry this office took in and signed: it must survive a crash, and its number is never used again."""
+    """An entry that this office signed. It must survive a crash, and its number is never reused."""
 
     entry: SignedTransaction

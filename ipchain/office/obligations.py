@@ -1,13 +1,11 @@
-"""What an office owes as soon as an entry is on the ledger: answers that only it can give, and the end of votes.
+"""Entries that an office must submit by itself: answers to designations, and the closing of votes.
 
-An extension, or a right split off by a partial assignment, concerns offices that each answer for their own
-register. What they answer is their law's affair (`Registers.answer_by_law`); the clerk sees that it is handed in,
-once; a suspended office answers when it is readmitted.
+After an extension or a partial assignment, each designated office answers once for its own register, as its law
+requires (`Registers.answer_by_law`). A suspended office answers when it is readmitted.
 
-A vote whose time is over ends with the next block. On an idle ledger none would come, so somebody hands in a
-`close`: the proposing office at once, and should the vote still be open, the other members one after the other,
-in the order of their codes from the proposer's on, each `CLOSE_TURN_US` after the one before it. A proposer that
-crashed leaves no vote open for ever, and mostly there is one closing and no more.
+An expired vote ends with the next block. An idle ledger produces no block, so the proposing office submits a `close`.
+If the vote stays open, the other members follow in the order of their codes, `CLOSE_TURN_US` apart. So a vote ends even
+if its proposer crashes, and usually with a single closing.
 """
 
 from collections.abc import Iterable, Sequence
@@ -24,18 +22,18 @@ from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
 
 CLOSE_TURN_US: Final[Micros] = 5 * SECOND
-"""How long each member waits for the one before it to close a vote; and how soon it looks again after its own."""
+"""How long each member waits for the previous one to close a vote, and the interval of its own retries."""
 
 
 def answer_reference(designating: Digest, office: OfficeId) -> str:
-    """The reference of the answer this office owes to this entry: one for ever, so it answers once."""
+    """Return the reference of the office's answer to an entry. It is deterministic, so the office answers once."""
     return f"answer/{designating.hex()[:16]}/{office}"
 
 
 def obligations(
     me: OfficeId, batch: Batch, receipts: Sequence[Receipt], registers: Registers
 ) -> tuple[tuple[str, Action], ...]:
-    """What the office now has to hand in: (reference, action) in the order of the entries."""
+    """Return the answers that the office must submit after this batch, as (reference, action) in entry order."""
     owed: list[tuple[str, Action]] = []
     for entry, receipt in zip(batch.entries, receipts, strict=True):
         if receipt.verb != "extend" and not receipt.divided:
@@ -47,7 +45,7 @@ def obligations(
 
 
 def closing_turn_us(me: OfficeId, poll: Poll) -> Micros | None:
-    """How long after the end of a vote the office closes it, if nobody has; None: it is no member."""
+    """Return how long after a vote's deadline this office closes it; None if the office is not a member."""
     members = sorted(poll.electorate.members)
     if me not in members:
         return None
@@ -66,5 +64,5 @@ def closings_of(motion: str, own: Iterable[SignedTransaction]) -> tuple[SignedTr
 
 
 def closing_reference(motion: str, earlier: int) -> str:
-    """The reference of a closing, by how many of the same vote the office has handed in before."""
+    """Return the reference of a closing. `earlier` counts the office's previous closings of this vote."""
     return f"close/{motion}/{earlier + 1}"

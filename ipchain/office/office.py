@@ -1,12 +1,12 @@
-"""One office: consensus core, chain, register, mempool and clerk in one value that thinks.
+"""One office: a state machine that combines consensus core, chain, registers and mempool.
 
-It has no clock, socket, disk, thread or dice. A host calls one method at a time and carries out the effects
-it returns, in their order. The same object serves the simulator and a real process.
+It has no clock, socket, disk, thread or random source. A host calls one method at a time and applies the returned
+effects in order. The simulator and a real process use the same class.
 
-What it adds to a core: entries are signed and durable before anyone hears of them, every member hears of
-every entry, a decision becomes a block and is executed, and the office answers what only it can answer.
+The office signs each request, persists it and relays it to all members. When the core commits a batch, the office
+executes it, appends the block and submits any answers that it owes.
 
-Not here: when something is done (`simulation`, `runtime`), and what an entry means (`rights`, `governance`).
+Not here: scheduling (`ipchain.simulation`, `ipchain.node`), and the meaning of entries (`rights`, `governance`).
 """
 
 from collections.abc import Sequence
@@ -124,66 +124,66 @@ class Office:
         )
         self._core = self.consensus_keys.of(HaltingCore(config.me, config.make_core(seat)))
         self.receive: Receive = with_fast_path(self._core, self._receive)
-        """A message from a member; the host vouches for the sender."""
+        """Handle a message from a member. The host has authenticated the sender."""
 
-    # ---- what it knows ---------------------------------------------------------------------------
+    # ---- queries ---------------------------------------------------------------------------------
 
     @property
     def status(self) -> CoreStatus:
-        """What its core is doing."""
+        """The status of the consensus core."""
         return self._core.status
 
     @property
     def height(self) -> Height:
-        """How far it has committed."""
+        """The height of the last committed block."""
         return self._decisions.height
 
     @property
     def head(self) -> Digest:
-        """Name of its newest block."""
+        """The digest of the last committed block."""
         return self._decisions.chain.head
 
     @property
     def state_root(self) -> Digest:
-        """Digest of its registers, and of what the consortium has decided."""
+        """The digest of the registers and the governance state."""
         return self._state.root
 
     @property
     def decisions(self) -> DecidedBlocks:
-        """Its ledger, with the proof beside every block; to read."""
+        """The ledger with the proof of each block. Read-only."""
         return self._decisions
 
     @property
     def registers(self) -> Registers:
-        """Its replica of the registers; to read."""
+        """The replica of the registers. Read-only."""
         return self._registers
 
     @property
     def roster(self) -> Roster:
-        """Who agrees on which block, as far as its ledger says; to read."""
+        """The members at each height. Read-only."""
         return self._epochs.roster
 
     def waiting(self) -> int:
-        """How many entries it knows of that are not on its ledger."""
+        """Return the number of entries in the mempool."""
         return len(self._mempool)
 
     def knows(self, reference: str) -> bool:
-        """True when it took in a request under this reference and did not lose it."""
+        """True if the office has accepted a request with this reference."""
         return self._own.knows(reference)
 
     @property
     def keys(self) -> KeyHistory:
-        """Who signed with which key from which block to which, by its ledger; to read."""
+        """The keys of all offices at each height. Read-only."""
         return self._keys.history
 
     def view(self, right: RightId, on: date) -> RightView | None:
-        """What its copy of the ledger says of a right on a legal date; None when it has no such right."""
+        """Return a right as of a legal date; None if this replica has no such right."""
         return self._registers.view(right, on)
 
     # ---- inputs ----------------------------------------------------------------------------------
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """Up, for the first time or again. Own entries that are not on the ledger are offered again."""
+        """Start or restart, and relay the office's own uncommitted entries again."""
         for entry in self._own.waiting():
             self._mempool.admit(now, entry)
         effects: list[Effect] = list(self._apply_effects(now, self._core.start(now)))
@@ -197,7 +197,7 @@ class Office:
         return effects
 
     def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
-        """Somebody files at this office. A reference that was taken in before changes nothing."""
+        """Accept a client's request: sign, persist and relay it. A repeated reference has no effect."""
         if self._own.knows(reference):
             return NOTHING
         if isinstance(request, Inquiry):
@@ -217,8 +217,7 @@ class Office:
         if refusal != NEW:
             return (Observe(AdmissionRefused(self._me, entry.digest.hex(), refusal)),)
         self._own.keep(entry)
-        # Durable before anyone hears of it: a crash must not lose what the applicant was told is taken in,
-        # nor let its number stand for something else.
+        # Persist before sending: a crash must not lose an acknowledged entry or free its number.
         return [Persist(SubmissionRecord(entry)), *self._relay(now, (entry,))]
 
     def _receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
@@ -229,7 +228,7 @@ class Office:
         return self._apply_effects(now, effects) if effects else effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out: the core's, or one of the office's own."""
+        """Handle an expired timer of the office or the core."""
         if timer == RELAY_TIMER:
             waiting = self._mempool.own()
             lost = self._retransmission.expired(waiting)
@@ -259,7 +258,7 @@ class Office:
         return None if signer is None else issue(self._decisions.chain.at(newest.height), proof, newest.index, signer)
 
     def verify(self, certificate: Certificate) -> str:
-        """Why a certificate proves nothing, or an empty word when it stands. Asks no other office."""
+        """Return why a certificate is invalid; empty if it is valid. Uses only the local ledger."""
         roster = self._epochs.roster
         return check(
             certificate,
@@ -271,7 +270,7 @@ class Office:
             keys=self._keys,
         )
 
-    # ---- inside ----------------------------------------------------------------------------------
+    # ---- internals -------------------------------------------------------------------------------
 
     def _receive_relay(self, now: Micros, message: Relay) -> Sequence[Effect]:
         gained = False
@@ -314,7 +313,7 @@ class Office:
         return [SetTimer(CLOSE_TIMER + poll.motion.name, ends_in_us + turn_us)]
 
     def _close(self, now: Micros, motion: str) -> Sequence[Effect]:
-        """The vote should have ended by now: close it, unless an own closing is on its way; and look again."""
+        """Close an overdue vote unless this office's closing is pending, and check again later."""
         poll = self._state.council.poll(motion)
         if poll is None or poll.status != "open":
             return NOTHING
@@ -328,7 +327,7 @@ class Office:
     def _apply_effects(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
         """The core's effects for the host: a decision becomes a durable block and what its execution shows."""
         if Commit not in map(type, effects):
-            return effects  # most of the time: nothing was decided
+            return effects  # the common case
         applied: list[Effect] = []
         epoch, keys = self._epochs.roster.newest, self._keys.history
         for effect in effects:
@@ -337,14 +336,14 @@ class Office:
             else:
                 applied.append(effect)
         if self._epochs.roster.newest is not epoch:
-            # The core has work that no entry brings: other members are to agree.
+            # A new epoch is work for the core even if the mempool is empty.
             applied += self._apply_effects(now, self._core.request(now))
         if self._keys.history is not keys:
             applied += self._sign_again(now)
         return applied
 
     def _sign_again(self, now: Micros) -> list[Effect]:
-        """Own entries whose key ended before a block took them: once more, under the key that counts now."""
+        """Sign again, with the current key, own entries whose key expired before they were committed."""
         effects: list[Effect] = []
         for entry in () if self._keys.event_keys_unchanged else self._own.unsigned(self._mempool):
             content = entry.content
@@ -361,7 +360,7 @@ class Office:
         receipts, happened = self._state.apply(height, batch, self._decisions)
         header = self._decisions.extend(batch, self._state.root, proof).header
         me = self._me
-        # Fields by place, which is faster than by name; offices that share a block share its words.
+        # Positional arguments are faster. Offices that share a block also share its hexadecimal digests.
         effects: list[Effect] = [
             Persist(BlockRecord(header, batch, proof)),
             Observe(

@@ -1,12 +1,10 @@
-"""What an office has handed in itself: each entry numbered, signed with the key that counts, and never forgotten.
+"""The office's own entries: numbering, signing and retransmission.
 
-When the office's event key changes, entries that no block has taken are worth nothing any more. They are signed again,
-under new numbers, as soon as the office holds the key that counts; a block that took one too late refused it, so that
-nothing is entered twice.
+When the event key changes, uncommitted entries become invalid. The office signs them again under new numbers as soon as
+it holds the valid key. The ledger refuses the old version, so nothing is entered twice. A committed entry is dropped
+here; only its reference is remembered.
 
-What a block has taken for good is on the ledger and need not be held here; its reference is known for ever.
-
-Not here: when an entry is durable and who hears of it (`office`), which key counts (`ipchain.ledger.key_registry`).
+Not here: persisting and sending entries (`office`), and which key is valid (`ipchain.ledger.key_registry`).
 """
 
 from collections.abc import Sequence
@@ -27,20 +25,15 @@ from ipchain.office.mempool import Mempool
 from ipchain.office.obligations import is_closing
 from ipchain.rights.receipt import Receipt
 
-# When an office tells the others again what it handed in and no block has taken.
-#
-# What has waited through a whole turn of the timer was perhaps lost on its way; what came since is on its way. The
-# timer turns whatever else is filed: set anew by every new request, it would never end at a busy office. No clock is
-# asked, because an office's own may be wrong.
-#
-# Not here: what is told, and to whom (`office`).
-
-
 RELAY_TIMER: Final = "office:relay"
 
 
 class RetransmissionTimer:
-    """The timer of one office, and with which number of its own entries the present turn began."""
+    """Selects the entries to resend: those that stayed uncommitted for a whole period.
+
+    New requests do not reset the timer, or it would never expire at a busy office. Age is measured by entry number,
+    because the office's clock may be wrong.
+    """
 
     __slots__ = ("_after_us", "_is_running", "_newest")
 
@@ -63,7 +56,7 @@ class RetransmissionTimer:
 
 
 class OwnEntries:
-    """The entries of one office, the oldest first. `closings` are those that end a vote, all of them; to read."""
+    """The entries of one office, oldest first. `closings` lists all that close a vote; read-only."""
 
     __slots__ = ("_keys", "_me", "_open", "_references", "_rejected", "_ring", "closings", "count")
 
@@ -72,24 +65,24 @@ class OwnEntries:
         self._ring = ring
         self._keys = keys
         self.count = 0
-        """How many there were: the number of the newest. To read."""
+        """The number of the newest entry. Read-only."""
         self._open: dict[str, SignedTransaction] = {}
-        """The newest under each reference, until a block has taken it for good."""
+        """The newest uncommitted entry for each reference."""
         self._references = DigestSet()
         self._rejected: set[Digest] = set()
         self.closings: list[SignedTransaction] = []
 
     def knows(self, reference: str) -> bool:
-        """True when a request under this reference was taken in."""
-        # Most are asked for again right after they were taken in.
+        """True if a request with this reference was accepted."""
+        # Most lookups are for recent references.
         return reference in self._open or digest(reference.encode()) in self._references
 
     def note(self, reference: str) -> None:
-        """A request was taken in that enters nothing."""
+        """Remember a reference."""
         self._references.add(digest(reference.encode()))
 
     def keep(self, entry: SignedTransaction) -> None:
-        """The entry was taken in: its number is used."""
+        """Store an accepted entry and use up its number."""
         reference = entry.content.reference
         self.count += 1
         self._open[reference] = entry
@@ -103,7 +96,7 @@ class OwnEntries:
         return self._ring.signer_for(self._keys.named_key(self._me))
 
     def sign(self, legal_day: int, reference: str, kind: str, payload: bytes) -> SignedTransaction | None:
-        """The next entry; None without a key. A rotation may be signed with the key that it brings."""
+        """Sign the next entry; None without a key. A rotation may be signed with its new key."""
         named = self._keys.named_key(self._me)
         signer = self._ring.signer_for(named)
         if signer is None and kind == ROTATE_PURPOSE:
@@ -116,11 +109,11 @@ class OwnEntries:
         return sign_under(named, self._keys.history.network, content, signer)
 
     def waiting(self) -> tuple[SignedTransaction, ...]:
-        """Those that no block has taken for good."""
+        """Return the uncommitted entries."""
         return tuple(self._open.values())
 
     def settle(self, batch: Batch, receipts: Sequence[Receipt]) -> None:
-        """A block has taken these entries: for good, unless their key had ended before."""
+        """Drop the entries of a committed batch, except those refused for an invalid key."""
         for entry, receipt in zip(batch.entries, receipts, strict=True):
             if receipt.signer != self._me:
                 continue
@@ -130,7 +123,7 @@ class OwnEntries:
                 del self._open[receipt.reference]
 
     def unsigned(self, mempool: Mempool) -> tuple[SignedTransaction, ...]:
-        """Those whose key ended before a block took them, as far as they were not signed again."""
+        """Return the entries that need a new signature because their key expired before they were committed."""
         return tuple(
             entry
             for entry in self._open.values()

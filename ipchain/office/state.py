@@ -1,16 +1,11 @@
-"""What a ledger comes to: the registers and the council over the same entries, in the same order.
+"""The replicated state: registers, council (governance) and keys, all driven by the same entries.
 
-The verb of an entry says whom it concerns. Rights and governance do not know of one another; what they owe one
-another is here. An office uses each of its numbers once over both. The registers' root takes in what the council
-came to, so one root stands for the whole history, and while nothing of governance was entered it is the registers'
-own. Whom the council has suspended the registers refuse.
+`State.apply` dispatches each entry by its verb. The three parts share one sequence of entry numbers per office, and one
+root: the registers mix the results of the others into theirs. The registers refuse offices that the council suspended.
 
-A third state says whose key counts (`KeyBook`). It is asked only where a key has changed, or an entry names one.
+A block skips the dispatch if all its entries are about rights, no vote is open and no key has changed.
 
-A block with entries on rights alone, on a ledger where no vote is open and no key has changed, costs no more than a
-look at its verbs.
-
-Not here: what an entry means (`rights`, `governance`), and when anything is handed in.
+Not here: the meaning of entries (`rights`, `governance`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -47,20 +42,20 @@ MOTION: Final = "motion"
 
 
 class Inquiry(Struct, frozen=True, array_like=True, tag=11):
-    """Let the office see to it that its copy has everything that is final now. It enters nothing."""
+    """A request to confirm that the office's copy has all committed blocks. It creates no entry."""
 
 
 INQUIRE: Final = "inquire"
-"""The word for it where requests are written down."""
+"""The verb of an `Inquiry` in recordings and control messages."""
 
 Request = Action | ConfidentialAction | Act | KeyAct | Inquiry
-"""What can be handed in at an office."""
+"""Anything that a client can submit to an office."""
 
 CONFIDE: Final = "confide"
-"""The word for a request whose text is not sealed yet; it is said at an office's window and written down nowhere."""
+"""The verb of a request whose text is not encrypted yet. It is used on the control socket and never stored."""
 
 KEY: Final = "key"
-"""`Receipt.kind` of an entry that changes one."""
+"""`Receipt.kind` of an entry that changes a key."""
 
 NON_RIGHT_VERBS: Final = frozenset({*VERBS, *KEY_VERBS})
 """Verbs of entries that are about no right."""
@@ -75,12 +70,12 @@ class KeyChangeApplied:
 
 
 Occurrence = Happening | KeyChangeApplied
-"""What a block brought about beside the registers."""
+"""An outcome of a block outside the registers."""
 
 
 @dataclass(frozen=True, slots=True)
 class SharedExecutions:
-    """What was executed before on equal histories, see `rights.memory`; and the laws of the offices, once read."""
+    """Cached executions and laws that the offices of one simulation share."""
 
     rights: ExecutionMemory = field(default_factory=dict)
     council: CouncilMemory = field(default_factory=dict)
@@ -100,24 +95,24 @@ class State:
         keys: KeyRegistry | None = None,
         start: date | None = None,
     ) -> None:
-        """`start`: see `Desk`."""
+        """For `start`, see `OfficeConfig`."""
         self._start = start
         self.keys: Final = keys or KeyRegistry(KeyHistory("", {}))
         self.registers: Final = _registers(profiles, shared)
         self.council: Final = Council(constitution, None if shared is None else shared.council)
         if self.council.suspended:
-            # Who only reads may not write from the first block on.
+            # Observers may not write, starting with the first block.
             self.registers.mix_into_root(self.council.root, self.council.suspended)
 
     @property
     def root(self) -> Digest:
-        """Digest of all of it; equal roots mean equal histories."""
+        """The digest of the whole state; equal roots mean equal histories."""
         return self.registers.root
 
     def apply(
         self, height: Height, batch: Batch, decisions: DecidedBlocks
     ) -> tuple[Sequence[Receipt], tuple[Occurrence, ...]]:
-        """Execute the block that comes next after `decisions`: one receipt per entry, and what was brought about."""
+        """Execute the block that follows `decisions`. Returns one receipt per entry, and the other outcomes."""
         keys = self.keys
         keys.height = height
         if self._start is not None:
@@ -151,7 +146,7 @@ class State:
     def _change_key(
         self, height: Height, index: int, entry: SignedTransaction, content: Transaction, fault: str
     ) -> tuple[Receipt, tuple[KeyChangeApplied, ...]]:
-        """One entry that changes a key. Only one that is taken, or its office's own, uses up a number."""
+        """Execute a key change. It uses up a number only if it is accepted or validly signed by its office."""
         act = key_act_of(content)
         if act is None:
             return self.registers.reject_signature(height, index, entry, fault or "unreadable"), ()
@@ -172,7 +167,7 @@ class State:
     def _execute(
         self, height: Height, index: int, at: Micros, entry: Digest, content: Transaction
     ) -> tuple[Receipt, tuple[Happening, ...]]:
-        """One entry of governance."""
+        """Execute a governance entry."""
         council = self.council
         act = act_of(content)
         refusal = self.registers.use_number(entry, content.office, content.number)
@@ -194,12 +189,12 @@ def needs_dispatch(batch: Batch) -> bool:
             if type(content) is not Transaction or content.kind in NON_RIGHT_VERBS:
                 return True
     except EncodingError:
-        return True  # Bytes that say nothing: a closer look tells.
+        return True  # the slow path refuses unreadable entries
     return False
 
 
 def content_of(entry: SignedTransaction) -> Transaction | None:
-    """What the entry says; None when its bytes say nothing."""
+    """Decode the entry; None if it is unreadable."""
     try:
         return entry.content
     except EncodingError:
@@ -207,7 +202,7 @@ def content_of(entry: SignedTransaction) -> Transaction | None:
 
 
 def act_of(content: Transaction) -> Act | None:
-    """The act of governance; None when the bytes under this verb are none."""
+    """Decode a governance act; None if it is unreadable."""
     try:
         return decode_act(content.kind, content.payload)
     except EncodingError:
@@ -215,7 +210,7 @@ def act_of(content: Transaction) -> Act | None:
 
 
 def key_act_of(content: Transaction) -> KeyAct | None:
-    """The change of a key; None when the bytes under this verb are none."""
+    """Decode a key change; None if it is unreadable."""
     try:
         return decode_key_act(content.kind, content.payload)
     except EncodingError:
@@ -223,8 +218,8 @@ def key_act_of(content: Transaction) -> KeyAct | None:
 
 
 def encode_request(request: Request | ConfidentialRequest) -> tuple[str, bytes]:
-    """The verb word and the canonical bytes, as a transaction carries them."""
-    if type(request) in VERB_OF:  # nearly always, and found at once
+    """Return the verb and the canonical payload of a request."""
+    if type(request) in VERB_OF:  # the common case
         return encode_action(cast("Action", request))
     if isinstance(request, Inquiry):
         return INQUIRE, encode(request)
@@ -238,7 +233,7 @@ def encode_request(request: Request | ConfidentialRequest) -> tuple[str, bytes]:
 
 
 def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
-    """The other way round. Raises EncodingError for anything else."""
+    """The inverse of `encode_request`. Raises EncodingError."""
     if verb == INQUIRE:
         return decode(payload, Inquiry)
     if verb in KEY_VERBS:

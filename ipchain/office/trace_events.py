@@ -1,7 +1,4 @@
-"""What an office tells of entries and of the consortium's decisions: each as an event of the trace.
-
-Not here: when it is told, and the events of blocks (`office`).
-"""
+"""Builds the trace events for executed entries, governance and key changes."""
 
 from typing import assert_never
 
@@ -32,7 +29,7 @@ from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, Event, Ke
 
 
 def executed(office: OfficeId, height: Height, index: int, entry: SignedTransaction, receipt: Receipt) -> EntryExecuted:
-    """The event of an entry that this office has executed. Fields by place, which is faster than by name."""
+    """Return the event for an executed entry. Positional arguments are faster."""
     return EntryExecuted(
         office,
         height,
@@ -55,7 +52,7 @@ def executed(office: OfficeId, height: Height, index: int, entry: SignedTransact
 
 
 def event_of(me: OfficeId, height: Height, one: Happening) -> Event:
-    """The event that this office leaves; `height` is that of the block which brought it about."""
+    """Return the event for a governance outcome of the block at `height`."""
     match one:
         case Opened(poll):
             motion = poll.motion
@@ -91,7 +88,7 @@ def event_of(me: OfficeId, height: Height, one: Happening) -> Event:
 
 
 def key_changed(me: OfficeId, one: KeyChangeApplied, keys: KeyRegistry, chain: Chain) -> KeyChanged:
-    """The event that this office leaves; `chain` is its ledger with the block that has the change."""
+    """Return the event for a key change. `chain` includes the block with the change."""
     change, last = one.change, one.from_height - 1
     stolen = change.contested_after if isinstance(change, RevokeKey) else None
     contested = (
@@ -113,7 +110,7 @@ def key_changed(me: OfficeId, one: KeyChangeApplied, keys: KeyRegistry, chain: C
 
 
 def subject_of(content: Content) -> str:
-    """What a motion is about, in a word: an office, a kind of decision, a version or an entry."""
+    """Return the subject of a motion: an office, a kind of decision, a version or an entry."""
     match content:
         case (
             AdmitOffice(office)
