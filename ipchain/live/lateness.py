@@ -42,6 +42,6 @@ class LatenessMeter:
         return Lateness(self.worst_us, self.worst_at, self.allowed_us)
 
 
-def allowed_us(lanes: Iterable[DirectedLink]) -> Micros:
+def allowed_us(links: Iterable[DirectedLink]) -> Micros:
     """How late things may be on these lines: as late as the slowest of them is slow."""
-    return max(LEAST_ALLOWED_US, *(lane.delay_us for lane in lanes if lane.is_open), 0)
+    return max(LEAST_ALLOWED_US, *(link.delay_us for link in links if link.is_open), 0)

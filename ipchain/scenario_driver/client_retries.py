@@ -24,12 +24,12 @@ REMEMBERED: Final = 50
 class ClientRetries:
     """Listens for its faults to begin and end. `filed` tells it of every request."""
 
-    def __init__(self, stage: DriverHost, on: Calendar) -> None:
-        self._stage = stage
+    def __init__(self, world: DriverHost, on: Calendar) -> None:
+        self._world = world
         self._on = on
-        self._faults = {fault.id: fault.what for fault in stage.scenario.faults if isinstance(fault.what, Insist)}
+        self._faults = {fault.id: fault.what for fault in world.scenario.faults if isinstance(fault.what, Insist)}
         self._filed: dict[OfficeId, deque[tuple[str, Request | ConfidentialRequest]]] = {
-            office.code: deque(maxlen=REMEMBERED) for office in stage.scenario.offices
+            office.code: deque(maxlen=REMEMBERED) for office in world.scenario.offices
         }
         self._times: dict[str, int] = {}
         """How often each fault in force has asked again."""
@@ -50,12 +50,12 @@ class ClientRetries:
             self._times[event.fault] = 0
             self._press(now, event.fault, event.targets)
         elif isinstance(event, FaultEnded) and event.fault in self._times:
-            self._stage.record(now, FaultHit(event.fault, self._times.pop(event.fault)))
+            self._world.record(now, FaultHit(event.fault, self._times.pop(event.fault)))
 
     def close(self, now: Micros) -> None:
         """The run is over: say how often those asked that are still in force."""
         for name, times in self._times.items():
-            self._stage.record(now, FaultHit(name, times))
+            self._world.record(now, FaultHit(name, times))
 
     def _press(self, now: Micros, name: str, targets: tuple[OfficeId, ...]) -> None:
         if name not in self._times:
@@ -66,10 +66,10 @@ class ClientRetries:
                 # A ballot or a motion is the office's own; everything else a client may take elsewhere.
                 moves = what.elsewhere and isinstance(request, Action)
                 for place in self._filed if moves else (office,):
-                    if self._stage.is_up(place):
+                    if self._world.is_up(place):
                         self._times[name] += 1
-                        self._stage.hand_in(now, place, reference, request, self._on, _is_all_the_same)
-        self._stage.at(now + what.every_us, lambda then: self._press(then, name, targets))
+                        self._world.hand_in(now, place, reference, request, self._on, _is_all_the_same)
+        self._world.at(now + what.every_us, lambda then: self._press(then, name, targets))
 
 
 def _is_all_the_same(_now: Micros, _is_in: bool) -> None:  # noqa: FBT001 - as the stage says it

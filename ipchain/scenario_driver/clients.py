@@ -15,13 +15,11 @@ from ipchain.governance.motions import Ballot
 from ipchain.interop.certificate import Certificate
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import transaction_of
-from ipchain.names import DAY, Digest, Micros, OfficeId
+from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.obligations import answer_reference
 from ipchain.office.state import Inquiry, Request
 from ipchain.rights.actions import Answer, decode_action
-from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import Term
 from ipchain.scenario.guarantees import changes_keys
 from ipchain.scenario.steps import (
     Certify,
@@ -43,6 +41,7 @@ from ipchain.scenario_driver.host import CertificateCheck, CertificateQuery, Dri
 from ipchain.scenario_driver.load import plan_load
 from ipchain.scenario_driver.office_keys import OfficeKeys
 from ipchain.scenario_driver.queries import ASK_AGAIN_US, Disclosure, Verdicts, ask
+from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.trace import (
     CalendarJumped,
     CertificateChecked,
@@ -143,9 +142,9 @@ class Extension:
 class Clients:
     """Everybody outside the offices. Its host starts it with `plan` and shows it what it listens for."""
 
-    def __init__(self, stage: DriverHost) -> None:
-        self._stage = stage
-        scenario = stage.scenario
+    def __init__(self, world: DriverHost, calendar: RunCalendar) -> None:
+        self._world = world
+        scenario = world.scenario
         self._steps = {step.id: step for step in scenario.steps}
         self._followers: dict[tuple[str, str], list[Step]] = {}
         for step in scenario.steps:
@@ -160,25 +159,25 @@ class Clients:
         self._motions: dict[str, MotionStatus] = {}
         self._votes: dict[str, VoteStep] = {}
         """By step, those that are under way."""
-        self._today = scenario.calendar
-        self._keys = OfficeKeys(stage, self) if changes_keys(scenario) else None
-        self._insistence = ClientRetries(stage, self.legal_date)
+        self._calendar = calendar
+        self._keys = OfficeKeys(world, self) if changes_keys(scenario) else None
+        self._insistence = ClientRetries(world, self.legal_date)
 
     def plan(self) -> None:
         """Say which steps are one deal, and schedule what has a moment of its own."""
-        for deal, steps in deals_of(self._stage.scenario.steps).items():
-            self._stage.record(0, DealAnnounced(deal, steps))
-        for step in self._stage.scenario.steps:
+        for deal, steps in deals_of(self._world.scenario.steps).items():
+            self._world.record(0, DealAnnounced(deal, steps))
+        for step in self._world.scenario.steps:
             if step.at_us is not None:
                 self._due_at(step.at_us, step)
             elif step.after is None:
                 self._due_at(0, step)
-        for load in self._stage.scenario.load:
-            plan_load(self._stage, load, self.hand_in)
+        for load in self._world.scenario.load:
+            plan_load(self._world, load, self.hand_in)
 
     def legal_date(self, now: Micros) -> date:
-        """The calendar date at this moment: the start date, the jumps so far, and a day for every day of the run."""
-        return add_term(self._today, Term(days=now // DAY))
+        """The legal date at this moment."""
+        return self._calendar.legal_date(now)
 
     @property
     def listeners(self) -> Listeners:
@@ -202,10 +201,10 @@ class Clients:
             elif event.verb == "answer":
                 self._answered(now, event)
         elif type(event) is OfficeStarted and event.again:
-            self._stage.at(now, lambda then: self._ask_again(then, event.office))
+            self._world.at(now, lambda then: self._ask_again(then, event.office))
         elif type(event) is CopyConfirmed:
             if self._open[event.office].pop(event.reference, None) is not None:
-                self._stage.at(now, lambda then: self._look(then, self._steps[event.reference]))
+                self._world.at(now, lambda then: self._look(then, self._steps[event.reference]))
         elif isinstance(event, MotionOpened | MotionDecided):
             self._motion(event.motion).observe(event)
             self._look_at_votes(now, event.motion)
@@ -213,20 +212,20 @@ class Clients:
     # ---- steps -----------------------------------------------------------------------------------
 
     def _due_at(self, due: Micros, step: Step) -> None:
-        self._stage.at(due, lambda now: self._due(now, step, due))
+        self._world.at(due, lambda now: self._due(now, step, due))
 
     def _due(self, now: Micros, step: Step, due: Micros) -> None:
         act = step.act
         if isinstance(act, Jump):
-            self._today = add_term(self._today, act.by)
-            self._stage.record(now, CalendarJumped(step.id, self.legal_date(now).isoformat()))
+            self._calendar.jump(act.by)
+            self._world.record(now, CalendarJumped(step.id, self.legal_date(now).isoformat()))
             self.decide(now, step, "jumped")
             return
         if isinstance(act, Vote):
             self._vote(now, step, act, due)
             return
         right = self._right_of(step)
-        self._stage.record(now, Requested(step.id, True, act.at_office, step.verb, right, due))
+        self._world.record(now, Requested(step.id, True, act.at_office, step.verb, right, due))
         self._reached(now, step.id, "submitted")
         if isinstance(act, Query) and act.latest:
             self.hand_in(now, act.at_office, step.id, Inquiry())
@@ -268,7 +267,7 @@ class Clients:
                 self.decide(then, step, "refused", "no-certificate")
             return made
 
-        ask(self._stage, now, act.at_office, question, lambda then, reply: self._answer(then, step, reply))
+        ask(self._world, now, act.at_office, question, lambda then, reply: self._answer(then, step, reply))
 
     def _disclose(self, now: Micros, step: Step, act: Disclose) -> None:
         """An office that may read confidential contents shows them to others."""
@@ -278,7 +277,7 @@ class Clients:
         def ended(then: Micros, outcome: str, reason: str, by_office: Verdicts) -> None:
             self.decide(then, step, outcome, reason, by_office)
 
-        Disclosure(self._stage, act, entered.at_office, ended).begin(now)
+        Disclosure(self._world, act, entered.at_office, ended).begin(now)
 
     def _question(self, now: Micros, act: Certify | Verify | Query) -> Question | None:
         """What the step asks; None for the check of a certificate that was never issued."""
@@ -292,13 +291,13 @@ class Clients:
     def _answer(self, now: Micros, step: Step, reply: Reply) -> None:
         act, reason = step.act, reply.reason
         if isinstance(act, Verify):
-            self._stage.record(
+            self._world.record(
                 now, CertificateChecked(step.id, act.at_office, self._right_of(step), not reason, reason)
             )
             self.decide(now, step, "invalid" if reason else "valid", reason)
             return
         if isinstance(act, Query) and act.latest:
-            self._stage.record(now, RightRead(step.id, act.at_office, act.right, reply.newest_entry))
+            self._world.record(now, RightRead(step.id, act.at_office, act.right, reply.newest_entry))
         if reason:
             self.decide(now, step, "refused", reason)
         elif isinstance(act, Certify):
@@ -309,7 +308,7 @@ class Clients:
     def _issued(self, now: Micros, step: Step, act: Certify, certificate: Certificate | None) -> None:
         assert certificate is not None
         self._certificates[step.id] = certificate
-        self._stage.record(
+        self._world.record(
             now,
             CertificateIssued(
                 step.id,
@@ -331,7 +330,7 @@ class Clients:
         by_office: tuple[tuple[OfficeId, str], ...] = (),
     ) -> None:
         """The step has ended, and what waits for it is due."""
-        self._stage.record(now, StepDecided(step.id, outcome, reason, by_office))
+        self._world.record(now, StepDecided(step.id, outcome, reason, by_office))
         self._reached(now, step.id, "final")
 
     def _reached(self, now: Micros, step_id: str, mark: str) -> None:
@@ -348,7 +347,7 @@ class Clients:
         """Every office hands in its own ballot, all at the same moment."""
         self._votes[step.id] = VoteStep(step, act)
         for office, _ in act.ballots:
-            self._stage.record(now, Requested(step.id, True, office, step.verb, act.proposal, due))
+            self._world.record(now, Requested(step.id, True, office, step.verb, act.proposal, due))
         self._reached(now, step.id, "submitted")
         for office, choice in act.ballots:
             self.hand_in(now, office, step.id, Ballot(act.proposal, choice))
@@ -366,7 +365,7 @@ class Clients:
                 self.decide(now, ballots.step, *result)
             elif seen.known and now < seen.closes_at and not ballots.looked_at_later:
                 ballots.looked_at_later = True
-                self._stage.at(seen.closes_at, lambda then: self._look_at_votes(then, motion))
+                self._world.at(seen.closes_at, lambda then: self._look_at_votes(then, motion))
 
     # ---- handing in ------------------------------------------------------------------------------
 
@@ -375,16 +374,16 @@ class Clients:
         if reference not in self._open[office]:
             self._insistence.filed(office, reference, request)
         self._open[office][reference] = request
-        if not self._stage.is_up(office):
+        if not self._world.is_up(office):
             return
 
         def taken(then: Micros, is_in: bool) -> None:  # noqa: FBT001 - the answer itself
             if is_in:
-                self._stage.at(then, lambda later: self._accepted(later, office, reference))
+                self._world.at(then, lambda later: self._accepted(later, office, reference))
             else:
-                self._stage.at(then + ASK_AGAIN_US, lambda later: self._again(later, office, reference))
+                self._world.at(then + ASK_AGAIN_US, lambda later: self._again(later, office, reference))
 
-        self._stage.hand_in(now, office, reference, request, self.legal_date, taken)
+        self._world.hand_in(now, office, reference, request, self.legal_date, taken)
 
     def _accepted(self, now: Micros, office_id: OfficeId, reference: str) -> None:
         ballots = self._votes.get(reference)
@@ -399,7 +398,7 @@ class Clients:
     def _ask_again(self, now: Micros, office_id: OfficeId) -> None:
         """An office is back: whatever it does not know of is handed in again."""
         for reference, request in tuple(self._open[office_id].items()):
-            if self._stage.is_up(office_id) and not self._stage.knows(office_id, reference):
+            if self._world.is_up(office_id) and not self._world.knows(office_id, reference):
                 self.hand_in(now, office_id, reference, request)
 
     # ---- what came of it -------------------------------------------------------------------------

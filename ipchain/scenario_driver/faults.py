@@ -49,10 +49,10 @@ LEADING: Final = ("leader", "primary", "proposer")
 class Targets:
     """Finds the offices that are meant."""
 
-    def __init__(self, stage: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
-        self._stage = stage
+    def __init__(self, world: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
+        self._world = world
         self._offices = offices
-        self._chance = RandomStream(stage.scenario.seed, "faults")
+        self._chance = RandomStream(world.scenario.seed, "faults")
 
     def resolve(self, target: Target) -> tuple[OfficeId, ...]:
         """The offices meant at this moment."""
@@ -63,7 +63,7 @@ class Targets:
             case "leader":
                 return (self._leader(),)
             case "minority":
-                consensus = self._stage.scenario.consensus
+                consensus = self._world.scenario.consensus
                 members = tuple(office for office in offices if office in consensus.members)
                 tolerated = MODELS[consensus.model].tolerated(len(members))
                 return tuple(sorted(self._chance.sample(members, tolerated)))
@@ -76,7 +76,7 @@ class Targets:
 
     def _leader(self) -> OfficeId:
         """Who leads the highest round; when nobody does, the first running office, so that the fault hits someone."""
-        running = [(status, office) for office in self._offices if (status := self._stage.status(office)) is not None]
+        running = [(status, office) for office in self._offices if (status := self._world.status(office)) is not None]
         leading = [(status.round, office) for status, office in running if status.role in LEADING]
         if leading:
             return max(leading)[1]
@@ -86,13 +86,13 @@ class Targets:
 class Faults:
     """The faults of one run. Its host starts it with `plan` and shows it what it listens for."""
 
-    def __init__(self, stage: FaultTarget, wiring: Topology) -> None:
-        self._stage = stage
+    def __init__(self, world: FaultTarget, wiring: Topology) -> None:
+        self._world = world
         self._everyone = wiring.offices
-        self._meant = Targets(stage, wiring.offices)
-        self._offices = OfficeFaults(stage, wiring.offices)
-        self._lines = LinkFaults(stage, wiring)
-        self._liars = ActiveByzantineFaults(stage)
+        self._meant = Targets(world, wiring.offices)
+        self._offices = OfficeFaults(world, wiring.offices)
+        self._lines = LinkFaults(world, wiring)
+        self._liars = ActiveByzantineFaults(world)
 
     @property
     def listeners(self) -> Listeners:
@@ -101,16 +101,16 @@ class Faults:
 
     def plan(self) -> None:
         """Schedule every fault that has a moment of its own."""
-        for fault in self._stage.scenario.faults:
+        for fault in self._world.scenario.faults:
             if fault.from_us is not None:
-                self._stage.at(fault.from_us, partial(self._begin, fault=fault))
+                self._world.at(fault.from_us, partial(self._begin, fault=fault))
 
     def observe(self, now: Micros, event: Event) -> None:
         """Faults that wait for a step begin when it is decided."""
         if type(event) is StepDecided:
-            for fault in self._stage.scenario.faults:
+            for fault in self._world.scenario.faults:
                 if fault.after == event.step:
-                    self._stage.at(now, partial(self._begin, fault=fault))
+                    self._world.at(now, partial(self._begin, fault=fault))
 
     def close(self, now: Micros) -> None:
         """The run is over; faults may still be in force."""
@@ -124,8 +124,8 @@ class Faults:
 
     def _begin(self, now: Micros, fault: Fault) -> None:
         targets = self._targets(fault)
-        self._stage.record(now, FaultBegan(fault.id, fault.kind, targets))
-        self._stage.at(now + fault.for_us, partial(self._end, fault=fault, targets=targets))
+        self._world.record(now, FaultBegan(fault.id, fault.kind, targets))
+        self._world.at(now + fault.for_us, partial(self._end, fault=fault, targets=targets))
         match fault.what:
             case Crash() | Busy() | Pause() | FullDisk() | DiskFault() | Skew():
                 self._offices.begin(now, fault, fault.what, targets)
@@ -141,7 +141,7 @@ class Faults:
                 assert_never(fault.what)
 
     def _end(self, now: Micros, fault: Fault, targets: tuple[OfficeId, ...]) -> None:
-        self._stage.record(now, FaultEnded(fault.id))
+        self._world.record(now, FaultEnded(fault.id))
         match fault.what:
             case Crash() | Busy() | Pause() | FullDisk() | DiskFault() | Skew():
                 self._offices.end(now, fault, fault.what, targets)

@@ -56,7 +56,7 @@ class FaultInjector(Protocol):
         """It stops there no more; returns whether it did."""
         ...
 
-    def burden(self, office: OfficeId, each_us: Micros) -> int:
+    def slow_down(self, office: OfficeId, each_us: Micros) -> int:
         """Every message keeps the office busy for so much longer. Returns how many were held up since the last call."""
         ...
 
@@ -70,7 +70,7 @@ class FaultTarget(Protocol):
         ...
 
     @property
-    def innards(self) -> FaultInjector | None:
+    def fault_injector(self) -> FaultInjector | None:
         """None where offices are real: then no such fault is played (`scenario.simulated_only`)."""
         ...
 
@@ -114,11 +114,11 @@ class FaultTarget(Protocol):
         """From now on the office's clock has these errors; none: it is right."""
         ...
 
-    def use(self, lanes: Sequence[DirectedLink]) -> None:
+    def set_links(self, links: Sequence[DirectedLink]) -> None:
         """From now on these lanes are in force, one for every ordered pair."""
         ...
 
-    def lose_cut_off(self, now: Micros) -> None:
+    def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on lanes that are not open never arrive; each leaves a `Lost`."""
         ...
 
@@ -211,21 +211,8 @@ Answered = Callable[[Micros, Answer | None], None]
 """Told the answer; None when the office was lost before it could give one."""
 
 
-class DriverHost(Protocol):
-    """The host of one run, as those outside the offices see it."""
-
-    @property
-    def scenario(self) -> Scenario:
-        """What is played."""
-        ...
-
-    def record(self, now: Micros, event: Event) -> None:
-        """Leave an event in the trace."""
-        ...
-
-    def at(self, moment: Micros, action: Action) -> None:
-        """Do this then. A moment that has come means: as soon as what is going on is over."""
-        ...
+class DriverHost(FaultTarget, Protocol):
+    """A world as the driver sees it: what faults need, and what clients need."""
 
     def is_up(self, office: OfficeId) -> bool:
         """False between a crash and the restart."""

@@ -41,12 +41,12 @@ class ActiveFault:
 class LinkFaults:
     """The faults of one run that are in force on its lanes."""
 
-    def __init__(self, stage: FaultTarget, wiring: Topology) -> None:
-        self._stage = stage
+    def __init__(self, world: FaultTarget, wiring: Topology) -> None:
+        self._world = world
         self._wiring = wiring
         self._offices = wiring.offices
         self._active: dict[str, ActiveFault] = {}
-        self._lanes: Sequence[DirectedLink] = ()
+        self._links: Sequence[DirectedLink] = ()
         """Those in use since the last change; none before the first."""
         self._outages = 0
 
@@ -58,15 +58,15 @@ class LinkFaults:
         self._reckon_lanes(now)
         if what == Broker("down"):
             self._outages += 1
-            self._stage.lose_cut_off(now)
+            self._world.drop_on_closed_links(now)
             if self._outages == 1:
-                self._stage.stop_broker(now)
+                self._world.stop_broker(now)
             self._show_groups(now)
         elif isinstance(what, Partition):
-            self._stage.lose_cut_off(now)
+            self._world.drop_on_closed_links(now)
             self._show_groups(now)
             if what.every_us:
-                self._stage.at(now + what.every_us, lambda then: self._turn(then, one, what.every_us))
+                self._world.at(now + what.every_us, lambda then: self._turn(then, one, what.every_us))
 
     def end(self, now: Micros, fault: Fault) -> None:
         """It is over."""
@@ -76,19 +76,19 @@ class LinkFaults:
         if what == Broker("down"):
             self._outages -= 1
             if self._outages == 0:
-                self._stage.start_broker(now)
+                self._world.start_broker(now)
         self._reckon_lanes(now)
         if what == Broker("down") or isinstance(what, Partition):
             self._show_groups(now)
         if fault.can_miss:
-            self._stage.record(now, FaultHit(fault.id, one.times))
+            self._world.record(now, FaultHit(fault.id, one.times))
 
     def close(self, now: Micros) -> None:
         """The run is over: say how often those struck that are still in force."""
         self._count()
         for one in self._active.values():
             if one.fault.can_miss:
-                self._stage.record(now, FaultHit(one.fault.id, one.times))
+                self._world.record(now, FaultHit(one.fault.id, one.times))
 
     # ---- in turns --------------------------------------------------------------------------------
 
@@ -96,49 +96,49 @@ class LinkFaults:
         """A cut that comes and goes: it changes now, and again after as long."""
         if self._active.get(one.fault.id) is one:
             self._reckon_lanes(now)
-            self._stage.lose_cut_off(now)
+            self._world.drop_on_closed_links(now)
             self._show_groups(now)
-            self._stage.at(now + every_us, lambda then: self._turn(then, one, every_us))
+            self._world.at(now + every_us, lambda then: self._turn(then, one, every_us))
 
     def _let_take_turns(self, now: Micros, one: ActiveFault) -> None:
         """Each office's lines stop some time in the first half and go on in the second: in another order."""
-        chance = RandomStream(self._stage.scenario.seed, f"clog:{one.fault.id}")
+        chance = RandomStream(self._world.scenario.seed, f"clog:{one.fault.id}")
         half = max(1, one.fault.for_us // 2)
         for office in one.targets:
             begins, ends = now + chance.below(half), now + half + chance.below(half)
             one.stops[office] = (begins, ends)
-            self._stage.at(begins, self._reckon_lanes)
+            self._world.at(begins, self._reckon_lanes)
 
     # ---- lanes -----------------------------------------------------------------------------------
 
     def _reckon_lanes(self, now: Micros) -> None:
         """The configured lanes, and on top of them everything that is in force."""
         self._count()
-        self._lanes = lanes = self._wiring.lanes(self._severed_now(now))
+        self._links = links = self._wiring.links(self._severed_now(now))
         for one in self._active.values():
             if isinstance(one.what, Slow | MessageFault | Clog):
-                _worsen(now, _hit(one.what, one.targets, lanes), one)
+                _worsen(now, _hit(one.what, one.targets, links), one)
             elif isinstance(one.what, Broker):
-                for lane in lanes:
-                    lane.plus_us += WAIT_AT_SLOW_BROKER_US
-        self._stage.use(lanes)
+                for link in links:
+                    link.plus_us += WAIT_AT_SLOW_BROKER_US
+        self._world.set_links(links)
 
     def _count(self) -> None:
         """Note what was held on the lanes that are about to be replaced."""
-        struck = [lane for lane in self._lanes if lane.held or lane.garbled]
+        struck = [link for link in self._links if link.held or link.garbled]
         if not struck:
             return
         for one in self._active.values():
             if isinstance(one.what, Clog | MessageFault):
                 hit = _hit(one.what, one.targets, struck)
-                one.times += sum(lane.held if isinstance(one.what, Clog) else lane.garbled for lane in hit)
-        for lane in struck:
-            lane.held = lane.garbled = 0
+                one.times += sum(link.held if isinstance(one.what, Clog) else link.garbled for link in hit)
+        for link in struck:
+            link.held = link.garbled = 0
 
     def _show_groups(self, now: Micros) -> None:
         groups = self._wiring.groups_left(self._severed_now(now))
         if groups is not None:
-            self._stage.record(now, NetworkSplit(groups))
+            self._world.record(now, NetworkSplit(groups))
 
     def _severed_now(self, now: Micros) -> frozenset[Pair]:
         return frozenset(pair for one in self._active.values() for pair in self._severed_by(now, one))
@@ -155,41 +155,41 @@ class LinkFaults:
 
 
 def _hit(
-    what: Slow | MessageFault | Clog, targets: Sequence[OfficeId], lanes: Sequence[DirectedLink]
+    what: Slow | MessageFault | Clog, targets: Sequence[OfficeId], links: Sequence[DirectedLink]
 ) -> Sequence[DirectedLink]:
     """A fault on a link hits both directions of it; one on offices, all they send and receive."""
     if what.link is not None:
-        link = set(what.link)
-        return [lane for lane in lanes if {lane.sender, lane.receiver} == link]
-    return [lane for lane in lanes if lane.sender in targets or lane.receiver in targets]
+        pair = set(what.link)
+        return [link for link in links if {link.sender, link.receiver} == pair]
+    return [link for link in links if link.sender in targets or link.receiver in targets]
 
 
-def _worsen(now: Micros, lanes: Sequence[DirectedLink], one: ActiveFault) -> None:
+def _worsen(now: Micros, links: Sequence[DirectedLink], one: ActiveFault) -> None:
     """What this fault adds to the lanes that it hits."""
     what = one.what
     if isinstance(what, Slow):
         is_longer = what.times != 1
-        for lane in lanes:
+        for link in links:
             if is_longer:
-                lane.times *= what.times
+                link.times *= what.times
             if what.is_uneven:
-                lane.tail_us += what.plus_us
+                link.tail_us += what.plus_us
             else:
-                lane.plus_us += what.plus_us
+                link.plus_us += what.plus_us
     elif isinstance(what, Clog) and not what.in_turns:
         until = one.since + one.fault.for_us
-        for lane in lanes:
-            lane.held_until = max(lane.held_until, until)
+        for link in links:
+            link.held_until = max(link.held_until, until)
     elif isinstance(what, Clog):
-        for lane in lanes:
-            stops = [one.stops[office] for office in (lane.sender, lane.receiver) if office in one.stops]
-            lane.held_until = max(lane.held_until, *(until for begins, until in stops if begins <= now < until), 0)
+        for link in links:
+            stops = [one.stops[office] for office in (link.sender, link.receiver) if office in one.stops]
+            link.held_until = max(link.held_until, *(until for begins, until in stops if begins <= now < until), 0)
     elif isinstance(what, MessageFault):
         field, share = _FIELD[one.fault.kind], out_of_whole(what.share)
-        for lane in lanes:
-            lane.disorder_us = max(lane.disorder_us, what.spread_us)
-            lane.burst_us = max(lane.burst_us, what.burst_us)
-            setattr(lane, field, _either(getattr(lane, field), share))
+        for link in links:
+            link.disorder_us = max(link.disorder_us, what.spread_us)
+            link.burst_us = max(link.burst_us, what.burst_us)
+            setattr(link, field, _either(getattr(link, field), share))
 
 
 _FIELD: Final = {"lose": "loss", "duplicate": "duplicate", "reorder": "reorder", "garble": "garble"}

@@ -22,17 +22,17 @@ HandIn = Callable[[Micros, OfficeId, str, Request], None]
 """Gives a request to an office under a reference."""
 
 
-def plan_load(stage: DriverHost, load: Load, hand_in: HandIn) -> None:
+def plan_load(world: DriverHost, load: Load, hand_in: HandIn) -> None:
     """Plan the first filing at each of its offices; every filing plans the next."""
     rate = load.rate / len(load.at_offices) if load.shared else load.rate
     mean_us = int(SECOND / rate)
     for office in load.at_offices:
-        chance = RandomStream(stage.scenario.seed, f"load:{load.id}:{office}")
-        _plan_arrival(stage, load, hand_in, office, mean_us, chance, 1, load.from_us)
+        chance = RandomStream(world.scenario.seed, f"load:{load.id}:{office}")
+        _plan_arrival(world, load, hand_in, office, mean_us, chance, 1, load.from_us)
 
 
 def _plan_arrival(
-    stage: DriverHost,
+    world: DriverHost,
     load: Load,
     hand_in: HandIn,
     office: OfficeId,
@@ -48,11 +48,11 @@ def _plan_arrival(
     def arrive(now: Micros) -> None:
         reference = f"{load.id}/{office}/{count}"
         right = f"{load.id}-{office}-{count}"
-        stage.record(now, Requested(reference, False, office, "register", right, due))
+        world.record(now, Requested(reference, False, office, "register", right, due))
         hand_in(now, office, reference, _filing(load, right, office))
-        _plan_arrival(stage, load, hand_in, office, mean_us, chance, count + 1, due)
+        _plan_arrival(world, load, hand_in, office, mean_us, chance, count + 1, due)
 
-    stage.at(due, arrive)
+    world.at(due, arrive)
 
 
 def _filing(load: Load, right: str, office: OfficeId) -> Action:

@@ -64,7 +64,7 @@ class DirectedLink:
     is_in_burst: bool = False
     mean_us: Micros = 0
 
-    def anew(self) -> "DirectedLink":
+    def without_faults(self) -> "DirectedLink":
         """The same lane as it was configured, and nothing in force there."""
         return DirectedLink(
             self.sender,
@@ -99,20 +99,20 @@ class Network:
     """The lanes between the offices and the chance that rules them."""
 
     __slots__ = (
-        "_bases", "_chance", "_lanes", "_offices", "_plain", "_sent_at", "_shape", "_single", "_spreads", "_table",
+        "_bases", "_chance", "_links", "_offices", "_plain", "_sent_at", "_shape", "_single", "_spreads", "_table",
         "_until_tables", "_uplink_bps",
     )  # fmt: skip
 
     def __init__(
         self,
         offices: Sequence[OfficeId],
-        lanes: Iterable[DirectedLink],
+        links: Iterable[DirectedLink],
         shape: Shape,
         chance: RandomStream,
         uplink_bps: int | None = None,
     ) -> None:
         self._offices = tuple(offices)
-        self._lanes = {(lane.sender, lane.receiver): lane for lane in lanes}
+        self._links = {(link.sender, link.receiver): link for link in links}
         self._chance = chance
         self._uplink_bps = uplink_bps
         self._sent_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
@@ -129,35 +129,35 @@ class Network:
     @property
     def is_limited(self) -> bool:
         """True when the size of a message matters."""
-        return self._uplink_bps is not None or any(lane.bandwidth_bps is not None for lane in self._lanes.values())
+        return self._uplink_bps is not None or any(link.bandwidth_bps is not None for link in self._links.values())
 
-    def lane(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
+    def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """The lane of an ordered pair."""
-        return self._lanes[sender, receiver]
+        return self._links[sender, receiver]
 
-    def replace(self, lanes: Iterable[DirectedLink]) -> None:
+    def replace(self, links: Iterable[DirectedLink]) -> None:
         """From now on these lanes are in force, one for every ordered pair; lines stay as busy as they were."""
-        for lane in lanes:
-            pair = (lane.sender, lane.receiver)
-            lane.free_at = self._lanes[pair].free_at
-            self._lanes[pair] = lane
+        for link in links:
+            pair = (link.sender, link.receiver)
+            link.free_at = self._links[pair].free_at
+            self._links[pair] = link
         self._settle()
 
     def _settle(self) -> None:
         """Work out which senders have the short path, and their numbers for it."""
         self._single.clear()
-        for lane in self._lanes.values():
-            lane.mean_us = lane.delay_us
+        for link in self._links.values():
+            link.mean_us = link.delay_us
         for office in self._offices:
-            row = [self._lanes[office, other] for other in self._offices if other != office]
+            row = [self._links[office, other] for other in self._offices if other != office]
             # A normal spread of up to a fifth of the delay never reaches the floor that `arrivals` keeps.
             plain = self._uplink_bps is None and all(
-                lane.is_plain and (self._shape == "exponential" or 5 * lane.spread_us <= lane.mean_us) for lane in row
+                link.is_plain and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in row
             )
             self._plain[office] = plain
             if plain:
-                self._bases[office] = [lane.mean_us for lane in row]
-                self._spreads[office] = [lane.spread_us for lane in row]
+                self._bases[office] = [link.mean_us for link in row]
+                self._spreads[office] = [link.spread_us for link in row]
         if self._until_tables <= 0:
             self._make_tables()
 
@@ -200,56 +200,56 @@ class Network:
         reached: list[OfficeId] = []
         arrivals: list[Micros] = []
         for receiver in receivers:
-            copies = self.arrivals(now, self._lanes[sender, receiver], size_bytes)
+            copies = self.arrivals(now, self._links[sender, receiver], size_bytes)
             reached += (receiver,) * len(copies)
             arrivals += copies
         return tuple(reached), arrivals
 
-    def arrivals(self, now: Micros, lane: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
+    def arrivals(self, now: Micros, link: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
         """Each arrival of one message over one lane: (NEVER,) when lost, two when duplicated."""
         if self._uplink_bps is not None:
             # Whatever an office sends leaves it one after the other, also what is lost on its way.
-            now = max(now, self._sent_at[lane.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
-            self._sent_at[lane.sender] = now
+            now = max(now, self._sent_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
+            self._sent_at[link.sender] = now
         chance = self._chance
-        if not lane.is_open or (lane.loss and self._is_lost(now, lane)):
+        if not link.is_open or (link.loss and self._is_lost(now, link)):
             return (NEVER,)
         start = now
-        if lane.bandwidth_bps is not None:
+        if link.bandwidth_bps is not None:
             # The line is busy until the message before has left it; this one then takes its own time.
-            lane.free_at = start = max(now, lane.free_at) + -(-size_bytes * 8_000_000 // lane.bandwidth_bps)
-        mean = lane.mean_us
-        if lane.spread_us:
-            drawn = mean + (lane.spread_us * self._table[chance.one16()] >> 16)
+            link.free_at = start = max(now, link.free_at) + -(-size_bytes * 8_000_000 // link.bandwidth_bps)
+        mean = link.mean_us
+        if link.spread_us:
+            drawn = mean + (link.spread_us * self._table[chance.one16()] >> 16)
             arrival = start + max(mean // 10, drawn)
         else:
             arrival = start + mean
-        if lane.tail_us:
-            arrival += self._long_wait(lane.tail_us)
-        if now < lane.held_until:
-            lane.held += 1
-            arrival = max(arrival, lane.held_until)
-        if lane.reorder and chance.one32() < lane.reorder:
-            arrival += chance.below(lane.disorder_us + 1)
-        if lane.duplicate and chance.one32() < lane.duplicate:
-            return (arrival, arrival + 1 + chance.below(lane.disorder_us + 1))
+        if link.tail_us:
+            arrival += self._long_wait(link.tail_us)
+        if now < link.held_until:
+            link.held += 1
+            arrival = max(arrival, link.held_until)
+        if link.reorder and chance.one32() < link.reorder:
+            arrival += chance.below(link.disorder_us + 1)
+        if link.duplicate and chance.one32() < link.duplicate:
+            return (arrival, arrival + 1 + chance.below(link.disorder_us + 1))
         return (arrival,)
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
         """Whether this copy of a message arrives with other bytes. Asked once for each copy that arrives."""
-        lane = self._lanes[sender, receiver]
-        if not lane.garble or self._chance.one32() >= lane.garble:
+        link = self._links[sender, receiver]
+        if not link.garble or self._chance.one32() >= link.garble:
             return False
-        lane.garbled += 1
+        link.garbled += 1
         return True
 
-    def _is_lost(self, now: Micros, lane: DirectedLink) -> bool:
-        if not lane.burst_us:
-            return self._chance.one32() < lane.loss
-        if now >= lane.burst_ends:
-            lane.burst_ends = now + lane.burst_us
-            lane.is_in_burst = self._chance.one32() < lane.loss
-        return lane.is_in_burst
+    def _is_lost(self, now: Micros, link: DirectedLink) -> bool:
+        if not link.burst_us:
+            return self._chance.one32() < link.loss
+        if now >= link.burst_ends:
+            link.burst_ends = now + link.burst_us
+            link.is_in_burst = self._chance.one32() < link.loss
+        return link.is_in_burst
 
     def _long_wait(self, mean_us: Micros) -> Micros:
         """A Pareto distribution with exponent 2: half the mean at least, cut off at a hundred times the mean."""

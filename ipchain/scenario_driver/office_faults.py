@@ -21,8 +21,8 @@ OfficeFault = Crash | Busy | Pause | FullDisk | DiskFault | Skew
 class OfficeFaults:
     """How many faults hold each office at the moment."""
 
-    def __init__(self, stage: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
-        self._stage = stage
+    def __init__(self, world: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
+        self._world = world
         self._crashes: dict[OfficeId, int] = dict.fromkeys(offices, 0)
         self._pauses: dict[OfficeId, int] = dict.fromkeys(offices, 0)
         self._full: dict[OfficeId, int] = dict.fromkeys(offices, 0)
@@ -41,26 +41,26 @@ class OfficeFaults:
                 for office in targets:
                     self._crashes[office] += 1
                     if at is None:
-                        self._stage.crash(now, office)
+                        self._world.crash(now, office)
                     else:
-                        self._innards().set_crash_point(office, at)
+                        self._injector().set_crash_point(office, at)
             case Busy(_, each_us):
                 self._busy[fault.id] = (each_us, targets)
-                self._burden(targets)
+                self._slow_down(targets)
             case Pause():
                 for office in targets:
                     self._pauses[office] += 1
                     if self._pauses[office] == 1:
-                        self._stage.pause(now, office)
+                        self._world.pause(now, office)
             case FullDisk():
                 for office in targets:
                     self._full[office] += 1
                     if self._full[office] == 1:
-                        self._stage.fill_disk(now, office)
+                        self._world.fill_disk(now, office)
             case DiskFault(_, how):
                 self._sick[fault.id] = (how, targets)
                 for office in targets:
-                    self._innards().break_disk(now, office, how)
+                    self._injector().break_disk(now, office, how)
             case Skew(_, by_us, drift_ppm, is_frozen, coarse_us):
                 self._skews[fault.id] = (ClockError(now, by_us, drift_ppm, is_frozen, coarse_us), targets)
                 self._set_clocks(now, targets)
@@ -75,32 +75,32 @@ class OfficeFaults:
                 for office in targets:
                     self._crashes[office] -= 1
                     if at is not None:
-                        struck += self._innards().clear_crash_point(office)
+                        struck += self._injector().clear_crash_point(office)
                     self.restart_if_free(now, office)
                 if at is not None:
                     del self._fuses[fault.id]
-                    self._stage.record(now, FaultHit(fault.id, struck))
+                    self._world.record(now, FaultHit(fault.id, struck))
             case Busy():
                 del self._busy[fault.id]
-                self._stage.record(now, FaultHit(fault.id, self._burden(targets)))
+                self._world.record(now, FaultHit(fault.id, self._slow_down(targets)))
             case Pause():
                 for office in targets:
                     self._pauses[office] -= 1
                     if self._pauses[office] == 0:
-                        self._stage.resume(now, office)
+                        self._world.resume(now, office)
             case FullDisk():
                 for office in targets:
                     self._full[office] -= 1
                     if self._full[office] == 0:
-                        self._stage.make_room(now, office)
+                        self._world.make_room(now, office)
                         self.restart_if_free(now, office)
             case DiskFault(_, how):
                 del self._sick[fault.id]
                 times = 0
                 for office in targets:
-                    times += self._innards().repair_disk(now, office, how)
+                    times += self._injector().repair_disk(now, office, how)
                     self.restart_if_free(now, office)
-                self._stage.record(now, FaultHit(fault.id, times))
+                self._world.record(now, FaultHit(fault.id, times))
             case Skew():
                 del self._skews[fault.id]
                 self._set_clocks(now, targets)
@@ -110,35 +110,37 @@ class OfficeFaults:
     def close(self, now: Micros) -> None:
         """The run is over: say how often those struck that are still in force."""
         for name, targets in self._fuses.items():
-            self._stage.record(
-                now, FaultHit(name, sum(self._innards().clear_crash_point(office) for office in targets))
+            self._world.record(
+                now, FaultHit(name, sum(self._injector().clear_crash_point(office) for office in targets))
             )
         for name, (_, targets) in self._busy.items():
-            self._stage.record(now, FaultHit(name, self._burden(targets)))
+            self._world.record(now, FaultHit(name, self._slow_down(targets)))
         for name, (how, targets) in self._sick.items():
-            self._stage.record(now, FaultHit(name, sum(self._innards().disk_struck(office, how) for office in targets)))
+            self._world.record(
+                now, FaultHit(name, sum(self._injector().disk_struck(office, how) for office in targets))
+            )
 
-    def _burden(self, offices: Sequence[OfficeId]) -> int:
+    def _slow_down(self, offices: Sequence[OfficeId]) -> int:
         """Let each be as slow as all that is in force makes it; returns how many messages were held up until now."""
         return sum(
-            self._innards().burden(office, sum(each_us for each_us, slow in self._busy.values() if office in slow))
+            self._injector().slow_down(office, sum(each_us for each_us, slow in self._busy.values() if office in slow))
             for office in offices
         )
 
-    def _innards(self) -> FaultInjector:
-        innards = self._stage.innards
-        assert innards is not None, "a host without them refuses the scenario (scenario.simulated_only)"
-        return innards
+    def _injector(self) -> FaultInjector:
+        fault_injector = self._world.fault_injector
+        assert fault_injector is not None, "a host without them refuses the scenario (scenario.simulated_only)"
+        return fault_injector
 
     def restart_if_free(self, now: Micros, office: OfficeId) -> None:
         """Whoever is down starts again, once nothing keeps it down: without room it would stop at once."""
-        if not self._crashes[office] and not self._full[office] and self._stage.status(office) is None:
-            self._stage.restart(now, office)
+        if not self._crashes[office] and not self._full[office] and self._world.status(office) is None:
+            self._world.restart(now, office)
 
     def _set_clocks(self, now: Micros, offices: Sequence[OfficeId]) -> None:
         for office in offices:
             errors = [error for error, targets in self._skews.values() if office in targets]
-            self._stage.set_clock(now, office, errors)
+            self._world.set_clock(now, office, errors)
 
 
 # Faults that make offices lie. They may overlap: an office then lies in the ways of all that are in force.
@@ -161,8 +163,8 @@ class Misleading(Protocol):
 class ActiveByzantineFaults:
     """What is in force at the moment, by fault."""
 
-    def __init__(self, stage: FaultTarget) -> None:
-        self._stage = stage
+    def __init__(self, world: FaultTarget) -> None:
+        self._world = world
         self._lies: dict[str, Byzantine] = {}
         self._told: dict[str, int] = {}
         """How many lies each fault in force has led to."""
@@ -176,7 +178,7 @@ class ActiveByzantineFaults:
     def end(self, now: Micros, fault: str) -> None:
         """It lies in these ways no more."""
         self._tell(now, self._lies.pop(fault).office)
-        self._stage.record(now, FaultHit(fault, self._told.pop(fault)))
+        self._world.record(now, FaultHit(fault, self._told.pop(fault)))
 
     def observe(self, _now: Micros, event: Event) -> None:
         """Somebody lied."""
@@ -188,9 +190,9 @@ class ActiveByzantineFaults:
     def close(self, now: Micros) -> None:
         """The run is over: say how many lies those led to that are still in force."""
         for fault, told in self._told.items():
-            self._stage.record(now, FaultHit(fault, told))
+            self._world.record(now, FaultHit(fault, told))
 
     def _tell(self, now: Micros, office: OfficeId) -> None:
         ways = dict.fromkeys(way for lie in self._lies.values() if lie.office == office for way in lie.behaviours)
-        assert isinstance(self._stage, Misleading), self._stage
-        self._stage.behave(now, office, tuple(ways))
+        assert isinstance(self._world, Misleading), self._world
+        self._world.behave(now, office, tuple(ways))

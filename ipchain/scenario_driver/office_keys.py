@@ -109,10 +109,10 @@ class Forgery:
 class OfficeKeys:
     """The keys of one run, from the moment that they begin to change."""
 
-    def __init__(self, stage: DriverHost, clerk: KeyAdministrator) -> None:
-        self._stage = stage
+    def __init__(self, world: DriverHost, clerk: KeyAdministrator) -> None:
+        self._world = world
         self._clerk = clerk
-        self._scenario = stage.scenario
+        self._scenario = world.scenario
         self._troubles = {fault.id: fault.what for fault in self._scenario.faults if isinstance(fault.what, KeyFault)}
         self._made: dict[tuple[OfficeId, KeyRole], int] = {}
         self._current: dict[OfficeId, bytes] = {}
@@ -154,13 +154,13 @@ class OfficeKeys:
                 self._end(now, event.entry, event.outcome, event.reason)
         elif isinstance(event, FaultBegan | FaultEnded) and event.fault in self._troubles:
             deed = self._begin if isinstance(event, FaultBegan) else self._mend
-            self._stage.at(now, lambda then: deed(then, event.fault, self._troubles[event.fault]))
+            self._world.at(now, lambda then: deed(then, event.fault, self._troubles[event.fault]))
 
     # ---- what goes wrong, and how it is mended ---------------------------------------------------
 
     def _begin(self, now: Micros, fault: str, trouble: KeyFault) -> None:
         office = trouble.office
-        ring = self._stage.ring(office, trouble.role)
+        ring = self._world.ring(office, trouble.role)
         if trouble.event == "stolen":
             named = self._current.get(office)
             hand = ring.signer_for(named) if trouble.role is KeyRole.EVENT else None
@@ -196,7 +196,7 @@ class OfficeKeys:
         network = simulated_network(self._scenario)
         if role is not KeyRole.RECOVERY:
             # That one lies in a safe, and signs changes of keys alone.
-            self._stage.ring(office, role).put(new, Ed25519Signer(office, network, secret.expose()))
+            self._world.ring(office, role).put(new, Ed25519Signer(office, network, secret.expose()))
         change = RotateKey(office, role, public_half(self._scenario, office, role, number), new)
         by_new = signature_of(change, network, office, secret)
         if by_recovery:
@@ -227,10 +227,10 @@ class OfficeKeys:
         day = self._clerk.legal_date(now).toordinal()
         content = Transaction(office, number, day, step.id, kind, payload)
         entry = sign_under(named, simulated_network(self._scenario), content, hand)
-        up = [one.code for one in self._scenario.offices if self._stage.is_up(one.code)]
+        up = [one.code for one in self._scenario.offices if self._world.is_up(one.code)]
         self._forgeries[entry.name] = Forgery(step, len(up))
         for one in up:
-            self._stage.pass_on(now, one, entry)
+            self._world.pass_on(now, one, entry)
 
     def _turned_away(self, now: Micros, event: AdmissionRefused) -> None:
         forgery = self._forgeries.get(event.entry)
@@ -241,4 +241,4 @@ class OfficeKeys:
 
     def _end(self, now: Micros, entry: str, outcome: str, reason: str) -> None:
         step = self._forgeries.pop(entry).step
-        self._stage.at(now, lambda then: self._clerk.decide(then, step, outcome, reason))
+        self._world.at(now, lambda then: self._clerk.decide(then, step, outcome, reason))

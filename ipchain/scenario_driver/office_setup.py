@@ -32,11 +32,11 @@ from ipchain.scenario_driver.office_keys import simulated_keys, simulated_networ
 # Not here: how it lies (`ipchain.adversary`), and when (`faults`).
 
 
-Speaker = Office | EquivocationDetector | ByzantineOffice
+WrappedOffice = Office | EquivocationDetector | ByzantineOffice
 """Whatever a host gives its inputs to: an office, or what is wrapped around one. All have the same four ways in."""
 
 
-def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> Speaker:
+def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> WrappedOffice:
     """Who speaks for this office from its start on. Notes are taken only where somebody lies and signs."""
     settings = scenario.consensus.settings
     if not byzantine_offices(scenario) or not model_of(settings).message_table.questions:

@@ -23,7 +23,7 @@ ASK_AGAIN_US: Final[Micros] = SECOND
 
 
 def ask(
-    stage: DriverHost,
+    world: DriverHost,
     now: Micros,
     office: OfficeId,
     question: Callable[[Micros], Question | None],
@@ -35,10 +35,10 @@ def ask(
     """
 
     def again(then: Micros) -> None:
-        ask(stage, then, office, question, answered)
+        ask(world, then, office, question, answered)
 
-    if not stage.is_free(office):
-        stage.at(now + ASK_AGAIN_US, again)
+    if not world.is_free(office):
+        world.at(now + ASK_AGAIN_US, again)
         return
     put = question(now)
     if put is None:
@@ -46,11 +46,11 @@ def ask(
 
     def told(then: Micros, reply: Answer | None) -> None:
         if reply is None:
-            stage.at(then + ASK_AGAIN_US, again)
+            world.at(then + ASK_AGAIN_US, again)
         else:
             answered(then, reply)
 
-    stage.ask(now, office, put, told)
+    world.ask(now, office, put, told)
 
 
 Verdicts = tuple[tuple[OfficeId, str], ...]
@@ -61,8 +61,8 @@ Ended = Callable[[Micros, str, str, Verdicts], None]
 class Disclosure:
     """One such step. `entered_by` and `reference` name the entry that the contents came with."""
 
-    def __init__(self, stage: DriverHost, act: Disclose, entered_by: OfficeId, ended: Ended) -> None:
-        self._stage: Final = stage
+    def __init__(self, world: DriverHost, act: Disclose, entered_by: OfficeId, ended: Ended) -> None:
+        self._world: Final = world
         self._act: Final = act
         self._entered_by: Final = entered_by
         self._ended: Final = ended
@@ -80,11 +80,11 @@ class Disclosure:
 
         def told(then: Micros, reply: Answer) -> None:
             if reply.reason == NO_CONTENTS:
-                self._stage.at(then + ASK_AGAIN_US, lambda later: self._ask(later, office, question, answered))
+                self._world.at(then + ASK_AGAIN_US, lambda later: self._ask(later, office, question, answered))
             else:
                 answered(then, reply)
 
-        ask(self._stage, now, office, lambda _: question, told)
+        ask(self._world, now, office, lambda _: question, told)
 
     def _read(self, now: Micros, reply: Answer) -> None:
         if reply.disclosed is None:

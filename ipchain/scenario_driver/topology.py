@@ -38,24 +38,24 @@ class Topology:
     direct: Sequence[DirectedLink] = ()
     graph: "nx.DiGraph[OfficeId] | None" = None
 
-    def lanes(self, severed: frozenset[Pair] = frozenset()) -> list[DirectedLink]:
+    def links(self, severed: frozenset[Pair] = frozenset()) -> list[DirectedLink]:
         """One lane for every ordered pair as configured; what the severed pairs leave of it."""
         if self.graph is not None:
-            lanes = list(route_lanes(self.graph, severed).values())
+            links = list(route_lanes(self.graph, severed).values())
         else:
-            lanes = [lane.anew() for lane in self.direct]
-            for lane in lanes if severed else ():
-                lane.is_open = (lane.sender, lane.receiver) not in severed
-        for lane in lanes:
+            links = [link.without_faults() for link in self.direct]
+            for link in links if severed else ():
+                link.is_open = (link.sender, link.receiver) not in severed
+        for link in links:
             # Once for a message, however many lines its route has; and it does not vary with the distance.
-            lane.base_us += self.settings.handling_us
-        return lanes
+            link.base_us += self.settings.handling_us
+        return links
 
-    def at_work(self, seed: int) -> staged.Network:
+    def make_network(self, seed: int) -> staged.Network:
         """The network that these lines are in a run with this seed."""
         settings = self.settings
         chance = RandomStream(seed, "network")
-        return staged.Network(self.offices, self.lanes(), settings.shape, chance, settings.uplink_bps)
+        return staged.Network(self.offices, self.links(), settings.shape, chance, settings.uplink_bps)
 
     def groups_left(self, severed: frozenset[Pair]) -> Groups | None:
         """Who still reaches whom where routes exist; in a mesh (None) the groups are those of the fault."""
@@ -86,14 +86,14 @@ def mesh_lanes(offices: Sequence[OfficeId], network: Network, delays_us: Mapping
 def link_graph(
     offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]
 ) -> "nx.DiGraph[OfficeId]":
-    """The offices with only the listed links; each edge carries its `lane`, weighted by `delay_us`."""
+    """The offices with only the listed links; each edge carries its `link`, weighted by `delay_us`."""
     import networkx as nx  # noqa: PLC0415 - half a second to load, needed by few scenarios
 
     graph: nx.DiGraph[OfficeId] = nx.DiGraph()
     graph.add_nodes_from(offices)
-    for (sender, receiver), link in _by_pair(network.links).items():
-        lane = _direct(sender, receiver, network, delays_us[sender, receiver], link)
-        graph.add_edge(sender, receiver, lane=lane, delay_us=lane.base_us)
+    for (sender, receiver), listed in _by_pair(network.links).items():
+        link = _direct(sender, receiver, network, delays_us[sender, receiver], listed)
+        graph.add_edge(sender, receiver, link=link, delay_us=link.base_us)
     return graph
 
 
@@ -106,18 +106,18 @@ def route_lanes(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict
 
     standing = nx.subgraph_view(graph, filter_edge=lambda first, second: (first, second) not in severed)
     routes = dict(nx.all_pairs_dijkstra_path(standing, weight="delay_us"))
-    lanes: dict[Pair, DirectedLink] = {}
+    links: dict[Pair, DirectedLink] = {}
     for sender in graph:
         for receiver in graph:
             if sender == receiver:
                 continue
             path = routes[sender].get(receiver)
             if path is None:
-                lanes[sender, receiver] = DirectedLink(sender, receiver, 0, 0, is_open=False)
+                links[sender, receiver] = DirectedLink(sender, receiver, 0, 0, is_open=False)
             else:
-                hops = [graph.edges[hop]["lane"] for hop in pairwise(path)]
-                lanes[sender, receiver] = _along(sender, receiver, hops)
-    return lanes
+                hops = [graph.edges[hop]["link"] for hop in pairwise(path)]
+                links[sender, receiver] = _along(sender, receiver, hops)
+    return links
 
 
 def groups_left(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> tuple[tuple[OfficeId, ...], ...]:
@@ -130,12 +130,14 @@ def groups_left(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> tupl
 
 
 def _direct(
-    sender: OfficeId, receiver: OfficeId, network: Network, delay_us: Micros, link: Link | None
+    sender: OfficeId, receiver: OfficeId, network: Network, delay_us: Micros, listed: Link | None
 ) -> DirectedLink:
-    base = link.delay_us if link is not None and link.delay_us is not None else delay_us
-    jitter = link.jitter if link is not None and link.jitter is not None else network.jitter
-    loss = link.loss if link is not None and link.loss is not None else network.loss
-    bandwidth = link.bandwidth_bps if link is not None and link.bandwidth_bps is not None else network.bandwidth_bps
+    base = listed.delay_us if listed is not None and listed.delay_us is not None else delay_us
+    jitter = listed.jitter if listed is not None and listed.jitter is not None else network.jitter
+    loss = listed.loss if listed is not None and listed.loss is not None else network.loss
+    bandwidth = (
+        listed.bandwidth_bps if listed is not None and listed.bandwidth_bps is not None else network.bandwidth_bps
+    )
     return DirectedLink(
         sender,
         receiver,
@@ -171,8 +173,8 @@ def _spread_us(base_us: Micros, jitter: Jitter) -> Micros:
 
 def _by_pair(links: Sequence[Link]) -> dict[Pair, Link]:
     pairs: dict[Pair, Link] = {}
-    for link in links:
-        pairs[link.first, link.second] = link
-        if not link.one_way:
-            pairs[link.second, link.first] = link
+    for listed in links:
+        pairs[listed.first, listed.second] = listed
+        if not listed.one_way:
+            pairs[listed.second, listed.first] = listed
     return pairs

@@ -22,26 +22,26 @@ class CrashNow(Struct, frozen=True):
     """The office stops here. No office asks for that: a fault puts it into the list."""
 
 
-Deeds = Sequence[Effect | CrashNow]
+Effects = Sequence[Effect | CrashNow]
 
 
-def cut_at(at: Boundary, effects: Deeds, peers: Sequence[OfficeId]) -> Deeds | None:
+def cut_at(at: Boundary, effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
     """What is done before the office stops, and its stop; None when this list does not come to that point."""
     return _CUTS[at](effects, peers)
 
 
-def _before_persist(effects: Deeds, _peers: Sequence[OfficeId]) -> Deeds | None:
+def _before_persist(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
     return _before(effects, next((at for at, one in enumerate(effects) if type(one) is Persist), None))
 
 
-def _after_persist(effects: Deeds, _peers: Sequence[OfficeId]) -> Deeds | None:
+def _after_persist(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
     """Between a record and the first word that may rest on it."""
     written = next((at for at, one in enumerate(effects) if type(one) is Persist), len(effects))
     words = (at for at, one in enumerate(effects) if at > written and isinstance(one, Send | Broadcast))
     return _before(effects, next(words, None))
 
 
-def _half_sent(effects: Deeds, peers: Sequence[OfficeId]) -> Deeds | None:
+def _half_sent(effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
     """A broadcast reaches half of the others; of single messages, half have left."""
     for at, one in enumerate(effects):
         if type(one) is Broadcast and len(peers) > 1:
@@ -50,25 +50,25 @@ def _half_sent(effects: Deeds, peers: Sequence[OfficeId]) -> Deeds | None:
     return _before(effects, next(islice(sends, len(sends) // 2, None), None)) if len(sends) > 1 else None
 
 
-def _before_apply(effects: Deeds, _peers: Sequence[OfficeId]) -> Deeds | None:
+def _before_apply(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
     return _before(effects, _block(effects))
 
 
-def _after_apply(effects: Deeds, _peers: Sequence[OfficeId]) -> Deeds | None:
+def _after_apply(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
     at = _block(effects)
     return _before(effects, None if at is None else at + 1)
 
 
-def _block(effects: Deeds) -> int | None:
+def _block(effects: Effects) -> int | None:
     blocks = (at for at, one in enumerate(effects) if type(one) is Persist and type(one.record) is BlockRecord)
     return next(blocks, None)
 
 
-def _before(effects: Deeds, at: int | None) -> Deeds | None:
+def _before(effects: Effects, at: int | None) -> Effects | None:
     return None if at is None else [*effects[:at], CrashNow()]
 
 
-_CUTS: Final[Mapping[Boundary, Callable[[Deeds, Sequence[OfficeId]], Deeds | None]]] = {
+_CUTS: Final[Mapping[Boundary, Callable[[Effects, Sequence[OfficeId]], Effects | None]]] = {
     "before-persist": _before_persist,
     "after-persist": _after_persist,
     "half-sent": _half_sent,

@@ -1,129 +1,371 @@
-"""One office in virtual time: its inbox, timers and disk, and whether it runs, waits, is frozen or is down.
+"""Runs one office in virtual time: gives it its inputs and carries out its effects on disk, network and timers.
 
-The host keeps the contract of `consensus.core`: one input at a time, effects in their order, nothing after a
-`Persist` before the record is durable. While the disk works, or while the office is paused, inputs wait.
-The scheduler calls `receive`, which is the office's own method as long as the office is free: a vote that
-changes nothing costs no more than that call.
+The host keeps the contract of `consensus.core`: one input at a time, effects in order, and nothing after a `Persist`
+before the record is durable. Inputs wait in the inbox while the disk syncs or the office is paused.
 """
 
 from collections import deque
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from typing import Final
 
-from ipchain.consensus.core import NOTHING, Effect, Message
+from ipchain.adversary.byzantine_office import ByzantineOffice
+from ipchain.consensus.core import NOTHING, Broadcast, CancelTimer, Effect, Message, Observe, Persist, Send, SetTimer
+from ipchain.encoding import size_bytes
+from ipchain.errors import invariant
 from ipchain.names import Micros, OfficeId
+from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
 from ipchain.scenario.faults import Boundary
+from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.network import Network
-from ipchain.scenario_driver.office_clock import OfficeClock
-from ipchain.scenario_driver.office_setup import Speaker
-from ipchain.simulation.crash_point import Deeds
+from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
+from ipchain.scenario_driver.office_setup import (
+    WrappedOffice,
+    config_at_start,
+    make_byzantine,
+    with_equivocation_detector,
+)
+from ipchain.simulation.crash_point import CrashNow, Effects, cut_at
 from ipchain.simulation.disk import Disk
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.simulation.service_queue import Receiver
-from ipchain.trace import Lost, Trace
+from ipchain.trace import NEVER, Lost, OfficePaused, OfficeResumed, OfficeStopped, Sent, Trace
 
 Input = Callable[[Micros], Sequence[Effect]]
-"""Something to ask the office, once it is free."""
+"""A call into the office, made when the office is free."""
+
+OnSent = Callable[[Micros, "OfficeHost", Sequence[OfficeId], Sequence[Micros]], None]
+"""Called for every message that records a host, with its receivers and their arrival times."""
+
+Garbles = Callable[[Micros, OfficeId, OfficeId, Message], bool]
+"""Called with arrival time, sender and receiver of each copy of a message. True: it is garbled, do not deliver it."""
 
 
 class OfficeHost:
-    """The surroundings of one office. `life` counts its starts: what belongs to an earlier life is void."""
+    """The computer of one office. It calls `stopped` when the office has reached its crash point."""
 
     __slots__ = (
-        "behaviours", "busy", "clock", "disk", "front", "fuse", "inbox", "is_paused", "life", "office", "office_id",
-        "peer_ids", "peers", "receive", "suspended", "timers", "trace",
+        "_behaviours",
+        "_garbles",
+        "_network",
+        "_peers",
+        "_receivers",
+        "_scenario",
+        "_scheduler",
+        "_stopped",
+        "_suspended",
+        "_timers",
+        "_trace",
+        "busy",
+        "clock",
+        "config",
+        "crash_point",
+        "disk",
+        "inbox",
+        "is_paused",
+        "office",
+        "office_id",
+        "peer_ids",
+        "receive",
+        "sent",
+        "start_number",
+        "wrapped",
     )  # fmt: skip
 
-    def __init__(self, office_id: OfficeId, trace: Trace, disk: Disk) -> None:
-        self.office_id = office_id
-        self.trace = trace
-        self.disk = disk
+    def __init__(
+        self,
+        scenario: Scenario,
+        config: OfficeConfig,
+        scheduler: Scheduler,
+        network: Network,
+        trace: Trace,
+        *,
+        stopped: Callable[[Micros, OfficeId], None],
+        garbles: Garbles | None = None,
+    ) -> None:
+        self.office_id: Final = config.me
+        self.config = config
+        self.disk = Disk(scenario.network.disk_us)
         self.office: Office | None = None
-        self.front: Speaker | None = None
-        """Who hears and speaks for the office: itself, or what is wrapped around it where somebody lies."""
-        self.behaviours: tuple[str, ...] = ()
-        """How it lies at the moment; a restart changes nothing about that."""
-        self.peers: tuple[Receiver, ...] = ()
-        self.peer_ids: tuple[OfficeId, ...] = ()
+        """None while the office is down."""
+        self.wrapped: WrappedOffice | None = None
+        """Takes the inputs: the office itself, or its wrapper in a scenario with Byzantine offices."""
+        self.start_number = 0
+        """Counts the starts. Callbacks from before a restart compare it and do nothing."""
         self.inbox: deque[Input] = deque()
-        self.timers: dict[str, int] = {}
-        self.life = 0
         self.busy = False
-        self.clock: OfficeClock | None = None
-        """None while it is right, and was since the office started."""
-        self.fuse: Boundary | None = None
-        """Where it will stop (`fuse`)."""
         self.is_paused = False
-        self.suspended: tuple[Deeds, int] | None = None
+        self.clock: OfficeClock | None = None
+        """None if the clock has been right since the office started."""
+        self.crash_point: Boundary | None = None
+        self.peer_ids: tuple[OfficeId, ...] = ()
+        self.sent: OnSent | None = None
         self.receive: Callable[[Micros, OfficeId, Message], Sequence[Effect]] = self._drop
+        """The scheduler calls it. While the office is free it is the office's own method, which saves a call."""
+        self._scenario = scenario
+        self._scheduler = scheduler
+        self._network = network
+        self._trace = trace
+        self._stopped = stopped
+        self._garbles = garbles
+        self._receivers: Mapping[OfficeId, Receiver] = {}
+        self._peers: tuple[Receiver, ...] = ()
+        self._timers: dict[str, int] = {}
+        self._behaviours: tuple[str, ...] = ()
+        self._suspended: tuple[Effects, int] | None = None
+        """Where to continue after a sync that ended during a pause."""
 
-    def reads(self, now: Micros) -> Micros:
-        """What the office takes for this moment."""
+    def connect(self, receivers: Mapping[OfficeId, Receiver]) -> None:
+        """Set where the messages to each office are delivered."""
+        self._receivers = receivers
+        self.peer_ids = tuple(office for office in receivers if office != self.office_id)
+        self._peers = tuple(receivers[peer] for peer in self.peer_ids)
+
+    def local_time(self, now: Micros) -> Micros:
+        """What the office's clock shows."""
         return now if self.clock is None else self.clock.reads(now)
 
     @property
-    def is_up(self) -> bool:
-        """False between a crash and the restart."""
-        return self.office is not None
-
-    @property
     def is_free(self) -> bool:
-        """True when the next input can be given to the office at once."""
+        """True when the office can take an input at once."""
         return self.office is not None and not self.busy and not self.is_paused
 
-    def settle(self) -> None:
+    # ---- starts and faults -----------------------------------------------------------------------
+
+    def open(self, now: Micros, make_office: Callable[[OfficeConfig], Office | None]) -> None:
+        """Build the office from its durable records. It stays down if `make_office` returns None."""
+        self.cancel_pending()
+        self.clock = OfficeClock(now, self.clock.errors) if self.clock is not None and self.clock.errors else None
+        config = config_at_start(self.config, self._scenario.seed, self.start_number, self.disk.durable)
+        office = self.office = make_office(config)
+        self.wrapped = None if office is None else with_equivocation_detector(self._scenario, config, office)
+        self.update_receiver()
+
+    def cancel_pending(self) -> None:
+        """Cancel timers, waiting inputs and a running sync."""
+        self.start_number += 1
+        self._timers.clear()
+        self.inbox.clear()
+        self.busy = False
+        self._suspended = None
+
+    def start(self, now: Micros) -> None:
+        """Start the office that `open` has built."""
+        wrapped = self._wrapped()
+        self.enqueue(now, lambda then: wrapped.start(self.local_time(then)))
+        if self._behaviours:
+            self.behave(now, self._behaviours)
+
+    def crash(self, now: Micros) -> None:
+        """The process stops: memory and unsynced records are gone, the disk stays."""
+        if self.office is None:
+            return
+        self.office = self.wrapped = None
+        self.inbox.clear()
+        self.update_receiver()
+        self._trace.record(now, OfficeStopped(self.office_id, self.disk.crash()))
+
+    def pause(self, now: Micros) -> None:
+        """The office freezes and keeps its memory."""
+        self.is_paused = True
+        self.update_receiver()
+        self._trace.record(now, OfficePaused(self.office_id))
+
+    def resume(self, now: Micros) -> None:
+        """The office goes on with what waited."""
+        self.is_paused = False
+        self.update_receiver()
+        self._trace.record(now, OfficeResumed(self.office_id, len(self.inbox)))
+        if self._suspended is not None and self.office is not None:
+            effects, place = self._suspended
+            self._suspended = None
+            self._finish(now, effects, place)
+        self._drain(now)
+
+    def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
+        """From now on the office reads the time off a clock with these errors."""
+        if self.clock is None:
+            self.clock = OfficeClock(now)
+        self.clock.set(now, errors)
+        self.update_receiver()
+
+    def behave(self, now: Micros, behaviours: tuple[str, ...]) -> None:
+        """From now on the office lies in these ways; without any it is honest again."""
+        self._behaviours = behaviours
+        if self.office is None:
+            return
+        if not isinstance(self.wrapped, ByzantineOffice):
+            self.wrapped = make_byzantine(self._scenario, self.config, self.office, lambda: self.disk.durable)
+            self.update_receiver()
+        wrapped = self.wrapped
+        self.enqueue(now, lambda then: wrapped.behave(self.local_time(then), behaviours))
+
+    def enqueue(self, now: Micros, call: Input) -> None:
+        """One input to an office that is up: at once, or when it is free."""
+        self.inbox.append(call)
+        self._drain(now)
+
+    # ---- effects ---------------------------------------------------------------------------------
+
+    def carry_out(self, now: Micros, effects: Sequence[Effect]) -> None:
+        """Do what an office wants done; afterwards give it what waited meanwhile."""
+        self._do(now, effects, 0)
+        if self.inbox:
+            self._drain(now)
+
+    def _do(self, now: Micros, effects: Effects, place: int) -> None:
+        """Effects in their order from `place` on; at a record that is not durable at once, stop and come back."""
+        if self.crash_point is not None and not place:
+            cut = cut_at(self.crash_point, effects, self.peer_ids)
+            if cut is not None:
+                self.crash_point, effects = None, cut
+        record = self._trace.record
+        count = len(effects)
+        for following, effect in enumerate(effects[place:] if place else effects, place + 1):
+            # Asked in the order of how often they come.
+            if type(effect) is Observe:
+                record(now, effect.event)
+            elif type(effect) is Persist:
+                if self.disk.is_full:
+                    self.disk.write(effect.record)
+                    self.crash(now)
+                    return
+                if not self.disk.sync_us:
+                    self.disk.durable.append(effect.record)
+                    continue
+                self.disk.write(effect.record)
+                # Records that follow one another directly are written by one sync.
+                if following == count or type(effects[following]) is not Persist:
+                    self._wait_for_disk(now, effects, following)
+                    return
+            elif type(effect) is Broadcast:
+                self._broadcast(now, effect.message)
+            elif type(effect) is Send:
+                self._send(now, effect.to, effect.message)
+            elif type(effect) is SetTimer:
+                self._set_timer(now, effect)
+            elif type(effect) is CancelTimer:
+                self._timers.pop(effect.timer, None)
+            elif type(effect) is CrashNow:
+                self.crash(now)
+                self._stopped(now, self.office_id)
+                return
+            else:
+                invariant(False, "office.commit-stays-inside", effect=effect)
+
+    def _wait_for_disk(self, now: Micros, effects: Effects, place: int) -> None:
+        start_number = self.start_number
+        self.busy = True
+        self.update_receiver()
+
+        def durable(then: Micros) -> None:
+            if self.start_number != start_number or self.office is None:
+                return
+            if self.is_paused:
+                # A frozen office learns nothing; should it crash now, it cannot have relied on the record.
+                self._suspended = (effects, place)
+                return
+            self._finish(then, effects, place)
+            self._drain(then)
+
+        self._scheduler.at(now + self.disk.sync_us, durable)
+
+    def _finish(self, now: Micros, effects: Effects, place: int) -> None:
+        """The disk is done: the rest of the list, which may need the disk again."""
+        self.disk.sync()
+        self.busy = False
+        self._do(now, effects, place)
+        self.update_receiver()
+
+    def _drain(self, now: Micros) -> None:
+        """Give the office what waits, one input at a time, while it is free."""
+        while self.inbox and self.is_free:
+            call = self.inbox.popleft()
+            effects = call(now)
+            if effects:
+                self._do(now, effects, 0)
+
+    def _broadcast(self, now: Micros, message: Message) -> None:
+        size = size_bytes(message)
+        sender = self.office_id
+        arrivals = self._network.broadcast(now, sender, size)
+        if arrivals is not None:
+            self._trace.record_message(now, Sent(sender, type(message).__name__, size, self.peer_ids, arrivals))
+            if self.sent is not None:
+                self.sent(now, self, self.peer_ids, arrivals)
+            self._scheduler.put_all(arrivals, self._peers, sender, message)
+            return
+        receivers, arrivals = self._network.copies(now, sender, self.peer_ids, size)
+        self._deliver(now, message, receivers, arrivals, size)
+
+    def _send(self, now: Micros, to: OfficeId, message: Message) -> None:
+        size = size_bytes(message)
+        receivers, arrivals = self._network.copies(now, self.office_id, (to,), size)
+        self._deliver(now, message, receivers, arrivals, size)
+
+    def _deliver(
+        self,
+        now: Micros,
+        message: Message,
+        receivers: tuple[OfficeId, ...],
+        arrivals: list[Micros],
+        size: int,
+    ) -> None:
+        sender, hosts, garbles, put = self.office_id, self._receivers, self._garbles, self._scheduler.put
+        self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, arrivals))
+        if self.sent is not None:
+            self.sent(now, self, receivers, arrivals)
+        for receiver, arrival in zip(receivers, arrivals, strict=True):
+            if arrival == NEVER or (garbles is not None and garbles(arrival, sender, receiver, message)):
+                continue
+            put(arrival, hosts[receiver], sender, message)
+
+    def _set_timer(self, now: Micros, effect: SetTimer) -> None:
+        timer = effect.timer
+        # A start forgets all timers, so a setting that still stands is one of the present life.
+        setting = self._timers[timer] = self._scheduler.serial
+
+        def ring(then: Micros) -> None:
+            if self._timers.get(timer) != setting or self.office is None:
+                return
+            if self.inbox or not self.is_free:
+                self.enqueue(then, answer)
+            elif effects := answer(then):
+                self.carry_out(then, effects)
+
+        def answer(then: Micros) -> Sequence[Effect]:
+            # It may have been cancelled, or set again, while the input waited.
+            if self._timers.get(timer) != setting or self.wrapped is None:
+                return ()
+            del self._timers[timer]
+            return self.wrapped.timeout(self.local_time(then), timer)
+
+        self._scheduler.at(now + effect.after_us, ring)
+
+    # ---- incoming messages -----------------------------------------------------------------------
+
+    def update_receiver(self) -> None:
         """Point `receive` at what the present state asks for. Call it after every change of state."""
         if self.office is None:
             self.receive = self._drop
         elif self.busy or self.is_paused:
-            self.receive = self._keep
+            self.receive = self._queue
         elif self.clock is not None:
-            self.receive = self._misdated
+            self.receive = self._receive_in_local_time
         else:
-            self.receive = self._speaker().receive
+            self.receive = self._wrapped().receive
 
-    def _misdated(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        return self._speaker().receive(self.reads(now), sender, message)
+    def _receive_in_local_time(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+        return self._wrapped().receive(self.local_time(now), sender, message)
 
-    def _keep(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        self.inbox.append(lambda now: self._misdated(now, sender, message))
+    def _queue(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+        self.inbox.append(lambda now: self._receive_in_local_time(now, sender, message))
         return NOTHING
 
     def _drop(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        self.trace.record_message(now, Lost(sender, self.office_id, type(message).__name__, "stopped"))
+        self._trace.record_message(now, Lost(sender, self.office_id, type(message).__name__, "stopped"))
         return NOTHING
 
-    def _speaker(self) -> Speaker:
-        assert self.front is not None
-        return self.front
-
-
-# Messages that arrive with other bytes than were sent: the receiver refuses them, and nothing else happens.
-#
-# Not here: which lanes garble (`staging.broken_lines`), why the receiver refuses (`runtime.wire.noise`).
-
-
-Noise = Callable[[Micros, OfficeId, OfficeId, Message], str]
-"""Why this message, changed, is refused: the moment, who sent it, who receives it."""
-
-
-class GarbledLinks:
-    """The lines of a scenario that garbles messages."""
-
-    def __init__(self, noise: Noise, network: Network, scheduler: Scheduler, trace: Trace) -> None:
-        self._noise = noise
-        self._network = network
-        self._scheduler = scheduler
-        self._trace = trace
-
-    def take(self, arrival: Micros, sender: OfficeId, receiver: OfficeId, message: Message) -> bool:
-        """True when this copy is changed on its way: then it leaves a `Lost` at its arrival."""
-        if not self._network.garbles(sender, receiver):
-            return False
-
-        def refuse(now: Micros) -> None:
-            self._noise(now, sender, receiver, message)
-            self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "garbled"))
-
-        self._scheduler.at(arrival, refuse)
-        return True
+    def _wrapped(self) -> WrappedOffice:
+        assert self.wrapped is not None
+        return self.wrapped

@@ -6,14 +6,16 @@ frozen does not answer.
 Not here: what is asked, and what follows (`reopening`).
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import Final, TypeVar
 
 from msgspec import Struct
 
 from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.scenario_driver.network import Network
 from ipchain.simulation.office_host import OfficeHost
+from ipchain.simulation.scheduler import Scheduler
 from ipchain.trace import NEVER
 
 # On how many records the latest word rested that each office heard from each colleague.
@@ -33,7 +35,7 @@ class HeardMessage(Struct, frozen=True, gc=False):
 
     arrival: Micros
     records: int
-    life: int
+    start_number: int
 
 
 class LastHeard:
@@ -51,22 +53,24 @@ class LastHeard:
         receivers: Sequence[OfficeId],
         arrivals: Sequence[Micros],
         records: int,
-        life: int,
+        start_number: int,
     ) -> None:
         """A message left. NEVER: it will not arrive."""
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             if arrival != NEVER:
                 words = self._words.setdefault((sender, receiver), [])
-                words.append(HeardMessage(arrival, records, life))
+                words.append(HeardMessage(arrival, records, start_number))
                 if len(words) >= _TIDY_AT:
                     # Of every life only the greatest number that has arrived can matter.
-                    best = {word.life: word for word in sorted(words, key=_records) if word.arrival <= now}
+                    best = {word.start_number: word for word in sorted(words, key=_records) if word.arrival <= now}
                     words[:] = [*best.values(), *(word for word in words if word.arrival > now)]
 
-    def most(self, now: Micros, sender: OfficeId, receiver: OfficeId, before_life: int) -> int:
+    def most(self, now: Micros, sender: OfficeId, receiver: OfficeId, before_start: int) -> int:
         """The most records that a word of an earlier life rested on which the receiver remembers; 0: none."""
         words = self._words.get((sender, receiver), ())
-        return max((word.records for word in words if word.arrival <= now and word.life < before_life), default=0)
+        return max(
+            (word.records for word in words if word.arrival <= now and word.start_number < before_start), default=0
+        )
 
     def forget(self, now: Micros, receiver: OfficeId) -> None:
         """An office starts: it remembers nothing that it heard before."""
@@ -85,9 +89,6 @@ def _records(word: HeardMessage) -> int:
     return word.records
 
 
-if TYPE_CHECKING:
-    from ipchain.simulation.world import SimulatedWorld
-
 PATIENCE_US: Final[Micros] = SECOND
 """For an answer; then it is asked again, of somebody else where that helps."""
 
@@ -103,8 +104,10 @@ Reply = TypeVar("Reply")
 class PeerQueries:
     """Carries questions, and knows who has heard what."""
 
-    def __init__(self, world: "SimulatedWorld") -> None:
-        self._world = world
+    def __init__(self, hosts: Mapping[OfficeId, OfficeHost], scheduler: Scheduler, network: Network) -> None:
+        self._hosts = hosts
+        self._scheduler = scheduler
+        self._network = network
         self.heard: Final = LastHeard()
 
     def ask(
@@ -116,25 +119,25 @@ class PeerQueries:
         answered: Callable[[Micros, Reply], None],
     ) -> None:
         """Let a colleague look something up. `answered` is told in the same life of the office that asks, or never."""
-        world, life, me = self._world, host.life, host.office_id
-        other = world.hosts[peer]
+        start_number, me = host.start_number, host.office_id
+        other = self._hosts[peer]
 
         def asked(then: Micros) -> None:
-            if other.office is not None and not other.is_paused and world.network.lane(me, peer).is_open:
+            if other.office is not None and not other.is_paused and self._network.link(me, peer).is_open:
                 reply = look(then, other)
                 self._travel(then, peer, me, lambda later: told(later, reply))
 
         def told(then: Micros, reply: Reply) -> None:
-            if host.life == life and host.office is not None and world.network.lane(peer, me).is_open:
+            if host.start_number == start_number and host.office is not None and self._network.link(peer, me).is_open:
                 answered(then, reply)
 
         self._travel(now, me, peer, asked)
 
     def _travel(self, now: Micros, sender: OfficeId, receiver: OfficeId, arrive: Callable[[Micros], None]) -> None:
-        network = self._world.network
-        arrival = network.arrivals(now, network.lane(sender, receiver), WORD_BYTES)[0]
+        network = self._network
+        arrival = network.arrivals(now, network.link(sender, receiver), WORD_BYTES)[0]
         if arrival != NEVER:
-            self._world.scheduler.at(arrival, arrive)
+            self._scheduler.at(arrival, arrive)
 
 
 class Restart:
@@ -156,7 +159,7 @@ class Restart:
     ) -> None:
         self._colleagues = colleagues
         self._host = host
-        self._life = host.life
+        self._start_number = host.start_number
         self._held = held
         self._silence_allowed = len(host.peer_ids) - enough
         self._silent = set(host.peer_ids)
@@ -167,21 +170,25 @@ class Restart:
     def ask(self, now: Micros, at: Callable[[Micros, Callable[[Micros], None]], None]) -> None:
         """Ask all who have not answered, and again after a while; `at` is the clock."""
         host = self._host
-        if host.life != self._life or host.office is None or not self._silent:
+        if host.start_number != self._start_number or host.office is None or not self._silent:
             return
         for peer in sorted(self._silent):
             self._colleagues.ask(now, host, peer, self._remembered, partial(self._take, peer=peer))
         after = ASKS_AGAIN_AFTER_US if self._is_sure else PATIENCE_US
 
         def again(then: Micros) -> None:
-            if host.life == self._life and host.office is not None and len(self._silent) <= self._silence_allowed:
+            if (
+                host.start_number == self._start_number
+                and host.office is not None
+                and len(self._silent) <= self._silence_allowed
+            ):
                 self._be_sure(then)
             self.ask(then, at)
 
         at(now + after, again)
 
     def _remembered(self, now: Micros, peer: OfficeHost) -> int:
-        return self._colleagues.heard.most(now, self._host.office_id, peer.office_id, self._life)
+        return self._colleagues.heard.most(now, self._host.office_id, peer.office_id, self._start_number)
 
     def _take(self, now: Micros, heard: int, peer: OfficeId) -> None:
         if heard > self._held:

@@ -10,11 +10,11 @@ A start proves the disk and finds its row in the table (`sick_disk`, `durability
 Not here: the same between real processes (`runtime.node.recollection`, `runtime.node.mending`).
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import NOTHING, Broadcast, Effect, Message, Persist, Record, Send
@@ -29,10 +29,12 @@ from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.replayed_events import replayed_events
 from ipchain.scenario.faults import Crash, DiskFault, DiskTrouble
 from ipchain.scenario.model import Scenario
-from ipchain.simulation import faulty_disk as sick_disk
+from ipchain.scenario_driver.network import Network
+from ipchain.simulation import faulty_disk
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.peer_queries import PATIENCE_US, PeerQueries, Restart
-from ipchain.trace import LOST_UNHEARD, BlockCommitted, Event, OfficeStarted, StoreOpened
+from ipchain.simulation.scheduler import Scheduler
+from ipchain.trace import LOST_UNHEARD, BlockCommitted, Event, OfficeStarted, StoreOpened, Trace
 
 # An office that has forgotten what it said: it listens, applies what others decided, serves it, and promises nothing.
 #
@@ -77,9 +79,6 @@ class Learner(Office):
         ]
 
 
-if TYPE_CHECKING:
-    from ipchain.simulation.world import SimulatedWorld
-
 SET_BACK: Final = "set-back"
 """The one mark that no disk tells."""
 
@@ -98,31 +97,44 @@ def is_needed(scenario: Scenario) -> bool:
 class Recovery:
     """The starts of one run. Its world asks it at every start, and shows it what is said."""
 
-    def __init__(self, world: "SimulatedWorld") -> None:
-        self._world = world
-        self._model = MODELS[world.scenario.consensus.model]
-        self._colleagues = PeerQueries(world)
+    def __init__(
+        self,
+        scenario: Scenario,
+        hosts: Mapping[OfficeId, OfficeHost],
+        scheduler: Scheduler,
+        network: Network,
+        trace: Trace,
+        restart: Callable[[Micros, OfficeId], None],
+    ) -> None:
+        self._hosts = hosts
+        self._scheduler = scheduler
+        self._network = network
+        self._trace = trace
+        self._restart = restart
+        self._model = MODELS[scenario.consensus.model]
+        self._colleagues = PeerQueries(hosts, scheduler, network)
         self._found: dict[OfficeId, Diagnosis] = {}
         self._configs: dict[OfficeId, OfficeConfig] = {}
-        self._told: dict[OfficeId, Height] = dict.fromkeys(world.hosts, 0)
+        self._told: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
         """The newest block that each office lived to tell of."""
-        self._spoken = dict.fromkeys(world.hosts, 0)
+        self._spoken = dict.fromkeys(hosts, 0)
         """On how many records the word of each office rested that rested on most."""
-        scenario = world.scenario
         self._disks = {
-            office: sick_disk.FaultyDisk(
+            office: faulty_disk.FaultyDisk(
                 StoreIdentity(scenario.name, office, b""),
                 RandomStream(scenario.seed, f"disk:{office}"),
                 scenario.network.disk_us,
             )
-            for office in world.hosts
+            for office in hosts
         }
-        for office, host in world.hosts.items():
+        for office, host in hosts.items():
             host.disk = self._disks[office]
+            host.sent = self.said
+        trace.listen({BlockCommitted: (self.told,)})
 
     # ---- a start ---------------------------------------------------------------------------------
 
-    def seat(self, now: Micros, host: OfficeHost, config: OfficeConfig) -> Office | None:
+    def open_office(self, now: Micros, host: OfficeHost, config: OfficeConfig) -> Office | None:
         """The office that starts from its disk, which is yet to be proven; None when none can."""
         me, disk = host.office_id, self._disks[host.office_id]
         self._configs[me] = config
@@ -130,7 +142,7 @@ class Recovery:
         self._colleagues.heard.forget(now, me)
         if found.case is not StoreState.NORMAL:
             row = disk.marks[0] if found.case is StoreState.QUARANTINED else found.case.value
-            self._world.trace.record(now, StoreOpened(me, row, found.may_promise, len(disk.durable)))
+            self._trace.record(now, StoreOpened(me, row, found.may_promise, len(disk.durable)))
         if found.row.action in {Action.HALT, Action.REFUSE}:
             return None
         config = replace(config, records=tuple(disk.durable))
@@ -142,12 +154,12 @@ class Recovery:
         """An office was opened: see to what its disk lacks. It stands still until enough colleagues have answered."""
         found = self._found[host.office_id]
         if found.row.action is Action.REPAIR:
-            self._mend(now, host, host.life, 0)
-        if not found.may_promise or host.life == 1 or not host.peer_ids:
+            self._mend(now, host, host.start_number, 0)
+        if not found.may_promise or host.start_number == 1 or not host.peer_ids:
             self._let_live(now, host)  # at its very first start nobody has heard from it
             return
         host.busy = True  # what arrives meanwhile waits
-        host.settle()
+        host.update_receiver()
         Restart(
             self._colleagues,
             host,
@@ -155,17 +167,17 @@ class Recovery:
             enough=self._model.restart_quorum(len(host.peer_ids) + 1),
             sure=partial(self._let_speak, host=host),
             set_back=partial(self._condemn, host=host),
-        ).ask(now, self._world.scheduler.at)
+        ).ask(now, self._scheduler.at)
 
     def _let_speak(self, now: Micros, host: OfficeHost) -> None:
         # First its start, then what has waited.
         waiting = list(host.inbox)
         host.inbox.clear()
         host.busy = False
-        host.settle()
+        host.update_receiver()
         self._let_live(now, host)
         for give in waiting:
-            self._world.feed(now, host, give)
+            host.enqueue(now, give)
 
     def _let_live(self, now: Micros, host: OfficeHost) -> None:
         """Say with how much it starts, and what follows from blocks that it did not live to tell of."""
@@ -178,7 +190,7 @@ class Recovery:
             if disk.has_fallen_back and height < told and self._spoken[me] <= len(disk.durable):
                 # Nobody heard a word that rested on these blocks, so no promise is forgotten: it fetches them again.
                 self._told[me] = told = height
-                self._world.trace.record(now, StoreOpened(me, LOST_UNHEARD, True, len(disk.durable)))
+                self._trace.record(now, StoreOpened(me, LOST_UNHEARD, True, len(disk.durable)))
             disk.has_fallen_back = False
             if told < height:
                 blocks = blocks_of(self._disks[me].durable)
@@ -187,26 +199,26 @@ class Recovery:
                     blocks[told].header.previous,
                     replayed_events(self._configs[me], blocks, told + 1),
                 )
-        self._world.trace.record(now, OfficeStarted(me, height, head.hex(), host.life > 1))
+        self._trace.record(now, OfficeStarted(me, height, head.hex(), host.start_number > 1))
         for event in untold:
-            self._world.trace.record(now, event)
-        self._world.let_live(now, host)
+            self._trace.record(now, event)
+        host.start(now)
 
     def _condemn(self, now: Micros, host: OfficeHost) -> None:
         """A colleague remembers more than the disk: the office starts again, and never votes."""
         self._disks[host.office_id].mark(SET_BACK)
-        self._world.open(now, host)
+        self._restart(now, host.office_id)
 
     def _start_again(self, now: Micros, host: OfficeHost) -> None:
-        self._world.crash(now, host)
-        self._world.open(now, host)
+        host.crash(now)
+        self._restart(now, host.office_id)
 
     # ---- damaged records -------------------------------------------------------------------------
 
-    def _mend(self, now: Micros, host: OfficeHost, life: int, turn: int) -> None:
+    def _mend(self, now: Micros, host: OfficeHost, start_number: int, turn: int) -> None:
         """Ask one colleague for every damaged record, and later the next one, until nothing is missing."""
         missing = self._disks[host.office_id].missing()
-        if host.life != life or host.office is None or not host.peer_ids:
+        if host.start_number != start_number or host.office is None or not host.peer_ids:
             return
         if any(fault.digest is None for fault in missing):
             return  # nobody can help
@@ -214,7 +226,7 @@ class Recovery:
         for fault in missing:
             look = partial(self._look, digest=fault.digest or b"")
             self._colleagues.ask(now, host, peer, look, partial(self._repair, host=host, place=fault.place))
-        self._world.scheduler.at(now + PATIENCE_US, lambda then: self._mend(then, host, life, turn + 1))
+        self._scheduler.at(now + PATIENCE_US, lambda then: self._mend(then, host, start_number, turn + 1))
 
     def _look(self, _now: Micros, peer: OfficeHost, digest: bytes) -> Record | None:
         return self._disks[peer.office_id].find(digest)
@@ -229,7 +241,7 @@ class Recovery:
 
     # ---- what the world shows it -----------------------------------------------------------------
 
-    def told(self, event: Event) -> None:
+    def told(self, _now: Micros, event: Event) -> None:
         """An office told of a block."""
         assert isinstance(event, BlockCommitted)
         self._told[event.office] = max(self._told[event.office], event.height)
@@ -240,18 +252,18 @@ class Recovery:
         if found.may_promise:
             records = len(host.disk.durable)
             self._spoken[host.office_id] = max(self._spoken[host.office_id], records)
-            self._colleagues.heard.said(now, host.office_id, receivers, arrivals, records, host.life)
+            self._colleagues.heard.said(now, host.office_id, receivers, arrivals, records, host.start_number)
 
-    def lose_cut_off(self, now: Micros) -> None:
+    def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on closed lines are lost."""
-        network = self._world.network
-        self._colleagues.heard.lose(now, lambda sender, receiver: network.lane(sender, receiver).is_open)
+        network = self._network
+        self._colleagues.heard.lose(now, lambda sender, receiver: network.link(sender, receiver).is_open)
 
     # ---- faults ----------------------------------------------------------------------------------
 
     def spoil(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
         """The disk of this office falls ill."""
-        host = self._world.hosts[office]
+        host = self._hosts[office]
         self._disks[office].fall_ill(how)
         if how == "unreadable" and host.office is not None:
             self._start_again(now, host)
@@ -262,7 +274,7 @@ class Recovery:
         Returns how often it was struck. An office that is down afterwards is for the caller to start.
         """
         if how not in {"slow", "failing"}:
-            self._world.crash(now, self._world.hosts[office])
+            self._hosts[office].crash(now)
         return self._disks[office].get_well(how)
 
     def struck(self, office: OfficeId, how: DiskTrouble) -> int:

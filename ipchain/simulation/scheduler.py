@@ -102,11 +102,11 @@ class Scheduler:
         """True for the action that is being done now; nothing else bears its serial number."""
         return entry[1] is self and entry[3] == self._acting
 
-    def run(self, perform: Callable[[Micros, Any, Any], None]) -> None:
+    def run(self, perform: Callable[[Any, Micros, Any], None]) -> None:
         """Work through everything until an action raises Stop.
 
         A message is given to `host.receive(time, sender, message)`; what it returns, unless empty, goes to
-        `perform(time, host, effects)`.
+        `perform(host, time, effects)`.
         """
         order = self._order
         buckets = self._buckets
@@ -117,16 +117,20 @@ class Scheduler:
                 bucket.sort(key=_time)
                 self._current = bucket
                 self._current_number = number
-                for time, host, sender, message in bucket:
+                entries = iter(bucket)
+                for time, host, sender, message in entries:
                     # Read first, then called: as a method it would be looked for in the class each time.
                     receive = host.receive
                     effects = receive(time, sender, message)
                     if effects:
                         self.now = time
-                        perform(time, host, effects)
+                        perform(host, time, effects)
                 self._current_number = -1
         except Stop:
-            return
+            # The rest of the bucket waits for the next call.
+            buckets[number] = list(entries)
+            heappush(order, number)
+            self._current_number = -1
 
 
 def _nothing(_now: Micros) -> None:

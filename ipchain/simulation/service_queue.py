@@ -32,7 +32,7 @@ class Receiver(Protocol):
 class ServiceQueue:
     """Stands before one office in the scheduler's entries. `processing_us` is the time for each message."""
 
-    __slots__ = ("_burden_us", "_free_at", "_held", "_inside", "_processing_us", "_scheduler", "office_id")
+    __slots__ = ("_extra_us", "_free_at", "_held", "_inside", "_processing_us", "_scheduler", "office_id")
 
     def __init__(self, scheduler: Scheduler, office_id: OfficeId, inside: Receiver, processing_us: Micros) -> None:
         self.office_id = office_id
@@ -40,17 +40,17 @@ class ServiceQueue:
         self._inside = inside
         self._processing_us = processing_us
         self._free_at: Micros = 0
-        self._burden_us: Micros = 0
+        self._extra_us: Micros = 0
         self._held = 0
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """It gets its turn when those before it are done."""
-        self._free_at = max(now, self._free_at) + self._processing_us + self._burden_us
-        self._held += self._burden_us > 0
+        self._free_at = max(now, self._free_at) + self._processing_us + self._extra_us
+        self._held += self._extra_us > 0
         self._scheduler.put(self._free_at, self._inside, sender, message)
         return NOTHING
 
-    def burden(self, each_us: Micros) -> int:
+    def slow_down(self, each_us: Micros) -> int:
         """From now on each message takes so much longer. Returns how many did since the last call."""
-        held, self._held, self._burden_us = self._held, 0, each_us
+        held, self._held, self._extra_us = self._held, 0, each_us
         return held

@@ -51,6 +51,11 @@ class Trace:
         self._pending: list[tuple[Micros, Event]] = []
         self._encode = msgpack.Encoder(order="deterministic").encode
 
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners. They are called after those that the trace already has."""
+        self._watchers = (*self._watchers, listeners)
+        self._seen_by.clear()
+
     def record(self, now: Micros, event: Event) -> None:
         """Record that this happened now, and show it to whoever watches."""
         record = (now, event)

@@ -26,7 +26,7 @@ def healthy():
 
 
 def delays(scenario):
-    return {(lane.sender, lane.receiver): lane.base_us for lane in topology_of(scenario).lanes()}
+    return {(link.sender, link.receiver): link.base_us for link in topology_of(scenario).links()}
 
 
 def test_handling_is_paid_once_for_every_message_however_long_its_route():

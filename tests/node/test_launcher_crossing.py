@@ -37,10 +37,10 @@ class Hall:
         self.planned = []
         self.events = []
         self.late = []
-        lanes = [DirectedLink(one, two, 30 * MS, 0, **disorder) for one in OFFICES for two in OFFICES if one != two]
+        links = [DirectedLink(one, two, 30 * MS, 0, **disorder) for one in OFFICES for two in OFFICES if one != two]
         self.crossing = LinkEmulator(
             OFFICES,
-            Network(OFFICES, lanes, "normal", RandomStream(1, "network")),
+            Network(OFFICES, links, "normal", RandomStream(1, "network")),
             {kind.code: kind.message.__name__ for kind in kinds_of("raft")},
             lambda: self.moment,
             at=lambda moment, deed: heappush(self.planned, (moment, len(self.events), id(deed), deed)),
@@ -146,11 +146,11 @@ def test_a_cut_takes_what_is_under_way():
     hall = Hall()
     hall.say(EM)
     hall.until(10 * MS)
-    lanes = [replace(hall.crossing.network.lane(one, two)) for one in OFFICES for two in OFFICES if one != two]
-    for lane in lanes:
-        lane.is_open = US not in {lane.sender, lane.receiver}
-    hall.crossing.network.replace(lanes)
-    hall.crossing.lose_cut_off(10 * MS)
+    links = [replace(hall.crossing.network.link(one, two)) for one in OFFICES for two in OFFICES if one != two]
+    for link in links:
+        link.is_open = US not in {link.sender, link.receiver}
+    hall.crossing.network.replace(links)
+    hall.crossing.drop_on_closed_links(10 * MS)
     hall.until(50 * MS)
     assert [len(ear.heard) for ear in hall.ears.values()] == [1, 0, 1, 0]
     assert hall.lost() == [(10 * MS, US, "partition")]

@@ -97,7 +97,7 @@ def _certificates(draw):
     filed = [height for height in range(1, chain.height + 1) if chain.at(height).batch.entries]
     height, other = draw.sample(filed, 2)
     quorum, elsewhere = (decisions.decision(at)[1] for at in (height, other))
-    signer = world._configs[draw.choose(OFFICES)].signer
+    signer = world.hosts[draw.choose(OFFICES)].config.signer
     honest = proof.issue(chain.at(height), quorum, draw.below(len(chain.at(height).batch.entries)), signer)
     header = replace(honest.header, state_root=bytes(32))
     signature = signer.sign(proof.PURPOSE, header.digest)

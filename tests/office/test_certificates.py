@@ -82,7 +82,7 @@ def reason(world, one, *, members=None, own=None, needs_quorum=False):
 def signed_again(world, one, **changes):
     """What a lying issuer can make: any certificate, under its own valid signature."""
     changed = replace(one, **changes)
-    return replace(changed, signature=world._configs[one.issuer].signer.sign(PURPOSE, changed.header.digest))
+    return replace(changed, signature=world.hosts[one.issuer].config.signer.sign(PURPOSE, changed.header.digest))
 
 
 @BOTH

@@ -17,19 +17,19 @@ EM, RU, AU = OfficeId("EM"), OfficeId("RU"), OfficeId("AU")
 OFFICES = (EM, RU, AU)
 
 
-def network(shape="normal", **lane):
-    lanes = [
-        DirectedLink(a, b, **({"base_us": 100_000, "spread_us": 10_000} | lane))
+def network(shape="normal", **link):
+    links = [
+        DirectedLink(a, b, **({"base_us": 100_000, "spread_us": 10_000} | link))
         for a in OFFICES
         for b in OFFICES
         if a != b
     ]
-    return Network(OFFICES, lanes, shape, RandomStream(1, "network"))
+    return Network(OFFICES, links, shape, RandomStream(1, "network"))
 
 
 def fates(net, count):
-    lane = net.lane(EM, RU)
-    return [net.arrivals(0, lane, 100) for _ in range(count)]
+    link = net.link(EM, RU)
+    return [net.arrivals(0, link, 100) for _ in range(count)]
 
 
 @pytest.mark.parametrize(
@@ -76,8 +76,8 @@ def test_a_share_of_messages_comes_twice():
 
 
 def test_reordering_lets_later_messages_overtake():
-    lane = {"spread_us": 0, "reorder": out_of_whole(Fraction(1, 2)), "disorder_us": 90_000}
-    arrivals = [arrival for (arrival,) in fates(network(**lane), 2_000)]
+    link = {"spread_us": 0, "reorder": out_of_whole(Fraction(1, 2)), "disorder_us": 90_000}
+    arrivals = [arrival for (arrival,) in fates(network(**link), 2_000)]
 
     assert len(set(arrivals)) > 900
     assert min(arrivals) == 100_000
@@ -86,16 +86,16 @@ def test_reordering_lets_later_messages_overtake():
 
 def test_a_narrow_line_is_busy_until_the_message_before_has_left_it():
     net = network(spread_us=0, bandwidth_bps=8_000)  # a thousand bytes a second
-    lane = net.lane(EM, RU)
+    link = net.link(EM, RU)
 
-    assert net.arrivals(0, lane, 500) == (600_000,)
-    assert net.arrivals(0, lane, 500) == (1_100_000,)
-    assert net.arrivals(2_000_000, lane, 500) == (2_600_000,)
+    assert net.arrivals(0, link, 500) == (600_000,)
+    assert net.arrivals(0, link, 500) == (1_100_000,)
+    assert net.arrivals(2_000_000, link, 500) == (2_600_000,)
 
 
 def test_a_narrow_uplink_sends_to_one_after_the_other():
-    lanes = [DirectedLink(a, b, 100_000, 0) for a in OFFICES for b in OFFICES if a != b]
-    net = Network(OFFICES, lanes, "normal", RandomStream(1, "network"), uplink_bps=8_000)
+    links = [DirectedLink(a, b, 100_000, 0) for a in OFFICES for b in OFFICES if a != b]
+    net = Network(OFFICES, links, "normal", RandomStream(1, "network"), uplink_bps=8_000)
 
     assert net.broadcast(0, EM, 500) is None  # the short path knows no limit
     assert net.copies(0, EM, (RU, AU), 500)[1] == [600_000, 1_100_000]
@@ -105,12 +105,12 @@ def test_a_narrow_uplink_sends_to_one_after_the_other():
 def test_a_closed_lane_delivers_nothing_and_closes_the_short_path():
     net = network()
     assert net.broadcast(0, EM, 10) is not None
-    lanes = [DirectedLink(a, b, 100_000, 0, is_open=(a, b) != (EM, RU)) for a in OFFICES for b in OFFICES if a != b]
-    net.replace(lanes)
+    links = [DirectedLink(a, b, 100_000, 0, is_open=(a, b) != (EM, RU)) for a in OFFICES for b in OFFICES if a != b]
+    net.replace(links)
 
     assert net.broadcast(0, EM, 10) is None
-    assert net.arrivals(0, net.lane(EM, RU), 10) == (NEVER,)
-    assert net.arrivals(0, net.lane(EM, AU), 10) == (100_000,)
+    assert net.arrivals(0, net.link(EM, RU), 10) == (NEVER,)
+    assert net.arrivals(0, net.link(EM, AU), 10) == (100_000,)
 
 
 def test_a_fast_link_keeps_its_floor_of_a_tenth_of_the_delay():
@@ -132,12 +132,12 @@ def links_only(links=LINKS):
 
 def test_messages_take_the_quickest_route_and_its_delays_add_up():
     _, graph = links_only()
-    lanes = route_lanes(graph, frozenset())
+    links = route_lanes(graph, frozenset())
 
-    assert lanes[EM, RU].base_us == 100_000
-    assert lanes[EM, AU].base_us == 200_000, "over RU, not over the slow direct link"
-    assert lanes[EM, AU].spread_us == 10_000
-    assert lanes[EM, AU].loss == pytest.approx(0.19 * 2**32, rel=1e-6)
+    assert links[EM, RU].base_us == 100_000
+    assert links[EM, AU].base_us == 200_000, "over RU, not over the slow direct link"
+    assert links[EM, AU].spread_us == 10_000
+    assert links[EM, AU].loss == pytest.approx(0.19 * 2**32, rel=1e-6)
 
 
 def test_a_cut_leaves_the_longer_route_or_none():
@@ -154,7 +154,7 @@ def test_a_cut_leaves_the_longer_route_or_none():
 def test_links_override_a_mesh_one_way_or_both():
     settings, _ = links_only((Link(EM, RU, delay_us=1), Link(RU, AU, delay_us=2, jitter=Jitter(), one_way=True)))
     delays = {(a, b): 100_000 for a in OFFICES for b in OFFICES if a != b}
-    lanes = {(lane.sender, lane.receiver): lane for lane in mesh_lanes(OFFICES, settings, delays)}
+    links = {(link.sender, link.receiver): link for link in mesh_lanes(OFFICES, settings, delays)}
 
-    assert (lanes[EM, RU].base_us, lanes[RU, EM].base_us) == (1, 1)
-    assert (lanes[RU, AU].base_us, lanes[AU, RU].base_us) == (2, 100_000)
+    assert (links[EM, RU].base_us, links[RU, EM].base_us) == (1, 1)
+    assert (links[RU, AU].base_us, links[AU, RU].base_us) == (2, 100_000)

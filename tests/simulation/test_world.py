@@ -14,6 +14,7 @@ from ipchain.names import SECOND
 from ipchain.office.messages import BlockRecord, SubmissionRecord
 from ipchain.scenario.faults import Crash, Partition, Pause, Slow, TargetRole
 from ipchain.scenario.network import Link
+from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.world import SimulatedWorld
 
 BOTH = pytest.mark.parametrize("model", ["raft", "pbft"])
@@ -98,23 +99,23 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(model, monkeypat
     watch = DurableFirst()
 
     def watch_do(do):
-        def watched(self, now, host, effects, place):
+        def watched(host, now, effects, place):
             if place == 0:
                 watch.wants(host.office_id, effects)
-            return do(self, now, host, effects, place)
+            return do(host, now, effects, place)
 
         return watched
 
     def watch_send(deliver, place):
-        def watched(self, now, host, *rest):
+        def watched(host, now, *rest):
             watch.leaves(host.office_id, rest[place], host.disk.durable)
-            return deliver(self, now, host, *rest)
+            return deliver(host, now, *rest)
 
         return watched
 
-    monkeypatch.setattr(SimulatedWorld, "_do", watch_do(SimulatedWorld._do))
-    monkeypatch.setattr(SimulatedWorld, "_broadcast", watch_send(SimulatedWorld._broadcast, 0))
-    monkeypatch.setattr(SimulatedWorld, "_send", watch_send(SimulatedWorld._send, 1))
+    monkeypatch.setattr(OfficeHost, "_do", watch_do(OfficeHost._do))
+    monkeypatch.setattr(OfficeHost, "_broadcast", watch_send(OfficeHost._broadcast, 0))
+    monkeypatch.setattr(OfficeHost, "_send", watch_send(OfficeHost._send, 1))
     played = world(model, seconds=40, faults=(fault("crash", Crash(TargetRole("leader")), 8, 6),))
     played.run()
 

@@ -125,7 +125,7 @@ class CoreWorld:
 
         def give(now: Micros) -> None:
             if machine.core is not None:
-                self._carry_out(now, machine, question(machine.core, now))
+                self._carry_out(machine, now, question(machine.core, now))
 
         self.scheduler.at(moment, give)
 
@@ -135,7 +135,7 @@ class CoreWorld:
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def _carry_out(self, now: Micros, machine: Machine, effects: Sequence[Effect]) -> None:
+    def _carry_out(self, machine: Machine, now: Micros, effects: Sequence[Effect]) -> None:
         """Timers run at once: nobody outside can see them. Everything else stands behind the records before it."""
         for effect in effects:
             match effect:
@@ -197,7 +197,7 @@ class CoreWorld:
             # It may have been cancelled, or set again.
             if machine.core is not None and machine.timers.get(timer) == setting:
                 del machine.timers[timer]
-                self._carry_out(then, machine, machine.core.timeout(then, timer))
+                self._carry_out(machine, then, machine.core.timeout(then, timer))
 
         self.scheduler.at(now + effect.after_us, ring)
 

@@ -50,10 +50,10 @@ class Links:
         now, size = self._clock.now(), size_bytes(message)
         self._post(now, sender, *self.network.copies(now, sender, (to,), size), message, size)
 
-    def lose_cut_off(self, now: Micros) -> None:
+    def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on lanes that are not open never arrive."""
         network = self.network
-        for sender, receiver, message in self._agenda.take_out(lambda one: not network.lane(one[0], one[1]).is_open):
+        for sender, receiver, message in self._agenda.take_out(lambda one: not network.link(one[0], one[1]).is_open):
             self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "partition"))
 
     def _post(

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 
 class StagedLive:
-    """`staging.stage.Stage` and `staging.breakable.Breakable` in real time."""
+    """`staging.world.Stage` and `staging.breakable.Breakable` in real time."""
 
     __slots__ = ("_world", "scenario")
 
@@ -91,7 +91,7 @@ class StagedLive:
     # ---- staging.breakable.Breakable ----------------------------------------------------------------
 
     @property
-    def innards(self) -> None:
+    def fault_injector(self) -> None:
         """Nobody breaks this computer's own."""
         return
 
@@ -128,13 +128,13 @@ class StagedLive:
         """The office reads the time off this clock."""
         self._world.seats[office].set_clock(now, errors)
 
-    def use(self, lanes: Sequence[DirectedLink]) -> None:
+    def set_links(self, links: Sequence[DirectedLink]) -> None:
         """From now on these lanes are in force."""
-        self._world.lines.network.replace(lanes)
+        self._world.lines.network.replace(links)
 
-    def lose_cut_off(self, now: Micros) -> None:
+    def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on closed lanes never arrive."""
-        self._world.lines.lose_cut_off(now)
+        self._world.lines.drop_on_closed_links(now)
 
     def stop_broker(self, now: Micros) -> None:
         """There is none: the lanes that were cut are all there is."""

@@ -46,6 +46,7 @@ from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.faults import Faults
 from ipchain.scenario_driver.gc_pause import gc_disabled
 from ipchain.scenario_driver.office_setup import Signatures, config_at_start, office_configs, signers_and_verifier
+from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.scenario_driver.topology import topology_of
 from ipchain.trace import (
     Event,
@@ -89,14 +90,14 @@ class InProcessWorld:
         signers, self.verifier = signers_and_verifier(scenario, signatures)
         shown = watchers(self.verifier) if callable(watchers) else watchers
         staged = StagedLive(self)
-        self.clients = Clients(staged)
+        self.clients = Clients(staged, RunCalendar(scenario.calendar))
         self.faults = Faults(staged, wires)
         listeners = {**self.clients.listeners, **self.faults.listeners}
         self.trace = Trace(shown, listeners=listeners, keep_messages=keep_messages)
-        self._network = wires.at_work(scenario.seed)
+        self._network = wires.make_network(scenario.seed)
         self.ciphers = ciphers_of_a_run(scenario.name, self._offices)
         self._configs = office_configs(scenario, signers, self.verifier, None)
-        self._timeliness = LatenessMeter(allowed_us(wires.lanes()))
+        self._timeliness = LatenessMeter(allowed_us(wires.links()))
         self._speed = speed
         self._new_loop = new_loop
         self._recordings = recordings

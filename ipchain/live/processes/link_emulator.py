@@ -136,13 +136,13 @@ class LinkEmulator:
             parcel.due = 0
         self._end(key, parcel)
 
-    def lose_cut_off(self, now: Micros) -> None:
+    def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on lanes that are not open never arrive."""
-        lane = self.network.lane
+        link = self.network.link
         cut = [
             (key, parcel)
             for key, parcel in self._under_way.items()
-            if parcel.copies and not lane(parcel.sender, parcel.receiver).is_open
+            if parcel.copies and not link(parcel.sender, parcel.receiver).is_open
         ]
         for key, parcel in cut:
             del self._under_way[key]

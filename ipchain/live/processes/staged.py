@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 
 class StagedProcesses:
-    """`staging.stage.Stage` and `staging.breakable.Breakable` over a broker."""
+    """`staging.world.Stage` and `staging.breakable.Breakable` over a broker."""
 
     __slots__ = ("_world", "scenario")
 
@@ -113,7 +113,7 @@ class StagedProcesses:
     # ---- staging.breakable.Breakable ----------------------------------------------------------------
 
     @property
-    def innards(self) -> None:
+    def fault_injector(self) -> None:
         """Nobody breaks this computer's own."""
         return
 
@@ -152,13 +152,13 @@ class StagedProcesses:
         """Tell its process, and every later one."""
         self._do(self._world.posts[office].set_clock(errors))
 
-    def use(self, lanes: Sequence[DirectedLink]) -> None:
+    def set_links(self, links: Sequence[DirectedLink]) -> None:
         """From now on these lanes are in force."""
-        self._world.crossing.network.replace(lanes)
+        self._world.crossing.network.replace(links)
 
-    def lose_cut_off(self, now: Micros) -> None:
+    def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on closed lanes never arrive."""
-        self._world.crossing.lose_cut_off(now)
+        self._world.crossing.drop_on_closed_links(now)
 
     def stop_broker(self, _now: Micros) -> None:
         """Kill the real one, with everything that it had not passed on."""

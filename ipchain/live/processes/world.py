@@ -41,6 +41,7 @@ from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.faults import Faults
 from ipchain.scenario_driver.gc_pause import gc_disabled
 from ipchain.scenario_driver.office_setup import signers_and_verifier
+from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.scenario_driver.topology import topology_of
 from ipchain.trace import (
     ContentsTried,
@@ -92,13 +93,13 @@ class ProcessWorld:
         _signers, self.verifier = signers_and_verifier(scenario, "ed25519")
         shown = watchers(self.verifier) if callable(watchers) else watchers
         staged = StagedProcesses(self)
-        self.clients = Clients(staged)
+        self.clients = Clients(staged, RunCalendar(scenario.calendar))
         self.faults = Faults(staged, wires)
         self.trace = Trace(shown, keep_messages=keep_messages)
         at_once = {**self.clients.listeners, **self.faults.listeners}
         self.gathering = EventMerger(self.trace, at_once, round(_PATIENCE_US * speed))
-        self._network = wires.at_work(scenario.seed)
-        self._timeliness = LatenessMeter(allowed_us(wires.lanes()))
+        self._network = wires.make_network(scenario.seed)
+        self._timeliness = LatenessMeter(allowed_us(wires.links()))
         self._speed = speed
         self._overheard = overheard
         self._secured = secured

@@ -1,0 +1,36 @@
+"""Reports the progress of a run at regular intervals, and ends a run that exceeds its budget of events."""
+
+from collections.abc import Callable
+from typing import Final
+
+from ipchain.names import Micros
+from ipchain.scenario_driver.host import DriverHost, StopRun
+
+REPORTS_PER_RUN: Final = 200
+
+ReportProgress = Callable[[Micros], None]
+"""Called with the time of the run. It may raise StopRun."""
+
+
+def watch_progress(
+    world: DriverHost, progress: ReportProgress | None, *, events: Callable[[], int], stop: Callable[[str], None]
+) -> None:
+    """Schedule the reports. `events` counts what was scheduled so far; `stop` gets the reason for `RunEnded`."""
+    interval = max(1, world.scenario.duration_us // REPORTS_PER_RUN)
+    budget = world.scenario.budget.events
+
+    def report(now: Micros) -> None:
+        if budget is not None and events() > budget:
+            stop("budget")
+            return
+        try:
+            if progress is not None:
+                progress(now)
+        except StopRun as early:
+            stop(early.why)
+        except KeyboardInterrupt:
+            stop("interrupted")
+        else:
+            world.at(now + interval, report)
+
+    world.at(0, report)
