@@ -1,13 +1,13 @@
 """The command `ipchain`, also as `python -m ipchain`.
 
-Importing the command line takes a few tenths of a second; who interrupts meanwhile gets a word and an exit code too.
+Importing the command line takes a few tenths of a second. Ctrl-C during that time also gets a message and an exit code.
 """
 
 import sys
 
 
 def main() -> int:
-    """Do what the words of this process ask. Exit code 130 when it was interrupted."""
+    """Run the command line. Exit code 130 when interrupted."""
     try:
         from ipchain.cli.app import main as command  # noqa: PLC0415 - inside, so that an interrupt is answered
 

@@ -26,7 +26,7 @@ def encode(value: Any) -> bytes:
 
 
 def decode(raw: bytes, kind: type[Value]) -> Value:
-    """The value these bytes are the one encoding of. Raises EncodingError for anything else."""
+    """Decode canonical bytes. Raises EncodingError for any other bytes."""
     try:
         value = msgspec.msgpack.decode(raw, type=kind)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
@@ -37,7 +37,7 @@ def decode(raw: bytes, kind: type[Value]) -> Value:
 
 
 def decode_under(verb: str, raw: bytes, kinds: Mapping[str, type[Value]]) -> Value:
-    """What these bytes are under this verb word. Raises EncodingError for anything else."""
+    """Decode the bytes as the type that belongs to this verb. Raises EncodingError."""
     wanted = kinds.get(verb)
     if wanted is None:
         raise EncodingError(f"no such verb: {verb}")

@@ -7,7 +7,7 @@ mistakes are data (they become `Rejected` events, see `trace`), our own mistakes
 
 
 class IpchainError(Exception):
-    """Whatever this package raises on purpose."""
+    """The base of all errors that this package raises on purpose."""
 
 
 class UsageError(IpchainError):
@@ -19,7 +19,7 @@ class NothingToRun(IpchainError):
 
 
 class ComputerError(IpchainError):
-    """This computer stopped us: full disk, unwritable folder, missing extra. Exit code 4."""
+    """A problem of the environment: full disk, unwritable folder, missing extra. Exit code 4."""
 
 
 class EncodingError(IpchainError):
@@ -37,7 +37,7 @@ class ForkDetected(IpchainError):
 
 
 class InvariantViolation(IpchainError):
-    """Our own bug: a statement that always holds did not. Carries the values that clash."""
+    """A bug in ipchain: an invariant does not hold. Carries the values that clash."""
 
     def __init__(self, code: str, **facts: object) -> None:
         told = ", ".join(f"{name}={value!r}" for name, value in facts.items())
@@ -47,6 +47,6 @@ class InvariantViolation(IpchainError):
 
 
 def invariant(holds: bool, code: str, **facts: object) -> None:  # noqa: FBT001 - the statement itself
-    """Stop with both values when a statement of ours does not hold. Stays on under `python -O`."""
+    """Raise InvariantViolation with these values unless the condition holds. Also under `python -O`."""
     if not holds:
         raise InvariantViolation(code, **facts)

@@ -1,7 +1,7 @@
-"""The words every floor shares.
+"""The types that all layers share.
 
 Identifiers are NewTypes, so that a party is never passed where an office is meant.
-Quantities are plain whole numbers under a name that says their unit.
+Quantities are integers under a name that gives their unit.
 """
 
 from typing import NewType

@@ -2,13 +2,13 @@
 
 IEEE 754 fixes those five operations to the last bit, so what is computed here is the same on every platform
 and Python version; `math.log`, `math.exp` and `math.erf` are whatever the platform's library makes of them.
-Whoever lets such a value into a trace, a table of chance or an interval takes it from here.
+Every such value in a trace, a distribution table or an interval comes from here.
 
 Sources: the normal quantile by Wichura's algorithm AS 241 (Applied Statistics 37, 1988), both routines; the normal
 probability by the series of Marsaglia (Journal of Statistical Software 11, 2004) and, in the tails, by
 Laplace's continued fraction; the logarithm by its series in (x - 1) / (x + 1).
 
-Not here: tables for the simulator (`simulation.quantiles`), and other distributions.
+Not here: tables for the simulator (`ipchain.scenario_driver.distributions`), and other distributions.
 """
 
 from collections.abc import Sequence
@@ -71,7 +71,7 @@ def normal_quantile(p: float) -> float:
 def normal_quantile_short(p: float) -> float:
     """AS 241, routine PPND7, for 0.5 <= p < 1: accurate to about 1 part in 10**7.
 
-    The tables of the simulator are made with it, and every digest of a run hangs on their last bit.
+    The simulator's tables are made with it, so every trace hash depends on its last bit.
     """
     q = p - 0.5
     if q <= 0.425:

@@ -1,11 +1,10 @@
-"""Chance: named streams of one seed, the same bits on every platform and Python version.
+"""Named random streams of one seed, with the same bits on every platform and Python version.
 
-A stream is the output of SHAKE-128 over `seed/name/counter`, read as 16-bit numbers. Streams with
-different names share nothing, so a new draw in one place never shifts the draws of another.
-Nothing here uses `math.log`, `random` or floats: a trace must not depend on the last bit of a
-platform's mathematics.
+A stream is the output of SHAKE-128 over `seed/name/counter`, read as 16-bit numbers. Streams with different names are
+independent, so a new draw in one place never shifts the draws of another. Nothing here uses `math.log`, `random` or
+floats: a trace must not depend on a platform's rounding.
 
-Not here: the shapes of distributions, which live beside the network model (`staging/quantiles.py`).
+Not here: distributions (`ipchain.scenario_driver.distributions`).
 """
 
 import hashlib
@@ -19,7 +18,7 @@ Item = TypeVar("Item")
 _BLOCK_NUMBERS = 4096
 
 _FEW_NUMBERS = 64
-"""So many of a stream's first block are drawn first: most streams are never asked for more."""
+"""The size of a stream's first draw; most streams never need more."""
 
 
 class RandomStream:
@@ -105,7 +104,7 @@ class RandomStream:
         return tuple(pool.pop(self.below(len(pool))) for _ in range(count))
 
     def _drawn(self, count: int) -> "array[int]":
-        """The first numbers of the block at hand; the counter is part of the label, so no block repeats another."""
+        """The first numbers of the current block. The counter is part of the label, so blocks do not repeat."""
         raw = hashlib.shake_128(f"{self._label}{self._counter}".encode()).digest(2 * count)
         block = array("H")
         block.frombytes(raw)

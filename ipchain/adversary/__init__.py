@@ -1,14 +1,14 @@
-"""Dishonest offices: the honest one, wrapped, so that what it hears and says is not what it should be.
+"""Byzantine offices: a wrapper changes the messages that an honest office sends and receives.
 
-| module | decides |
+| module | holds |
 |---|---|
-| office | the wrapper: which effects of the honest office leave as they are |
-| mind | what a liar knows, and the letters it writes |
-| catalogue | every way to lie, by the word a scenario says |
-| the others | one idea each |
+| byzantine_office | the wrapper |
+| attack_context | what an attack knows, and the types of attack functions |
+| catalogue | every behaviour, by its name in a scenario |
+| equivocation, forgery, timing | the attacks |
 
-A liar signs with its own hand only, and no protocol is written again: what a message says stands in one table for each
-protocol (`ipchain.consensus.message_table`).
+A Byzantine office signs with its own key only. Attacks work under every protocol, because each protocol describes its
+messages in a table (`ipchain.consensus.message_table`).
 
-Not here: who lies when (`ipchain.scenario_driver.faults`), and who notices (`ipchain.office.equivocation_detector`).
+Not here: when an office lies (`ipchain.scenario_driver.faults`), detection (`ipchain.office.equivocation_detector`).
 """

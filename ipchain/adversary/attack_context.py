@@ -1,7 +1,7 @@
-"""What a liar knows while it makes up its letters: its own hand, the words of its protocol, who lies with it.
+"""What an attack knows: the office's signer, the message table of its protocol, and the other Byzantine offices.
 
-A *letter* is one message to one office. An honest office that broadcasts sends everybody the same one; a liar looks at
-each of them. Every way to lie is a function from letters to letters, so that several can be put one after the other.
+A broadcast is split into one `OutgoingMessage` per receiver. An attack maps a list of them to another list, so attacks
+can be chained.
 """
 
 from collections.abc import Callable, Sequence
@@ -21,7 +21,7 @@ from ipchain.random_streams import RandomStream
 
 
 class OutgoingMessage(NamedTuple):
-    """One message to one office, which leaves after so long. `is_false`: no honest office would have written it."""
+    """One message to one office, sent after a delay. `is_false`: an honest office would not have sent it."""
 
     to: OfficeId
     message: Message
@@ -29,21 +29,21 @@ class OutgoingMessage(NamedTuple):
     is_false: bool = False
 
 
-NO_WORD = MessageKind("repair")
-"""What is known of messages that no table tells of."""
+UNKNOWN_KIND = MessageKind("repair")
+"""The description of a message that is not in the message table."""
 
 
 @dataclass(slots=True)
 class AttackContext:
-    """What one liar knows. `others` are all other offices; `liars` those that lie in this run, itself included.
+    """The knowledge of one Byzantine office. `liars` are all Byzantine offices of the run, this one included.
 
-    `memory` is for what a way to lie has to remember, by its own name.
+    `others` are all other offices. `memory` holds the state of each attack under the attack's name.
     """
 
     honest: Office
-    hand: Signer
+    signer: Signer
     settings: Settings
-    dice: RandomStream
+    random: RandomStream
     others: tuple[OfficeId, ...]
     liars: frozenset[OfficeId]
     memory: dict[str, list[Message]] = field(default_factory=dict)
@@ -51,86 +51,86 @@ class AttackContext:
     _contrary: tuple[Message | None, Message | None] = (None, None)
 
     def __post_init__(self) -> None:
-        # All liars part the honest offices alike, so that each of those hears one story.
+        # All Byzantine offices split the honest ones in the same way, so each half sees a consistent history.
         self._false_side = frozenset([office for office in self.others if office not in self.liars][1::2])
 
     @property
     def me(self) -> OfficeId:
-        """Who lies."""
-        return self.hand.office
+        """The Byzantine office."""
+        return self.signer.office
 
     @property
     def message_table(self) -> MessageTable:
-        """The words of its protocol."""
+        """The message table of its protocol."""
         return model_of(self.settings).message_table
 
     @property
     def among(self) -> MembersRef:
-        """Who agrees on the next block."""
+        """The members that decide the next block."""
         return current_members(self.settings, self.honest)
 
-    def word(self, message: Message) -> MessageKind:
-        """What is known of this kind of message."""
-        return self.message_table.words.get(type(message), NO_WORD)
+    def kind_of(self, message: Message) -> MessageKind:
+        """The row of the message table for this message."""
+        return self.message_table.words.get(type(message), UNKNOWN_KIND)
 
     def is_for(self, message: Message, *roles: Role) -> bool:
         """True when the message has one of these uses."""
-        word = self.message_table.words.get(type(message))
-        return word is not None and word.role in roles and (word.role != "proposal" or word.batch(message) is not None)
+        kind = self.message_table.words.get(type(message))
+        return kind is not None and kind.role in roles and (kind.role != "proposal" or kind.batch(message) is not None)
 
     def is_own(self, message: Message) -> bool:
-        """False for words of others that it hands on, as far as signatures tell."""
-        word = self.word(message)
-        if word.signs is None:
+        """False for a forwarded message that another office signed."""
+        kind = self.kind_of(message)
+        if kind.signs is None:
             return True
-        own = self.hand.sign(self.message_table.purpose, word.signs(message, self.among))
-        return bool(field_of(message, word.signature) == own)
+        own = self.signer.sign(self.message_table.purpose, kind.signs(message, self.among))
+        return bool(field_of(message, kind.signature) == own)
 
-    def hears_the_other_story(self, office: OfficeId) -> bool:
-        """The honest offices in two halves: this one is in the half that is told something else."""
+    def gets_conflicting(self, office: OfficeId) -> bool:
+        """True for the half of the honest offices that receives the conflicting messages."""
         return office in self._false_side
 
     def signed(self, message: Message) -> Message:
-        """The same message with its own signature under what it says now."""
-        return signed(message, self.word(message), self.among, self.hand, self.message_table.purpose)
+        """The message, signed again with this office's key."""
+        return signed(message, self.kind_of(message), self.among, self.signer, self.message_table.purpose)
 
     def contrary(self, message: Message) -> Message | None:
-        """Another answer to the same question, properly signed; None where the message leaves it no choice."""
+        """A conflicting message with a valid signature; None if the message makes no choice."""
         if self._contrary[0] is not message:
             self._contrary = (message, self._other_answer(message) if self.is_own(message) else None)
         return self._contrary[1]
 
     def _other_answer(self, message: Message) -> Message | None:
-        word = self.word(message)
-        batch = word.batch(message)
+        kind = self.kind_of(message)
+        batch = kind.batch(message)
         if batch is not None:
-            return self.signed(word.with_batch(message, other_batch(batch)))
-        if not word.choice:
+            return self.signed(kind.with_batch(message, other_batch(batch)))
+        if not kind.choice:
             return None
-        choice = field_of(message, word.choice)
-        return self.signed(with_field(message, word.choice, not choice if isinstance(choice, bool) else digest(choice)))
+        choice = field_of(message, kind.choice)
+        return self.signed(with_field(message, kind.choice, not choice if isinstance(choice, bool) else digest(choice)))
 
 
 def other_batch(batch: Batch) -> Batch:
-    """Just as good a batch of the same office, without the last entry; of one entry alone, a moment younger."""
+    """Another valid batch: without the last entry, or with a later time if it has only one."""
     if len(batch.entries) > 1:
         return Batch(batch.proposer, batch.proposed_at, batch.entries[:-1])
     return Batch(batch.proposer, batch.proposed_at + 1, batch.entries)
 
 
 def garbled(message: Message) -> bytes:
-    """64 bytes that are nobody's signature, different for every message."""
+    """An invalid signature of 64 bytes, different for every message."""
     return digest(encode(message)) * 2
 
 
-Says = Callable[[AttackContext, Micros, Sequence[OutgoingMessage]], Sequence[OutgoingMessage]]
-"""What becomes of the letters with one message, before they leave."""
+OnSend = Callable[[AttackContext, Micros, Sequence[OutgoingMessage]], Sequence[OutgoingMessage]]
+"""Changes the copies of one message before they are sent."""
 
-Hears = Callable[[AttackContext, OfficeId, Message], Message | None]
-"""What the honest office inside is given to hear instead; None for nothing."""
+OnReceive = Callable[[AttackContext, OfficeId, Message], Message | None]
+"""Changes a received message before the honest office gets it; None drops it."""
 
-Adds = Callable[[AttackContext, Micros], Sequence[OutgoingMessage]]
-"""What it writes without being asked, once a second."""
+OnTick = Callable[[AttackContext, Micros], Sequence[OutgoingMessage]]
+"""Makes additional messages once a second."""
 
-Answers = Callable[[AttackContext, OfficeId, Message], Sequence[OutgoingMessage]]
-"""What it writes because it heard a message."""
+Reply = Callable[[AttackContext, OfficeId, Message], Sequence[OutgoingMessage]]
+"""Makes additional messages in reply to a received one."""

@@ -1,8 +1,8 @@
-"""Every way to lie, by the word a scenario says.
+"""Every Byzantine behaviour, by its name in a scenario.
 
-Several can be chosen at once: each goes on from what the last one left.
+Behaviours can be combined: each gets the output of the one before.
 
-Not here: what an office says of another one's lies (`ipchain.office.equivocation_detector`).
+Not here: detection (`ipchain.office.equivocation_detector`).
 """
 
 from collections.abc import Callable, Mapping
@@ -17,46 +17,46 @@ from ipchain.adversary import forgery as false_words
 from ipchain.adversary import timing as lateness
 from ipchain.adversary import timing as silence
 from ipchain.adversary import timing as usurpation
-from ipchain.adversary.attack_context import Adds, Answers, Hears, Says
+from ipchain.adversary.attack_context import OnReceive, OnSend, OnTick, Reply
 from ipchain.adversary.forgery import accuse, instead, spread_forged_entry, tampered
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.message_table import MessageTable, Role
 
 Double = Literal["", "twins", "amnesia"]
-"""A second office with the same key: beside the first one, or in its place and without its promises."""
+"""A second office with the same key: beside the original, or in its place without its safety records."""
 
 
 @dataclass(frozen=True, slots=True)
 class Behaviour:
-    """One way to lie. `fits`: whether a protocol has words for it."""
+    """One Byzantine behaviour. `fits` says whether a protocol has the messages that it needs."""
 
     meaning: str
     fits: Callable[[MessageTable], bool]
-    says: Says | None = None
-    hears: Hears | None = None
-    adds: Adds | None = None
-    answers: Answers | None = None
+    says: OnSend | None = None
+    hears: OnReceive | None = None
+    adds: OnTick | None = None
+    answers: Reply | None = None
     double: Double = ""
     needs_lead: bool = False
-    """Only an office that leads has an occasion for it."""
+    """Only a leader can behave like this."""
 
 
 def _has(*roles: Role) -> Callable[[MessageTable], bool]:
-    return lambda message_table: any(word.role in roles for word in message_table.words.values())
+    return lambda message_table: any(kind.role in roles for kind in message_table.words.values())
 
 
 def _chooses(*roles: Role) -> Callable[[MessageTable], bool]:
-    """Such messages choose between answers."""
-    return lambda message_table: any(word.role in roles and word.choice for word in message_table.words.values())
+    """Tests whether the protocol's messages of this use carry a choice."""
+    return lambda message_table: any(kind.role in roles and kind.choice for kind in message_table.words.values())
 
 
 def _proves(message_table: MessageTable) -> bool:
     """Votes are signed, so that there are certificates."""
-    return any(word.role == "vote" and word.signature for word in message_table.words.values())
+    return any(kind.role == "vote" and kind.signature for kind in message_table.words.values())
 
 
 def _signs(message_table: MessageTable) -> bool:
-    return any(word.signature for word in message_table.words.values())
+    return any(kind.signature for kind in message_table.words.values())
 
 
 def _always(_message_table: MessageTable) -> bool:
@@ -160,7 +160,7 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         "false-ledger": Behaviour(
             "to offices that catch up it gives another ledger",
             _has("repair"),
-            says=instead(lambda mind, _word, message: mind.contrary(message), "repair"),
+            says=instead(lambda context, _word, message: context.contrary(message), "repair"),
         ),
         # ---- proofs that prove nothing ----
         "forge-certificates": Behaviour(
@@ -185,7 +185,7 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         ),
         "no-proof": Behaviour(
             "it keeps silent about what it has prepared",
-            lambda message_table: any(word.bare for word in message_table.words.values()),
+            lambda message_table: any(kind.bare for kind in message_table.words.values()),
             says=instead(false_proofs.without_proof, "proposal", "change"),
         ),
         "accuse": Behaviour(

@@ -1,4 +1,4 @@
-"""Telling one office this and another one that, or both things to everybody."""
+"""Equivocation: conflicting messages to different offices, or both to all."""
 
 from collections.abc import Sequence
 
@@ -10,47 +10,49 @@ from ipchain.names import Micros, OfficeId
 TOLD = "two-faces"
 
 
-def equivocate(mind: AttackContext, _now: Micros, letters: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-    """Of each proposal, half of the honest offices get another one for the same place."""
+def equivocate(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+    """Send half of the honest offices a conflicting proposal for the same height."""
     return [
-        OutgoingMessage(letter.to, other, letter.after_us, is_false=True)
-        if mind.hears_the_other_story(letter.to)
-        and mind.is_for(letter.message, "proposal")
-        and (other := mind.contrary(letter.message)) is not None
-        else letter
-        for letter in letters
+        OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True)
+        if context.gets_conflicting(outgoing.to)
+        and context.is_for(outgoing.message, "proposal")
+        and (other := context.contrary(outgoing.message)) is not None
+        else outgoing
+        for outgoing in outbox
     ]
 
 
-def vote_twice(mind: AttackContext, _now: Micros, letters: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-    """Behind every vote goes another one in the same ballot. Where a vote is yes or no, it is always yes."""
+def vote_twice(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+    """Follow every vote with a conflicting one. A yes-or-no vote is always yes."""
     told: list[OutgoingMessage] = []
-    for letter in letters:
-        other = mind.contrary(letter.message) if mind.is_for(letter.message, "vote") else None
-        choice = mind.word(letter.message).choice
+    for outgoing in outbox:
+        other = context.contrary(outgoing.message) if context.is_for(outgoing.message, "vote") else None
+        choice = context.kind_of(outgoing.message).choice
         if other is None:
-            told.append(letter)
-        elif isinstance(field_of(letter.message, choice), bool):
-            says_yes = field_of(letter.message, choice)
-            told.append(letter if says_yes else OutgoingMessage(letter.to, other, letter.after_us, is_false=True))
+            told.append(outgoing)
+        elif isinstance(field_of(outgoing.message, choice), bool):
+            says_yes = field_of(outgoing.message, choice)
+            told.append(outgoing if says_yes else OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True))
         else:
-            told += (letter, OutgoingMessage(letter.to, other, letter.after_us, is_false=True))
+            told += (outgoing, OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True))
     return told
 
 
-def keep_own_votes(mind: AttackContext, _now: Micros, letters: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-    """What it thinks itself, it tells nobody."""
-    return [letter for letter in letters if not mind.is_for(letter.message, "vote")]
+def keep_own_votes(
+    context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
+) -> Sequence[OutgoingMessage]:
+    """Drop the votes of the honest office inside."""
+    return [outgoing for outgoing in outbox if not context.is_for(outgoing.message, "vote")]
 
 
-def agree_with_all(mind: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
-    """To each office it votes what that office votes: enough such liars split any ledger."""
-    if sender in mind.liars or not mind.is_for(message, "vote") or not mind.word(message).choice:
+def agree_with_all(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
+    """Answer each office's vote with the same vote. Enough offices that do so split any ledger."""
+    if sender in context.liars or not context.is_for(message, "vote") or not context.kind_of(message).choice:
         return ()
-    told = mind.memory.setdefault(TOLD, [])
-    word = mind.word(message)
-    vote = mind.signed(with_field(message, word.signature, bytes(64)) if word.signature else message)
-    key = with_field(vote, word.signature, sender.encode()) if word.signature else vote
+    told = context.memory.setdefault(TOLD, [])
+    kind = context.kind_of(message)
+    vote = context.signed(with_field(message, kind.signature, bytes(64)) if kind.signature else message)
+    key = with_field(vote, kind.signature, sender.encode()) if kind.signature else vote
     if key in told:
         return ()
     told.append(key)

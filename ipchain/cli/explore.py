@@ -14,7 +14,7 @@ from ipchain.exploration.diagram import diagram
 from ipchain.exploration.explore import Exploration, exploration
 from ipchain.exploration.global_state import Allowed, Step
 from ipchain.exploration.search import Found, NoLongerApplies, Progress
-from ipchain.exploration.story_file import relive, save
+from ipchain.exploration.story_file import replay, save
 from ipchain.report.folder import writable
 from ipchain.scenario.yaml.problems import shortened
 
@@ -99,7 +99,7 @@ def _surprises(count: int) -> str:
 
 def _again(path: Path) -> Exit:
     try:
-        explored, story, broken = relive(path)
+        explored, story, broken = replay(path)
     except NoLongerApplies as changed:
         print(f"NOT TESTED  {path}: {changed}; nobody says any more what was said there")
         return Exit.NOT_TESTED
@@ -109,7 +109,7 @@ def _again(path: Path) -> Exit:
 
 
 def _tell(explored: Exploration, story: tuple[Step, ...]) -> None:
-    for line in diagram(explored.nature, explored.offices, story):
+    for line in diagram(explored.next_steps, explored.offices, story):
         print(f"  {line}")
 
 

@@ -18,7 +18,7 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.did import NETWORK_NAME
 from ipchain.names import OfficeId
 from ipchain.node.broker import process
-from ipchain.node.broker.errors import BrokerProblem, NobodyThere, NoEntry
+from ipchain.node.broker.errors import BrokerProblem, NoEntry, NoMembers
 from ipchain.node.broker.probe import SLOW_US
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import credentials_of
@@ -244,7 +244,7 @@ def _answer(folder: Path, standing: Standing, region: Region) -> tuple[int | Non
     """How long the broker takes for a round, or why it does not answer."""
     try:
         return round_us(folder, standing, region), ""
-    except NobodyThere:
+    except NoMembers:
         return None, f"nobody listens there: it is down; 'ipchain network up{_of(folder)}' starts it, or its service"
     except NoEntry as error:
         return None, error.reason

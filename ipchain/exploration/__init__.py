@@ -1,1 +1,1 @@
-"""Every order of events that a few offices can live through, as far as a stated number of surprises."""
+"""Model checking: every order of events among a few offices, within a number of deviations from the default order."""

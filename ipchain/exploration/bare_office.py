@@ -1,9 +1,9 @@
-"""One office reduced to what decides: the real core, its waiting list, its ledger, its disk. No network, no register.
+"""An office reduced to consensus: the real core with mempool, ledger and disk, without network and register.
 
-It takes one input and says what it wants to send. Records are durable at once: a crash between two effects is another
-input that comes earlier or later, and the order of effects is judged elsewhere (`tests/simulation/test_world.py`).
+It takes one input and returns the messages to send. Records are durable at once: a crash between two effects equals an
+earlier or later crash, and `tests/simulation/test_world.py` checks the order of effects.
 
-Not here: which inputs there are to choose from (`search`).
+Not here: the choice of inputs (`search`).
 """
 
 from collections.abc import Callable, Sequence
@@ -26,7 +26,7 @@ from ipchain.consensus.core import (
 )
 from ipchain.encoding import encode
 from ipchain.errors import invariant
-from ipchain.exploration.state_digest import DAWN, state_digest
+from ipchain.exploration.state_digest import START_US, state_digest
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.ledger.block import Batch
@@ -38,7 +38,7 @@ from ipchain.trace import Event, LeaderChosen, VoteCast
 
 
 class LowestDraw(RandomStream):
-    """Dice that always show the lowest number: which timer rings first is chosen by whoever explores."""
+    """A random stream that always draws the lowest number, because the search chooses which timer fires first."""
 
     def __init__(self) -> None:
         super().__init__(0, "even")
@@ -56,11 +56,11 @@ class Decisions:
 
     @property
     def height(self) -> Height:
-        """How many there are."""
+        """The number of decisions."""
         return len(self.made)
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
-        """What was decided there; 1 <= height <= self.height."""
+        """The decision at this height; 1 <= height <= self.height."""
         return self.made[height - 1]
 
 
@@ -70,27 +70,27 @@ class Consortium:
 
     offices: tuple[OfficeId, ...]
     seat_in: Callable[[Seat], Core]
-    notary: IdealSignatures
+    signatures: IdealSignatures
 
 
 class BareOffice:
-    """`said` is what it wants to send after an input, `seen` the events of that input."""
+    """One office. `said` holds the messages that the last input caused, `seen` its events."""
 
     def __init__(self, consortium: Consortium, me: OfficeId) -> None:
         self._consortium = consortium
         self._me = me
-        self.now: Micros = DAWN
+        self.now: Micros = START_US
         self.ledger = Decisions()
         self.records: list[Record] = []
         self.votes: dict[tuple[str, int, int], str] = {}
-        """What it answered to which question, ever. A ghost: the office itself cannot see it."""
+        """Every vote it ever cast. A ghost variable: the core cannot read it."""
         self.led: set[int] = set()
-        """The rounds it led, ever; a ghost as well."""
+        """Every round it ever led; also a ghost variable."""
         self.timers: dict[str, Micros] = {}
         self.said: list[tuple[OfficeId, Message]] = []
         self.seen: list[Event] = []
         self._core: Core | None = None
-        self._pending = Mempool(me, consortium.notary)
+        self._pending = Mempool(me, consortium.signatures)
         self._filed: list[SignedTransaction] = []
 
     @property
@@ -98,18 +98,18 @@ class BareOffice:
         """False between a crash and the next start."""
         return self._core is not None
 
-    def likeness(self) -> bytes:
-        """Equal for offices that will answer alike from now on, and whose past gives the same to judge."""
+    def digest(self) -> bytes:
+        """A digest that is equal for offices with the same future behaviour and the same ghost variables."""
         timers = [(name, due - self.now) for name, due in sorted(self.timers.items())]
-        # Nothing in these is a moment or will ever change, so they need not be walked through.
+        # These are immutable and hold no time, so the digest need not traverse them.
         past = encode((self.ledger.made, self.records, sorted(self.votes.items()), sorted(self.led)))
         return state_digest(self.now, self._core, self._pending, timers, past, len(self._filed))
 
     # ---- inputs ----------------------------------------------------------------------------------
 
     def start(self) -> None:
-        """Up, from its disk. Whoever filed something files it again."""
-        self._pending = Mempool(self._me, self._consortium.notary)
+        """Start from the disk. Clients submit their entries again."""
+        self._pending = Mempool(self._me, self._consortium.signatures)
         for batch, _ in self.ledger.made:
             self._pending.settle(batch)
         for entry in self._filed:
@@ -120,8 +120,8 @@ class BareOffice:
             roster=Roster(members),
             pending=self._pending,
             history=self.ledger,
-            signer=self._consortium.notary.signer(self._me),
-            verifier=self._consortium.notary,
+            signer=self._consortium.signatures.signer(self._me),
+            verifier=self._consortium.signatures,
             dice=LowestDraw(),
             recovered=tuple(self.records),
         )
@@ -129,24 +129,24 @@ class BareOffice:
         self._carry_out(self._core.start(self.now))
 
     def crash(self) -> None:
-        """Memory is gone."""
+        """Lose everything but the disk."""
         self._core = None
         self.timers.clear()
 
     def file(self, entry: SignedTransaction) -> None:
-        """An entry reaches its waiting list."""
+        """Add an entry to the mempool."""
         self._filed.append(entry)
         if self._core is not None:
             self._pending.admit(self.now, entry)
             self._carry_out(self._core.request(self.now))
 
-    def hear(self, sender: OfficeId, message: Message) -> None:
-        """A message arrives; at an office that is down, in vain."""
+    def receive(self, sender: OfficeId, message: Message) -> None:
+        """Deliver a message; an office that is down drops it."""
         if self._core is not None:
             self._carry_out(self._core.receive(self.now, sender, message))
 
-    def ring(self) -> None:
-        """Time passes until its next timer is over."""
+    def fire_timer(self) -> None:
+        """Advance the clock to the next timer, and fire it."""
         due, name = min((due, name) for name, due in self.timers.items())
         del self.timers[name]
         self.now = max(self.now, due)

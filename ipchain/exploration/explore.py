@@ -1,8 +1,8 @@
 """Explore one protocol: a few offices, two entries, and every order of events with few surprises.
 
-The settings are those of the protocol, except that blocks do not wait for company: less waiting, more worlds.
+The protocol has its default settings, except that blocks do not wait for further entries: that saves timer steps.
 
-Not here: drawn faults in long runs of whole offices (`ipchain.experiment`).
+Not here: random faults in long runs of whole offices (`ipchain.experiment`).
 """
 
 from collections.abc import Callable
@@ -24,26 +24,26 @@ MOST_OFFICES: Final = 7
 RULES: Final = (one_ledger, one_leader)
 
 _ONE_LEADER_AT_A_TIME: Final = frozenset(("raft", "pbft", "hotstuff", "hub"))
-"""Models in which a round belongs to one leader. Under the others everybody knows whose turn it is."""
+"""Models in which a round has one elected leader. The others take turns in a fixed order."""
 
 
 @dataclass(frozen=True, slots=True)
 class Exploration:
-    """A consortium to explore: one life table, which every search in it fills further."""
+    """A consortium to explore. All its searches share one table of transitions."""
 
     model: str
     offices: tuple[OfficeId, ...]
-    nature: NextSteps
+    next_steps: NextSteps
     search: Search
 
     def run(self, surprises: int, worlds: int, watch: Callable[[Progress], bool] = lambda _progress: True) -> Found:
-        """Visit all worlds with up to so many surprises, or the first `worlds` of them."""
+        """Visit all global states within this number of surprises, at most `worlds` of them."""
         return self.search.run(surprises, worlds, watch)
 
     @property
     def has_decided(self) -> bool:
-        """False while no office has decided anything in any world: then no rule was put to the test."""
-        return any(standing.ledger for standing in self.nature.lives.standings)
+        """False until an office decides in some state; until then no rule has been tested."""
+        return any(office_state.ledger for office_state in self.next_steps.transitions.office_states)
 
 
 def exploration(model: str, offices: int | None = None, allowed: Allowed | None = None) -> Exploration:
@@ -56,15 +56,15 @@ def exploration(model: str, offices: int | None = None, allowed: Allowed | None 
         raise UsageError(f"{model} is explored with {described.smallest} to {MOST_OFFICES} offices, not {offices}")
     count = max(3, described.smallest) if offices is None else offices
     codes = tuple(OfficeId(f"A{chr(ord('A') + number)}") for number in range(count))
-    notary = IdealSignatures("exploration")
-    consortium = Consortium(codes, core_factory(described.settings(block_interval_us=0)), notary)
+    signatures = IdealSignatures("exploration")
+    consortium = Consortium(codes, core_factory(described.settings(block_interval_us=0)), signatures)
     scope = allowed or Allowed()
-    entries = tuple(_entry(codes[0], number, notary) for number in range(1, scope.entries + 1))
-    nature = NextSteps(Transitions(consortium, entries), count, scope)
+    entries = tuple(_entry(codes[0], number, signatures) for number in range(1, scope.entries + 1))
+    next_steps = NextSteps(Transitions(consortium, entries), count, scope)
     rules = RULES if model in _ONE_LEADER_AT_A_TIME else (one_ledger,)
-    return Exploration(model, codes, nature, Search(nature, rules))
+    return Exploration(model, codes, next_steps, Search(next_steps, rules))
 
 
-def _entry(office: OfficeId, number: int, notary: IdealSignatures) -> SignedTransaction:
+def _entry(office: OfficeId, number: int, signatures: IdealSignatures) -> SignedTransaction:
     content = Transaction(office, number, 1, f"entry-{number}", "note", b"")
-    return sign(content, notary.signer(office))
+    return sign(content, signatures.signer(office))

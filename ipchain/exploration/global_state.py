@@ -1,9 +1,9 @@
-"""A world: how all offices stand and what is under way; what may happen next in it, and what is the usual thing.
+"""A global state: the state of every office and the messages in flight, with the steps that can follow.
 
-Left to itself, a world goes on in one way: the oldest letter arrives; when none can, who is down starts again, the next
-entry is filed, the timer that is over soonest rings, and last of all a cut line is mended. Anything else is a surprise.
+Each state has one default step, the first possible of these: deliver the oldest message, restart an office, submit the
+next entry, fire the earliest timer, heal the partition. Any other step is a deviation, called a *surprise*.
 
-Not here: what an input makes of an office (`lives`), and in which order worlds are visited (`search`).
+Not here: the effect of an input on an office (`transitions`), and the order of the search (`search`).
 """
 
 from collections.abc import Iterator
@@ -13,18 +13,18 @@ from typing import Final, NamedTuple
 from ipchain.exploration.transitions import CRASH, FILE, RING, START, Transition, Transitions
 
 LOST: Final = -1000
-"""A letter is lost."""
+"""A message is lost."""
 
 SPLIT: Final = -2000
-"""The lines between two groups are cut; what is under way waits. `letter` has a bit for each office on one side."""
+"""A partition begins; messages in flight wait. The step's message number has a bit for each office on one side."""
 
 MENDED: Final = -2001
-"""The lines are whole again."""
+"""The partition heals."""
 
 
 @dataclass(frozen=True, slots=True)
 class Allowed:
-    """How much may happen in one story. Heartbeats go on for ever, so a story ends after so many `rings` of timers."""
+    """The limits of one story. Heartbeats never end, so a story ends after `rings` timeouts."""
 
     crashes: int = 1
     losses: int = 1
@@ -34,13 +34,13 @@ class Allowed:
 
 
 class GlobalState(NamedTuple):
-    """`letters` are under way, each once, the oldest first. `split` has a bit for each office on one side of a cut.
+    """`messages` are the messages in flight, oldest first. `split` has a bit per office on one side of a partition.
 
-    `filed` counts the offices that an entry has reached, over all entries; the rest is what may still happen.
+    `filed` counts the submissions of an entry to an office. The other fields are the remaining allowances.
     """
 
-    standings: tuple[int, ...]
-    letters: tuple[int, ...]
+    office_states: tuple[int, ...]
+    messages: tuple[int, ...]
     split: int
     filed: int
     crashes: int
@@ -50,7 +50,7 @@ class GlobalState(NamedTuple):
 
 
 class Step(NamedTuple):
-    """One input of `lives` at one office, or a thing that happens to the lines (office -1, but for a lost letter)."""
+    """One input at one office, or a network event (office -1, except for a lost message)."""
 
     office: int
     given: int
@@ -58,15 +58,15 @@ class Step(NamedTuple):
 
 
 class NextSteps:
-    """What can happen in the worlds of one consortium."""
+    """The next-state relation of one consortium."""
 
-    def __init__(self, lives: Transitions, offices: int, allowed: Allowed) -> None:
-        self.lives = lives
+    def __init__(self, transitions: Transitions, offices: int, allowed: Allowed) -> None:
+        self.transitions = transitions
         self._offices = offices
         self._filings = allowed.entries * offices
         self._first = GlobalState(
-            standings=tuple(lives.newborn(office) for office in range(offices)),
-            letters=(),
+            office_states=tuple(transitions.initial_state(office) for office in range(offices)),
+            messages=(),
             split=0,
             filed=0,
             crashes=allowed.crashes,
@@ -77,40 +77,40 @@ class NextSteps:
 
     @property
     def first(self) -> GlobalState:
-        """Before anybody is up."""
+        """The initial state: all offices are down."""
         return self._first
 
     def usual(self, world: GlobalState) -> Step | None:
-        """What happens when nothing surprises; None when the world has come to rest."""
-        for letter in world.letters:
+        """The default step; None in a final state."""
+        for letter in world.messages:
             if self._passes(world, letter):
                 return self._arrival(letter)
-        standings = [self.lives.standings[one] for one in world.standings]
-        for office, standing in enumerate(standings):
-            if not standing.is_up:
+        office_states = [self.transitions.office_states[one] for one in world.office_states]
+        for office, office_state in enumerate(office_states):
+            if not office_state.is_up:
                 return Step(office, START)
         if world.filed < self._filings:
             return self._filing(world)
-        waiting = [(one.rings_in_us, office) for office, one in enumerate(standings) if one.rings_in_us is not None]
+        waiting = [(one.timer_in_us, office) for office, one in enumerate(office_states) if one.timer_in_us is not None]
         if waiting and world.rings:
             return Step(min(waiting)[1], RING)
         return Step(-1, MENDED) if world.split else None
 
     def possible(self, world: GlobalState) -> Iterator[Step]:
-        """Everything that can happen, the usual thing among it."""
-        for letter in world.letters:
+        """All possible steps, the default one included."""
+        for letter in world.messages:
             if self._passes(world, letter):
                 yield self._arrival(letter)
                 if world.losses:
-                    yield Step(self.lives.letters[letter].receiver, LOST, letter)
+                    yield Step(self.transitions.messages[letter].receiver, LOST, letter)
         if world.filed < self._filings:
             yield self._filing(world)
-        for office, number in enumerate(world.standings):
-            standing = self.lives.standings[number]
-            if not standing.is_up:
+        for office, number in enumerate(world.office_states):
+            office_state = self.transitions.office_states[number]
+            if not office_state.is_up:
                 yield Step(office, START)
                 continue
-            if world.rings and standing.rings_in_us is not None:
+            if world.rings and office_state.timer_in_us is not None:
                 yield Step(office, RING)
             if world.crashes:
                 yield Step(office, CRASH)
@@ -121,38 +121,38 @@ class NextSteps:
                 yield Step(-1, SPLIT, group)
 
     def after(self, world: GlobalState, step: Step) -> tuple[GlobalState, Transition | None]:
-        """The world after this step, and what an office did in it; None when none was asked."""
+        """The next state, and the transition of the office that took the step; None for a network event."""
         office, given, letter = step
         if given == SPLIT:
             return world._replace(split=letter, splits=world.splits - 1), None
         if given == MENDED:
             return world._replace(split=0), None
-        standings, letters, split, filed, crashes, losses, splits, rings = world
+        office_states, messages, split, filed, crashes, losses, splits, rings = world
         if letter >= 0:
-            letters = tuple(one for one in letters if one != letter)
+            messages = tuple(one for one in messages if one != letter)
         if given == LOST:
-            return GlobalState(standings, letters, split, filed, crashes, losses - 1, splits, rings), None
-        turn = self.lives.turn(standings[office], given)
-        if turn.standing != standings[office]:
-            standings = (*standings[:office], turn.standing, *standings[office + 1 :])
-        if turn.letters:
-            letters = tuple(sorted({*letters, *turn.letters}))
+            return GlobalState(office_states, messages, split, filed, crashes, losses - 1, splits, rings), None
+        transition = self.transitions.transition(office_states[office], given)
+        if transition.office_state != office_states[office]:
+            office_states = (*office_states[:office], transition.office_state, *office_states[office + 1 :])
+        if transition.messages:
+            messages = tuple(sorted({*messages, *transition.messages}))
         if given == CRASH:
             crashes -= 1
         elif given == RING:
             rings -= 1
         elif given <= FILE:
             filed += 1
-        return GlobalState(standings, letters, split, filed, crashes, losses, splits, rings), turn
+        return GlobalState(office_states, messages, split, filed, crashes, losses, splits, rings), transition
 
     def _passes(self, world: GlobalState, letter: int) -> bool:
         if not world.split:
             return True
-        letter_ = self.lives.letters[letter]
+        letter_ = self.transitions.messages[letter]
         return not (world.split >> letter_.sender ^ world.split >> letter_.receiver) & 1
 
     def _arrival(self, letter: int) -> Step:
-        return Step(self.lives.letters[letter].receiver, letter, letter)
+        return Step(self.transitions.messages[letter].receiver, letter, letter)
 
     def _filing(self, world: GlobalState) -> Step:
         """Every entry reaches one office after the other."""

@@ -1,12 +1,12 @@
-"""Every order of events, the least surprising first.
+"""Search all orders of events, fewest surprises first, and check the safety rules in each state.
 
-The search visits all worlds that need no surprise (`world`), then all with one, with two, and so on. So the first
-mistake it finds needs the fewest surprises; and it reaches long stories, which a search by the number of steps never
-sees. Worlds with equal offices and equal letters under way are one world, however they came about.
+The search visits all states that need no surprise (`global_state`), then those with one, with two, and so on. The first
+violation therefore needs the fewest surprises, and the search reaches long stories that a breadth-first search never
+sees. States with equal offices and equal messages in flight are visited once.
 
 Source: delay-bounded scheduling (Emmi, Qadeer, Rakamaric, POPL 2011).
 
-Not here: what is told of a story (`telling`).
+Not here: printing a story (`diagram`).
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -15,31 +15,28 @@ from dataclasses import dataclass
 from ipchain.exploration.global_state import GlobalState, NextSteps, Step
 from ipchain.exploration.transitions import Transition, Transitions
 
-# What must never be, in any order of events: two ledgers, two leaders, a decision that too few hold.
-#
-# Asked only when something was decided or somebody began to lead; an office that contradicts itself is found where it
-# votes (`small_office`).
+# The safety rules run only after a decision or a new leader. `bare_office` detects conflicting votes.
 
 
 Rule = Callable[[Transitions, tuple[int, ...], int], str]
-"""How all offices stand, and which of them changed. Says what is broken, the name of the rule first; or nothing."""
+"""Takes the states of all offices and the one that changed. Returns the violation, rule name first, if any."""
 
 
-def one_ledger(lives: Transitions, standings: tuple[int, ...], changed: int) -> str:
-    """Of two ledgers, one is the beginning of the other."""
-    mine = lives.standings[standings[changed]].ledger
-    for other, number in enumerate(standings):
-        theirs = lives.standings[number].ledger
+def one_ledger(transitions: Transitions, office_states: tuple[int, ...], changed: int) -> str:
+    """Of any two ledgers, one is a prefix of the other."""
+    mine = transitions.office_states[office_states[changed]].ledger
+    for other, number in enumerate(office_states):
+        theirs = transitions.office_states[number].ledger
         if any(one != two for one, two in zip(mine, theirs, strict=False)):
             return f"same-ledger: the ledgers of offices {changed} and {other} part"
     return ""
 
 
-def one_leader(lives: Transitions, standings: tuple[int, ...], changed: int) -> str:
+def one_leader(transitions: Transitions, office_states: tuple[int, ...], changed: int) -> str:
     """No round has two leaders, ever."""
-    mine = lives.standings[standings[changed]].led
-    for other, number in enumerate(standings):
-        shared = mine & lives.standings[number].led if other != changed else frozenset()
+    mine = transitions.office_states[office_states[changed]].led
+    for other, number in enumerate(office_states):
+        shared = mine & transitions.office_states[number].led if other != changed else frozenset()
         if shared:
             return f"one-leader: offices {changed} and {other} both led round {min(shared)}"
     return ""
@@ -47,7 +44,7 @@ def one_leader(lives: Transitions, standings: tuple[int, ...], changed: int) -> 
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """How far a search is: worlds seen, the surprises of the newest, and the steps of the longest story."""
+    """The number of states seen, the surprises of the newest, and the steps of the longest story."""
 
     worlds: int
     surprises: int
@@ -56,9 +53,9 @@ class Progress:
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """What a search came to. `story` leads to the first broken rule; both are empty when none broke.
+    """The result of a search. `story` leads to the first violation; both are empty if there is none.
 
-    `whole` is True when there is no world left with as many surprises as were allowed.
+    `whole` is True when all states within the allowed surprises were visited.
     """
 
     progress: Progress
@@ -76,10 +73,10 @@ class NoLongerApplies(Exception):
 
 
 class Search:
-    """One search through the worlds of `nature`. `watch` is told its progress, and ends it by returning False."""
+    """One search. `watch` gets its progress, and ends it by returning False."""
 
-    def __init__(self, nature: NextSteps, rules: Sequence[Rule]) -> None:
-        self._nature = nature
+    def __init__(self, next_steps: NextSteps, rules: Sequence[Rule]) -> None:
+        self._next_steps = next_steps
         self._rules = rules
         self._seen: dict[GlobalState, int] = {}
         self._came_from: list[int] = []
@@ -88,9 +85,9 @@ class Search:
         self._longest = 0
 
     def run(self, surprises: int, worlds: int, watch: Callable[[Progress], bool]) -> Found:
-        """Visit all worlds with up to so many surprises, or the first `worlds` of them."""
+        """Visit all states within this number of surprises, at most `worlds` of them."""
         newest: list[GlobalState] = []
-        broken = self._follow(self._nature.first, -1, None, newest)
+        broken = self._follow(self._next_steps.first, -1, None, newest)
         for level in range(1, surprises + 1):
             if broken:
                 return self._found(level - 1, broken)
@@ -104,20 +101,20 @@ class Search:
             newest = following
         return self._found(surprises, broken, whole=not broken)
 
-    def relive(self, story: Sequence[Step]) -> str:
-        """What a story breaks; nothing when it breaks nothing. Raises NoLongerApplies."""
-        world = self._nature.first
+    def replay(self, story: Sequence[Step]) -> str:
+        """Replay a story and return its violation, or an empty text. Raises NoLongerApplies."""
+        world = self._next_steps.first
         for at, step in enumerate(story):
-            if step not in self._nature.possible(world):
+            if step not in self._next_steps.possible(world):
                 raise NoLongerApplies(at)
-            world, turn = self._nature.after(world, step)
-            broken = self._broken(world, step, turn)
+            world, transition = self._next_steps.after(world, step)
+            broken = self._broken(world, step, transition)
             if broken:
                 return broken
         return ""
 
     def shortened(self, story: Sequence[Step], broken: str) -> tuple[Step, ...]:
-        """A story that breaks the same rule and cannot do without any one of its steps."""
+        """A story that violates the same rule and from which no single step can be removed."""
         rule = broken.partition(":")[0]
         kept = list(story)
         shorter = True
@@ -126,7 +123,7 @@ class Search:
             for place in reversed(range(len(kept))):
                 without = kept[:place] + kept[place + 1 :]
                 try:
-                    same = self.relive(without).partition(":")[0] == rule
+                    same = self.replay(without).partition(":")[0] == rule
                 except NoLongerApplies:
                     continue
                 if same:
@@ -136,40 +133,40 @@ class Search:
     # ---- one world -------------------------------------------------------------------------------
 
     def _surprise(self, world: GlobalState, following: list[GlobalState]) -> str:
-        """Whatever can happen here beside the usual thing."""
-        nature, came_from = self._nature, self._seen[world]
-        usual = nature.usual(world)
-        for step in nature.possible(world):
+        """Follow every step from this state except the default one."""
+        next_steps, came_from = self._next_steps, self._seen[world]
+        usual = next_steps.usual(world)
+        for step in next_steps.possible(world):
             if step == usual:
                 continue
-            after, turn = nature.after(world, step)
-            if turn is None or not turn.news:
+            after, transition = next_steps.after(world, step)
+            if transition is None or not transition.news:
                 if after in self._seen:
                     continue
                 broken = ""
             else:
-                broken = self._broken(after, step, turn)
+                broken = self._broken(after, step, transition)
             broken = self._note(after, came_from, step, broken) or self._follow(after, came_from, step, following)
             if broken:
                 return broken
         return ""
 
     def _follow(self, world: GlobalState, came_from: int, by: Step | None, following: list[GlobalState]) -> str:
-        """This world, and those that follow from it without a surprise, as far as they are new."""
+        """Visit this state and its default successors, until one is already known."""
         while world not in self._seen:
             came_from = self._keep(world, came_from, by)
             following.append(world)
-            by = self._nature.usual(world)
+            by = self._next_steps.usual(world)
             if by is None:
                 return ""
-            world, turn = self._nature.after(world, by)
-            broken = self._note(world, came_from, by, self._broken(world, by, turn))
+            world, transition = self._next_steps.after(world, by)
+            broken = self._note(world, came_from, by, self._broken(world, by, transition))
             if broken:
                 return broken
         return ""
 
     def _note(self, world: GlobalState, came_from: int, by: Step, broken: str) -> str:
-        """Keep the world in which something is broken, though it may have been seen: the story ends here."""
+        """Keep the violating state, even if it was seen before: the story ends here."""
         if broken:
             self._keep(world, came_from, by)
         return broken
@@ -183,12 +180,12 @@ class Search:
         self._longest = max(self._longest, self._steps[-1])
         return number
 
-    def _broken(self, world: GlobalState, step: Step, turn: Transition | None) -> str:
-        if turn is None or not turn.news:
+    def _broken(self, world: GlobalState, step: Step, transition: Transition | None) -> str:
+        if transition is None or not transition.news:
             return ""
-        if turn.broken:
-            return turn.broken
-        told = (rule(self._nature.lives, world.standings, step.office) for rule in self._rules)
+        if transition.broken:
+            return transition.broken
+        told = (rule(self._next_steps.transitions, world.office_states, step.office) for rule in self._rules)
         return next((one for one in told if one), "")
 
     # ---- the end ---------------------------------------------------------------------------------
@@ -198,7 +195,7 @@ class Search:
         if not broken:
             return Found(progress, whole)
         story = self.shortened(tuple(self._last_story())[::-1], broken)
-        return Found(progress, whole, self.relive(story), story)
+        return Found(progress, whole, self.replay(story), story)
 
     def _last_story(self) -> Iterator[Step]:
         number = len(self._came_from) - 1

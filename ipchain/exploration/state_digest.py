@@ -1,13 +1,11 @@
-"""When two offices stand alike: a digest of everything that decides how an office will answer from now on.
+"""A digest of all state that decides the future behaviour of an office.
 
-The digest is taken over the objects themselves, whatever protocol they belong to, so that no protocol has to say what
-its state is, and none can forget a part. What cannot change the answers is left out: keys, the dice. Moments count as
-how long ago they are, because an office cannot tell one day from the next.
+The digest traverses the objects themselves, so no protocol has to declare its state, and none can forget a part. Keys
+and random streams are left out. Times count relative to now, because no protocol depends on absolute time.
 
-It is asked for every answer that is not known yet, so it is one loop over what is left to look at, and the encoder
-does the rest.
+It runs for every new transition, so it is one loop over a stack, and the encoder does the rest.
 
-Not here: which offices are compared (`lives`).
+Not here: which offices are compared (`transitions`).
 """
 
 from collections import deque
@@ -28,14 +26,14 @@ from ipchain.identity.keys import IdealSignatures, IdealSigner
 from ipchain.names import SECOND, Micros
 from ipchain.random_streams import RandomStream
 
-DAWN: Final[Micros] = 10**15
-"""When exploring begins. No other number in an office is as large, so a larger one is a moment."""
+START_US: Final[Micros] = 10**15
+"""The start time. No other number in an office is as large, so a larger number is a time."""
 
 LONG_AGO_US: Final[Micros] = 600 * SECOND
-"""Beyond this, one moment is as long ago as another: no timer of any protocol waits so long."""
+"""All times older than this count as equal: no timer of any protocol is as long."""
 
 Inside = Callable[[Any], tuple[Any, ...]]
-"""What a thing consists of, in an order of its own."""
+"""Lists the parts of an object in a fixed order."""
 
 _PLAIN: Final = frozenset((str, bytes, bool, type(None)))
 _CANNOT_CHANGE: Final = frozenset((tuple, frozenset, Fraction))
@@ -43,7 +41,7 @@ _SAYS_NOTHING: Final = (RandomStream, IdealSignatures, IdealSigner, FunctionType
 
 
 def state_digest(now: Micros, *parts: Any) -> bytes:
-    """16 bytes that are equal for parts that stand alike at their own moments `now`."""
+    """16 bytes that are equal for equivalent states, each relative to its own `now`."""
     words: list[Any] = []
     seen: dict[int, int] = {}
     left = list(parts)
@@ -51,7 +49,7 @@ def state_digest(now: Micros, *parts: Any) -> bytes:
         thing = left.pop()
         kind = type(thing)
         if kind is int:
-            words.append(thing if thing < DAWN else ("ago", min(LONG_AGO_US, now - thing)))
+            words.append(thing if thing < START_US else ("ago", min(LONG_AGO_US, now - thing)))
             continue
         if kind in _PLAIN:
             words.append(thing)
@@ -67,7 +65,7 @@ def state_digest(now: Micros, *parts: Any) -> bytes:
         if inside is _nothing:
             continue
         if kind not in _CANNOT_CHANGE:
-            # Whether two places hold one thing or two equal ones decides what a change of it does.
+            # One object in two places behaves differently from two equal objects when it is changed.
             place = seen.get(id(thing))
             if place is not None:
                 words.append(("again", place))
@@ -80,7 +78,7 @@ def state_digest(now: Micros, *parts: Any) -> bytes:
 
 
 _INSIDE: Final[dict[type, Inside | None]] = {}
-"""By type, as far as met; None for what the encoder takes as it is."""
+"""A cache by type; None for types that the encoder handles itself."""
 
 
 def _learnt(kind: type) -> Inside | None:
@@ -107,12 +105,12 @@ def _inside(kind: type) -> Inside | None:
 
 
 def _nothing(_thing: Any) -> tuple[Any, ...]:
-    """Of what cannot change the answers."""
+    """No parts, for objects that do not affect behaviour."""
     return ()
 
 
 def _fields(kind: type) -> Inside:
-    """Whatever its instances hold; None for a field that was never set."""
+    """Lists the attributes of an instance; None for one that was never set."""
     slots = [name for one in kind.__mro__ for name in getattr(one, "__slots__", ())]
     names = tuple(sorted(name for name in slots if not name.startswith("__")))
     all_of = attrgetter(*names) if len(names) > 1 else None

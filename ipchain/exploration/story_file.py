@@ -1,7 +1,7 @@
-"""A story as a file: what happened step by step, so that later code can be asked whether it still breaks.
+"""Save a story to a file, and replay it on later code.
 
-A letter is named by who sent what kind of message to whom and by the digest of its bytes. When the code has changed so
-that nobody says it any more, the story no longer applies, and says from which step on.
+A message is identified by sender, receiver, type and digest. If the code does not send it any more, the replay stops
+and names the step.
 """
 
 from hashlib import sha256
@@ -28,7 +28,7 @@ class SavedStep(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 class SavedStory(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """A story with everything that decides what it can be: the model, how many offices, and what was allowed."""
+    """A story with its model, number of offices and limits."""
 
     model: str
     offices: int
@@ -38,39 +38,39 @@ class SavedStory(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 ARRIVES: Final = 0
-"""What a tape says in place of the number of a letter, which differs from search to search."""
+"""Saved in place of a message's number, which differs from search to search."""
 
 
 def save(path: Path, explored: Exploration, allowed: Allowed, breaks: str, story: tuple[Step, ...]) -> None:
     """Write a story that was found in this exploration."""
     steps = tuple(_told(explored, step) for step in story)
-    tape = SavedStory(explored.model, len(explored.offices), allowed, breaks, steps)
-    path.write_bytes(msgspec.json.format(msgspec.json.encode(tape), indent=1) + b"\n")
+    saved = SavedStory(explored.model, len(explored.offices), allowed, breaks, steps)
+    path.write_bytes(msgspec.json.format(msgspec.json.encode(saved), indent=1) + b"\n")
 
 
-def relive(path: Path) -> tuple[Exploration, tuple[Step, ...], str]:
-    """The story of a file, lived again by the code of today, and what it breaks now; nothing when it breaks nothing.
+def replay(path: Path) -> tuple[Exploration, tuple[Step, ...], str]:
+    """Replay a saved story, and return it with its violation; the violation is empty if there is none.
 
-    Raises UsageError for a file that is no tape, NoLongerApplies when a step cannot happen any more.
+    Raises UsageError for a file that is no saved story, NoLongerApplies when a step is not possible any more.
     """
     try:
-        tape = msgspec.json.decode(path.read_bytes(), type=SavedStory)
-        explored = exploration(tape.model, tape.offices, tape.allowed)
+        saved = msgspec.json.decode(path.read_bytes(), type=SavedStory)
+        explored = exploration(saved.model, saved.offices, saved.allowed)
     except (msgspec.DecodeError, KeyError, UnicodeDecodeError) as error:
         raise UsageError(f"{path} is no story that 'ipchain explore --save' wrote: {error}") from error
-    if not tape.steps:
+    if not saved.steps:
         raise UsageError(f"{path} has no steps: a story in which nothing happens shows nothing")
-    nature = explored.nature
-    world, story = nature.first, []
-    for at, told in enumerate(tape.steps):
-        step = next((one for one in nature.possible(world) if _told(explored, one) == told), None)
+    next_steps = explored.next_steps
+    world, story = next_steps.first, []
+    for at, told in enumerate(saved.steps):
+        step = next((one for one in next_steps.possible(world) if _told(explored, one) == told), None)
         if step is None:
             raise NoLongerApplies(at)
         story.append(step)
-        world, turn = nature.after(world, step)
-        if turn is not None and turn.broken:
+        world, transition = next_steps.after(world, step)
+        if transition is not None and transition.broken:
             break
-    return explored, tuple(story), explored.search.relive(story)
+    return explored, tuple(story), explored.search.replay(story)
 
 
 def _told(explored: Exploration, step: Step) -> SavedStep:
@@ -78,7 +78,7 @@ def _told(explored: Exploration, step: Step) -> SavedStep:
         return SavedStep(step.office, SPLIT, group=step.letter)
     if step.letter < 0:
         return SavedStep(step.office, step.given)
-    letter = _name(explored.nature.lives.letters[step.letter])
+    letter = _name(explored.next_steps.transitions.messages[step.letter])
     return SavedStep(step.office, LOST if step.given == LOST else ARRIVES, letter)
 
 

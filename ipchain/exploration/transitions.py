@@ -1,10 +1,10 @@
-"""Every way in which an office was seen to stand, and what each input makes of it: worked out once, looked up after.
+"""A cache of office states and of the transitions between them.
 
-Offices meet the same situations in millions of orders. So a world is a row of small numbers, and a step of it costs a
-look into a table; the real office is asked only where the table has a gap. It is brought there by living its life once
-more from the start, since a protocol cannot be copied but always answers alike.
+Offices reach the same states in millions of orders. A global state is therefore a tuple of small numbers, and a step is
+a table look-up. On a miss the real office runs: its inputs are replayed from the start, because a core cannot be copied
+but is deterministic.
 
-Not here: the orders in which things happen (`search`).
+Not here: the order of steps (`search`).
 """
 
 from collections.abc import Hashable
@@ -23,7 +23,7 @@ START: Final = -1
 CRASH: Final = -2
 RING: Final = -3
 FILE: Final = -4
-"""Inputs. What is not negative is the number of a message that arrives. The first filing is FILE, the next FILE - 1."""
+"""Inputs. A number >= 0 delivers that message. The first filing is FILE, the next FILE - 1."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,56 +37,56 @@ class MessageInFlight:
 
 @dataclass(slots=True)
 class OfficeState:
-    """One way in which an office can stand. `came_from` and `by` say how it was first reached."""
+    """One state of an office. `came_from` and `by` are the state and the input that first led to it."""
 
     office: int
     came_from: int
     by: int
     is_up: bool
-    rings_in_us: Micros | None
+    timer_in_us: Micros | None
     """None when no timer runs."""
     ledger: tuple[Digest, ...]
     led: frozenset[int]
     alive: BareOffice | None
-    """The office itself, until it is asked to go on."""
+    """The office object in this state, until it gets another input."""
 
 
 @dataclass(frozen=True, slots=True)
 class Transition:
-    """What one input made of an office. `news`: there is something to judge; `broken` says what it broke by itself."""
+    """The result of one input. `news`: the safety rules must run. `broken`: a violation within the office."""
 
-    standing: int
-    letters: tuple[int, ...]
+    office_state: int
+    messages: tuple[int, ...]
     news: bool
     broken: str = ""
 
 
 class Transitions:
-    """The table. Standings, letters and turns are numbered in the order in which they were first seen."""
+    """The cache. States, messages and transitions are numbered in the order of discovery."""
 
     def __init__(self, consortium: Consortium, entries: tuple[SignedTransaction, ...]) -> None:
         self._consortium = consortium
         self._entries = entries
-        self.standings: list[OfficeState] = []
-        self.letters: list[MessageInFlight] = []
+        self.office_states: list[OfficeState] = []
+        self.messages: list[MessageInFlight] = []
         self._number_of: dict[Hashable, int] = {}
         self._letter_of: dict[Hashable, int] = {}
-        self._turns: dict[tuple[int, int], Transition] = {}
+        self._cache: dict[tuple[int, int], Transition] = {}
 
-    def newborn(self, office: int) -> int:
-        """An office that was never up."""
+    def initial_state(self, office: int) -> int:
+        """The state of an office that has never started."""
         return self._number(office, BareOffice(self._consortium, self._consortium.offices[office]), -1, START)
 
-    def turn(self, standing: int, given: int) -> Transition:
-        """What this input makes of an office that stands so."""
-        known = self._turns.get((standing, given))
+    def transition(self, office_state: int, given: int) -> Transition:
+        """The transition for this input in this state."""
+        known = self._cache.get((office_state, given))
         if known is None:
-            known = self._turns[standing, given] = self._live(standing, given)
+            known = self._cache[office_state, given] = self._live(office_state, given)
         return known
 
-    def relive(self, standing: int, given: int) -> tuple[BareOffice, str]:
-        """The office after this input, with what it said and saw, and what broke."""
-        office = self._bring_back(standing)
+    def replay(self, office_state: int, given: int) -> tuple[BareOffice, str]:
+        """Replay the office up to this state, apply the input, and return the office and its violation."""
+        office = self._bring_back(office_state)
         office.said.clear()
         office.seen.clear()
         try:
@@ -95,30 +95,30 @@ class Transitions:
             return office, str(broken)
         return office, ""
 
-    def _live(self, standing: int, given: int) -> Transition:
-        before = self.standings[standing]
-        office, broken = self.relive(standing, given)
+    def _live(self, office_state: int, given: int) -> Transition:
+        before = self.office_states[office_state]
+        office, broken = self.replay(office_state, given)
         if broken:
-            return Transition(standing, (), news=True, broken=broken)
-        after = self._number(before.office, office, standing, given)
-        stands = self.standings[after]
-        letters = tuple(self._post(before.office, to, message) for to, message in office.said)
-        return Transition(after, letters, news=stands.ledger != before.ledger or stands.led != before.led)
+            return Transition(office_state, (), news=True, broken=broken)
+        after = self._number(before.office, office, office_state, given)
+        stands = self.office_states[after]
+        messages = tuple(self._post(before.office, to, message) for to, message in office.said)
+        return Transition(after, messages, news=stands.ledger != before.ledger or stands.led != before.led)
 
     def _number(self, place: int, office: BareOffice, came_from: int, by: int) -> int:
-        name = (place, office.likeness())
+        name = (place, office.digest())
         known = self._number_of.get(name)
         if known is not None:
             return known
-        self._number_of[name] = number = len(self.standings)
+        self._number_of[name] = number = len(self.office_states)
         rings = min(office.timers.values(), default=None)
-        self.standings.append(
+        self.office_states.append(
             OfficeState(
                 office=place,
                 came_from=came_from,
                 by=by,
                 is_up=office.is_up,
-                rings_in_us=None if rings is None else max(0, rings - office.now),
+                timer_in_us=None if rings is None else max(0, rings - office.now),
                 ledger=tuple(batch.digest for batch, _ in office.ledger.made),
                 led=frozenset(office.led),
                 alive=office,
@@ -131,37 +131,37 @@ class Transitions:
         name = (sender, receiver, type(message), encode(message))
         known = self._letter_of.get(name)
         if known is None:
-            known = self._letter_of[name] = len(self.letters)
-            self.letters.append(MessageInFlight(sender, receiver, message))
+            known = self._letter_of[name] = len(self.messages)
+            self.messages.append(MessageInFlight(sender, receiver, message))
         return known
 
     def _bring_back(self, number: int) -> BareOffice:
-        standing = self.standings[number]
-        if standing.alive is not None:
-            office, standing.alive = standing.alive, None
+        office_state = self.office_states[number]
+        if office_state.alive is not None:
+            office, office_state.alive = office_state.alive, None
             return office
         inputs = []
-        while standing.came_from >= 0:
-            inputs.append(standing.by)
-            standing = self.standings[standing.came_from]
-        office = BareOffice(self._consortium, self._consortium.offices[standing.office])
+        while office_state.came_from >= 0:
+            inputs.append(office_state.by)
+            office_state = self.office_states[office_state.came_from]
+        office = BareOffice(self._consortium, self._consortium.offices[office_state.office])
         for given in reversed(inputs):
             self._give(office, given)
         return office
 
     def _give(self, office: BareOffice, given: int) -> None:
         if given >= 0:
-            letter = self.letters[given]
-            office.hear(self._consortium.offices[letter.sender], letter.message)
+            letter = self.messages[given]
+            office.receive(self._consortium.offices[letter.sender], letter.message)
         elif given == START:
             office.start()
         elif given == CRASH:
             office.crash()
         elif given == RING:
-            office.ring()
+            office.fire_timer()
         else:
             office.file(self._entries[FILE - given])
 
-    def events(self, standing: int, given: int) -> tuple[Event, ...]:
-        """What this input shows of an office that stands so."""
-        return tuple(self.relive(standing, given)[0].seen)
+    def events(self, office_state: int, given: int) -> tuple[Event, ...]:
+        """The events that this input causes in this state."""
+        return tuple(self.replay(office_state, given)[0].seen)

@@ -1,10 +1,10 @@
-"""What an adopted motion makes of the constitution: a new one, valid when born, or a typed error that says why not.
+"""Apply an adopted motion to the constitution. The result is a valid constitution or a typed error.
 
-An observer that is admitted becomes a member, an expelled member an observer; who they are decides consensus too
-(`ipchain.office.epochs`). An office that takes no part at all is admitted on record only. Suspended and readmitted
-offices stay members with their votes: whether they may write is a matter of the ledger.
+An admitted observer becomes a member, an expelled member an observer, also in consensus (`ipchain.office.epochs`). An
+office that takes no part at all is admitted on record only. Suspended and readmitted offices stay members with their
+votes; the ledger decides whether they may write.
 
-Not here: the adoption (`record`), and the height from which the new constitution holds (`council`).
+Not here: the adoption (`voting_record`), and the height from which the new constitution holds (`council`).
 """
 
 from collections.abc import Callable
@@ -43,7 +43,7 @@ from ipchain.names import OfficeId
 def amended(constitution: Constitution, content: Content) -> Constitution:
     """The constitution with this change; the same one when the content does not concern it.
 
-    Raises a GovernanceError when the result could not be: a quota nobody reaches, votes for a stranger, ...
+    Raises a GovernanceError for an invalid result, such as an unreachable quota or votes for a non-member.
     """
     match content:
         case ChangeWeight():
@@ -102,7 +102,7 @@ def _expelled(constitution: Constitution, office: OfficeId) -> Constitution:
 
 
 def _with_weights(model: Model, change: Callable[[Weights], Weights]) -> Model:
-    """The model with this done to every list of votes that it has."""
+    """Apply the function to every list of weights in the model."""
     match model:
         case Weighted(weights):
             return Weighted(change(weights))

@@ -1,11 +1,10 @@
-"""Minimal coalitions, by size: those that decide, or block, and of which no member can be spared.
+"""Count the coalitions of a game: packed polynomials, enumeration, decomposition, and minimal coalitions by size.
 
-The smallest sizes are also `Power.fewest_to_decide` and `fewest_to_block`; here is how many there are of each size.
-With one threshold, coalitions are built from the heaviest member down: the last one that joins is the lightest,
-and a coalition is minimal when it was short of the threshold before (then without any other member too). With
-several thresholds over the same players, coalitions are enumerated, so at most 20 players may be concerned.
+A minimal coalition decides, or blocks, and needs every member for it. With one threshold, coalitions are built from the
+heaviest member down, and one is minimal if it was short of the threshold before its lightest member joined. With
+several thresholds over the same players, coalitions are enumerated, which limits them to 20 players.
 
-Not here: who is in them; with thousands of them a list of names tells nobody anything.
+Not here: lists of members, since there can be thousands of coalitions.
 """
 
 from collections.abc import Sequence
@@ -17,23 +16,21 @@ from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import Game
 from ipchain.names import OfficeId
 
-# Polynomials in the size of a coalition, each packed into one whole number.
-#
-# The coefficient of y^s counts coalitions of s players and lies in the bits from s * slot on. Adding packed numbers
-# adds all sizes at once, multiplying them multiplies the polynomials (Kronecker substitution), and dividing by a
-# packed factor is exact where the polynomial division is. A count is at most 2^n, so slots of n + 1 bits, rounded
-# up to whole bytes, never overflow.
-
-
 MOST_STEPS: Final = 2_000_000
-"""Cells of a table of packed numbers times the players that fill it: additions of long numbers."""
+"""The limit on additions of packed numbers: table cells times players."""
 
 MOST_BYTES: Final = 64_000_000
-"""Of all packed numbers of a table when it is full."""
+"""The limit on the size of a full table."""
 
 
 class Packing:
-    """Packed polynomials for games of n players (n >= 1). All coefficients are >= 0 and at most 2^n."""
+    """Polynomials in the size of a coalition, each packed into one integer, for games of n >= 1 players.
+
+    The coefficient of y^s counts coalitions of s players and lies in the bits from s * slot on. Adding packed numbers
+    adds all sizes at once, multiplying them multiplies the polynomials (Kronecker substitution), and division is exact
+    where the polynomial division is. A count is at most 2^n, so slots of n + 1 bits, rounded up to whole bytes, never
+    overflow.
+    """
 
     __slots__ = ("_slot_bytes", "players", "slot_bits")
 
@@ -79,12 +76,9 @@ class Packing:
         return tuple(int.from_bytes(raw[start : start + width], "little") for start in range(0, len(raw), width))
 
 
-# Every coalition looked at, for parts of a game with few players: sets of coalitions as bit maps.
-#
-# Coalition c, a number below 2^m, holds player j when bit j of c is set; a set of coalitions is a whole number whose
-# bit c tells whether c is in it. "Put player j in" is then a shift by 2^j, and a count is a count of bits.
-#
-# Not here: the polynomial count for many players (`swings`).
+# Enumeration, for few players. Coalition c, a number below 2^m, holds player j when bit j of c is set. A set of
+# coalitions is an integer whose bit c says whether c is in it. Adding player j is then a shift by 2^j, and counting
+# coalitions is counting bits.
 
 
 MOST_MEMBERS: Final = 20
@@ -155,15 +149,6 @@ def _by_size(coalitions: int, by_size: Sequence[int], packing: Packing) -> int:
     return packing.pack(tuple((coalitions & of_size).bit_count() for of_size in by_size))
 
 
-# A game taken apart: players it cannot do without, and groups of thresholds that share no player.
-#
-# Players that every winning coalition needs are put in, the thresholds shrink by their votes, and thresholds that
-# nothing is left of fall away. What remains falls into parts that concern different players, so that the
-# coalitions of the whole are pairs, triples, ... of coalitions of the parts.
-#
-# Not here: counting (`swings`, `coalitions`).
-
-
 @dataclass(frozen=True, slots=True)
 class Part:
     """Players, their votes under each threshold that concerns them (`votes[player][threshold]`), and what is needed.
@@ -186,7 +171,11 @@ class Parted:
 
 
 def parted(game: Game) -> Parted:
-    """The game taken apart. A coalition wins when it holds all vetoes and wins in every part."""
+    """Decompose the game. A coalition wins when it holds all veto players and wins in every part.
+
+    The thresholds shrink by the votes of the veto players, and are dropped when they reach 0. The rest splits into
+    parts that share no player, so the coalitions of the game are products of those of the parts.
+    """
     vetoes, rest, needed = _without_vetoes(game)
     parts = _parts(game, rest, needed)
     concerned = {player for part in parts for player in part.players}
@@ -194,7 +183,7 @@ def parted(game: Game) -> Parted:
 
 
 def _without_vetoes(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...], tuple[int, ...]]:
-    """Who is in every winning coalition, the other players, and what each threshold still needs of those."""
+    """The veto players, the other players, and the votes that each threshold still needs."""
     vetoes = tuple(player for player in game.players if not game.wins(set(game.players) - {player}))
     needed = tuple(
         threshold.needed - sum(weight for office, weight in threshold.weights if office in vetoes)

@@ -1,11 +1,11 @@
 """Constitutions as values: who decides, by which quota, for which kind of decision.
 
-Five models, and one rule per kind of decision with a default. A constitution is valid when born: every rule it
-holds can be met by its members, at every turn of a chair. What it says about one motion is an `Electorate`.
+There are five models, and one rule per kind of decision with a default. Construction checks that the members can meet
+every rule, under every chair. An `Electorate` is the constitution applied to one motion.
 
-Sources of the models: Hyperledger Fabric's MAJORITY and ALL policies, Besu's one validator one vote, weighted
-voting of the EEC treaty of 1957 (Article 148), double majority of the EU treaty (Article 16(4)), round-robin
-proof of authority for the chair.
+Sources of the models: Hyperledger Fabric's MAJORITY and ALL policies, Besu's one validator one vote, weighted voting of
+the EEC treaty of 1957 (Article 148), double majority of the EU treaty (Article 16(4)), round-robin proof of authority
+for the chair.
 
 Not here: ballots (`tally`), amendments (`amendment`), power (`power`).
 """
@@ -17,7 +17,7 @@ from types import MappingProxyType
 from typing import Final, Literal, assert_never
 
 from ipchain.governance.electorate import Chamber, Electorate, Rule, Weights, one_each
-from ipchain.governance.errors import NamedTwice, NobodyThere, NoSuchKind, NoTime, NotMembers
+from ipchain.governance.errors import NamedTwice, NoMembers, NoSuchKind, NoTime, NotMembers
 from ipchain.names import Micros, OfficeId
 
 DecisionKind = Literal[
@@ -56,7 +56,7 @@ class OneOfficeOneVote:
 
 @dataclass(frozen=True, slots=True)
 class Weighted:
-    """The members have the votes stated; who is not named has none."""
+    """The members have the stated votes; a member that is not named has none."""
 
     weights: Weights
 
@@ -84,8 +84,8 @@ class LeadOffice:
 class RotatingChair:
     """The offices take turns in deciding: `order[0]` first, each for `turn_us` microseconds of ledger time.
 
-    The chair of the moment a motion is proposed decides it. Turns go by time, not by motion, so that nobody can
-    reach a friendlier chair by proposing something in between.
+    The chair at the time of the proposal decides a motion. Turns go by time, not by motion, so a member cannot reach a
+    friendlier chair by proposing other motions first.
     """
 
     order: tuple[OfficeId, ...]
@@ -93,7 +93,7 @@ class RotatingChair:
 
     def __post_init__(self) -> None:
         if not self.order:
-            raise NobodyThere("the order of turns")
+            raise NoMembers("the order of turns")
         if len(set(self.order)) != len(self.order):
             raise NamedTwice("the order of turns", self.order)
         if self.turn_us < 1:
@@ -123,7 +123,7 @@ class Constitution:
 
     `observers` take part without a vote: they read the ledger, and can be admitted.
 
-    Raises one of `invalid`'s errors when born with a rule that its members cannot meet, or naming strangers.
+    Raises a GovernanceError for a rule that the members cannot meet, or that names a non-member.
     """
 
     members: tuple[OfficeId, ...]
@@ -145,7 +145,7 @@ class Constitution:
             strangers = tuple(office for office in self.model.order if office not in self.members)
             if strangers:
                 raise NotMembers("the order of turns", strangers, self.members)
-        # To build the electorate of every rule is to check it; strangers in turns were refused above.
+        # Building an electorate validates its rule. Chairs that are no members were refused above.
         for rule in (self.default, *(rule for _, rule in self.rules)):
             Electorate(self.members, _chambers(self, 0), rule)
 

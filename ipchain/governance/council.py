@@ -45,14 +45,14 @@ UNREADABLE: Final = Ruling("unreadable")
 
 @dataclass(frozen=True, slots=True)
 class Opened:
-    """A motion was taken in."""
+    """A motion was accepted for a vote."""
 
     poll: Poll
 
 
 @dataclass(frozen=True, slots=True)
 class Taken:
-    """A ballot was taken in."""
+    """A ballot was accepted."""
 
     motion: str
     ballot: Cast
@@ -78,7 +78,7 @@ class Enacted:
 
 
 Happening = Opened | Taken | Decided | Enacted
-"""What an entry, or the end of a block, brought about; in the order in which it did."""
+"""An effect of an entry or of the end of a block."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +98,7 @@ Question = tuple[Digest, Height, int, Micros, Digest]
 """(root before, height, index, ledger time, entry): everything that an execution depends on."""
 
 Outcome = tuple[Standing, Ruling, tuple[Happening, ...]]
-"""The state after an entry, whether it was taken, and what it brought about."""
+"""The state after an entry, its ruling, and its effects."""
 
 CouncilMemory = dict[Question, Outcome]
 """Shared by offices of one process whose ledgers may be equal; empty at its start."""
@@ -123,12 +123,12 @@ class Council:
 
     @property
     def rests(self) -> bool:
-        """True when no vote is open and no decision waits: the end of a block can bring nothing about."""
+        """True when no vote is open and no decision waits, so the end of a block has no effect."""
         return self._rests
 
     @property
     def constitution(self) -> Constitution:
-        """By which a motion would be decided now."""
+        """The constitution in force."""
         return self._now.record.constitution
 
     @property
@@ -173,7 +173,7 @@ class Council:
 def entered(
     standing: Standing, height: Height, index: int, at: Micros, entry: Digest, office: OfficeId, act: Act | None
 ) -> Outcome:
-    """What one entry makes of the state."""
+    """Apply one entry to the state."""
     before = standing.record
     record, ruling = (before, UNREADABLE) if act is None else _ruled(before, office, act, at)
     happened = _told(act, before, record, height, office) if act is not None and ruling.taken else ()
@@ -182,7 +182,7 @@ def entered(
 
 
 def ended(standing: Standing, height: Height, at: Micros) -> tuple[Standing, tuple[Happening, ...]]:
-    """What the end of a block makes of the state."""
+    """Apply the end of a block to the state."""
     before = standing.record
     happened: tuple[Happening, ...] = ()
     if any(not poll.closed and at >= poll.closes_at for poll in before.polls):
@@ -211,7 +211,7 @@ def _ruled(record: VotingRecord, office: OfficeId, act: Act, at: Micros) -> tupl
 def _told(
     act: Act, before: VotingRecord, after: VotingRecord, height: Height, office: OfficeId
 ) -> tuple[Happening, ...]:
-    """What an act that was taken brought about."""
+    """The effects of an accepted act."""
     poll = after.poll(motion_of(act))
     assert poll is not None, act
     match act:
@@ -229,7 +229,7 @@ def _told(
 def _decided(
     before: VotingRecord, poll: Poll, height: Height, ended: Literal["ballots", "time"]
 ) -> tuple[Decided, ...]:
-    """The decision, when it is one that was open before."""
+    """The decision, if this act decided an open motion."""
     held = before.poll(poll.motion.name)
     if poll.status == "open" or (held is not None and held.status != "open"):
         return ()
@@ -237,7 +237,7 @@ def _decided(
 
 
 def _after(standing: Standing, happened: tuple[Happening, ...]) -> Standing:
-    """Take what happened into the root, and keep what was adopted for its height."""
+    """Add the effects to the root, and queue adopted motions for their height."""
     adopted = standing.adopted
     root = standing.root
     for one in happened:
@@ -255,7 +255,7 @@ def _enacted(standing: Standing, decision: Enacted) -> tuple[Standing, Enacted]:
     try:
         record = replace(record, constitution=amended(record.constitution, content))
     except GovernanceError:
-        # Possible when it was proposed, and other decisions came first.
+        # The motion was valid when proposed, but other decisions came first.
         decision = replace(decision, obstacle="amendment-impossible")
     suspended = _suspended(standing.suspended, content, before, record.constitution)
     rest = tuple(other for other in standing.adopted if other.motion != decision.motion)
@@ -266,7 +266,7 @@ def _enacted(standing: Standing, decision: Enacted) -> tuple[Standing, Enacted]:
 def _suspended(
     suspended: tuple[OfficeId, ...], content: Content, before: Constitution, after: Constitution
 ) -> tuple[OfficeId, ...]:
-    """Who may not write once this decision is in force: suspended members, and whoever is none."""
+    """The offices that may not write once this decision is in force: suspended members and non-members."""
     match content:
         case SuspendOffice(office):
             return tuple(sorted({*suspended, office}))
@@ -281,7 +281,7 @@ def _suspended(
 
 
 def _plain(one: Happening) -> tuple[str | int, ...]:
-    """What the root says of it. The motion itself and every ballot are in the root by their entries."""
+    """The values that enter the root. Motions and ballots are already in it through their entries."""
     match one:
         case Opened(poll):
             return "opened", poll.motion.name, poll.opened_at, poll.closes_at

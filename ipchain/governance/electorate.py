@@ -15,7 +15,7 @@ from typing import Final, Literal, get_args
 from ipchain.governance.errors import (
     NamedTwice,
     NegativeWeight,
-    NobodyThere,
+    NoMembers,
     NoPositiveWeight,
     NoSuchKind,
     NoTime,
@@ -74,7 +74,7 @@ class Chamber:
 
     def __post_init__(self) -> None:
         if not self.weights:
-            raise NobodyThere(f"chamber '{self.name}'")
+            raise NoMembers(f"chamber '{self.name}'")
         _once(f"chamber '{self.name}'", tuple(office for office, _ in self.weights))
         for office, weight in self.weights:
             if weight < 0:
@@ -92,7 +92,7 @@ class Chamber:
 
 @dataclass(frozen=True, slots=True)
 class Electorate:
-    """The members, the chambers that must all agree, and the rule in force. Valid when born."""
+    """The members, the chambers that must all agree, and the rule in force. Validated on construction."""
 
     members: tuple[OfficeId, ...]
     chambers: tuple[Chamber, ...]
@@ -100,10 +100,10 @@ class Electorate:
 
     def __post_init__(self) -> None:
         if not self.members:
-            raise NobodyThere("the consortium")
+            raise NoMembers("the consortium")
         _once("the list of members", self.members)
         if not self.chambers:
-            raise NobodyThere("the list of chambers")
+            raise NoMembers("the list of chambers")
         _once("the list of chambers", tuple(chamber.name for chamber in self.chambers))
         _among("the veto", self.rule.veto, self.members)
         for chamber in self.chambers:
@@ -115,7 +115,7 @@ class Electorate:
     def needed(self, chamber: Chamber, base: int) -> int:
         """The fewest yes votes that are enough when the quota is a share of `base` votes (>= 0).
 
-        Never 0: a motion that nobody is for is not adopted, also where no vote counts.
+        At least 1: a motion always needs a yes vote.
         """
         quota, more = self.rule.quota, self.rule.more_than
         if chamber.quota is not None:

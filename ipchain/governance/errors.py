@@ -1,6 +1,6 @@
-"""What makes a constitution, or a set of ballots or amounts, impossible: one type each, with both values.
+"""Errors for invalid constitutions, ballots and amounts. Each carries the values that clash.
 
-They are the user's mistakes when a file states a constitution, and a refusal code when a motion asks for one.
+In a file they are the user's mistakes; in a motion they become refusal codes.
 """
 
 from fractions import Fraction
@@ -10,11 +10,11 @@ from ipchain.names import Micros, OfficeId
 
 
 class GovernanceError(IpchainError):
-    """A value of governance that cannot be."""
+    """An invalid value of governance."""
 
 
 class QuotaOutOfRange(GovernanceError):
-    """A quota that asks for nothing: every quota is above 0."""
+    """A quota of 0 or less."""
 
     def __init__(self, quota: Fraction) -> None:
         super().__init__(f"the quota is {quota}, and a quota is above 0")
@@ -42,7 +42,7 @@ class NotMembers(GovernanceError):
 
 
 class NamedTwice(GovernanceError):
-    """An office, a chamber or a kind of decision that stands twice where it may stand once."""
+    """An office, a chamber or a kind of decision is named twice."""
 
     def __init__(self, what: str, names: tuple[str, ...]) -> None:
         super().__init__(f"{what} names one twice: {', '.join(names)}")
@@ -50,7 +50,7 @@ class NamedTwice(GovernanceError):
         self.names = names
 
 
-class NobodyThere(GovernanceError):
+class NoMembers(GovernanceError):
     """A consortium, chamber or order of turns without members."""
 
     def __init__(self, what: str) -> None:
@@ -68,7 +68,7 @@ class NegativeWeight(GovernanceError):
 
 
 class NoPositiveWeight(GovernanceError):
-    """Everybody has 0: there is nothing to count, or to share."""
+    """All weights or amounts are 0."""
 
     def __init__(self, what: str, holders: int) -> None:
         super().__init__(f"{what}: none of {holders} has more than 0")

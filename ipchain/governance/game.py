@@ -1,13 +1,13 @@
-"""A decision as a simple game: which coalitions of members win when everybody says yes or no.
+"""A decision as a simple game: which coalitions of members win when all vote yes or no.
 
-A coalition wins when it has enough votes in every chamber and all offices with a veto are in it. Abstentions are
-not modelled, so a quota of the votes cast and a quota of all votes are the same game. Veto offices are the
-special case of a threshold that all of them are needed for.
+A coalition wins when it has enough votes in every chamber and holds all offices with a veto. Abstentions are not
+modelled, so a quota of the votes cast and a quota of all votes are the same game. Veto offices form a threshold that
+needs all of them.
 
 Source: von Neumann and Morgenstern 1944, ch. X (simple games); Taylor and Zwicker 1999, section 1.2 (weighted games,
 their intersections).
 
-Not here: counting coalitions (`swings`), indices (`power`).
+Not here: counting coalitions and indices (`power`).
 """
 
 from collections.abc import Iterable
@@ -18,7 +18,7 @@ from ipchain.governance.electorate import Electorate, Weights, one_each
 from ipchain.governance.errors import (
     NamedTwice,
     NegativeWeight,
-    NobodyThere,
+    NoMembers,
     NotMembers,
     QuotaOutOfRange,
     QuotaUnreachable,
@@ -28,7 +28,7 @@ from ipchain.names import OfficeId
 
 @dataclass(frozen=True, slots=True)
 class Threshold:
-    """Enough is `needed` votes (1 <= needed <= all votes). Offices that are not named have none."""
+    """Met by `needed` votes (1 <= needed <= all votes). Offices that are not named have none."""
 
     weights: Weights
     needed: int
@@ -36,16 +36,16 @@ class Threshold:
 
 @dataclass(frozen=True, slots=True)
 class Game:
-    """Players, and the thresholds that a winning coalition meets, all of them. Valid when born."""
+    """Players, and the thresholds that a winning coalition must all meet. Validated on construction."""
 
     players: tuple[OfficeId, ...]
     thresholds: tuple[Threshold, ...]
 
     def __post_init__(self) -> None:
         if not self.players:
-            raise NobodyThere("the game")
+            raise NoMembers("the game")
         if not self.thresholds:
-            raise NobodyThere("the list of thresholds")
+            raise NoMembers("the list of thresholds")
         if len(set(self.players)) != len(self.players):
             raise NamedTwice("the game", self.players)
         for place, threshold in enumerate(self.thresholds, start=1):
@@ -65,7 +65,7 @@ class Game:
                 raise QuotaUnreachable(f"threshold {place}", threshold.needed, total)
 
     def wins(self, coalition: Iterable[OfficeId]) -> bool:
-        """True when these players together meet every threshold. Players that are no players count for nothing."""
+        """True when these players together meet every threshold. Unknown players have no votes."""
         inside = set(coalition)
         return all(
             sum(weight for office, weight in threshold.weights if office in inside) >= threshold.needed

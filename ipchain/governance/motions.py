@@ -1,11 +1,9 @@
-"""What can be asked of the consortium, and a vote on it: motions and ballots as values with canonical bytes.
+"""Motions, ballots and closings, and their encoding as ledger entries.
 
-One struct per kind of decision. They hold plain values only; what these may be is judged when the motion is
-proposed (`record`), so that bytes that decode are a motion, and a motion that asks for nonsense gets a reason.
-Who proposes or votes is not in the value: it is whoever signed the entry that carries it.
+Each kind of decision is one struct of plain values. The values are validated when the motion is proposed, so an invalid
+motion still decodes and is refused with a reason. The proposer or voter is the signer of the entry.
 
-Not here: the entries that carry them (`entries`), when a motion may be proposed and voted on (`record`), counting
-(`tally`).
+Not here: validation (`voting_record`), counting (`tally`), effects (`council`).
 """
 
 from typing import Final
@@ -91,7 +89,7 @@ KIND_OF: Final[dict[type[Content], DecisionKind]] = {
 
 
 class Motion(Struct, frozen=True, array_like=True, tag=107):
-    """What is asked, under a name used once. `open_for_us` is how long votes can be cast; 0: as the rule says."""
+    """A proposal under a unique name. `open_for_us` is the voting period; 0 takes it from the rule."""
 
     name: str
     content: Content
@@ -116,12 +114,7 @@ class Close(Struct, frozen=True, array_like=True, tag=109):
     motion: str
 
 
-# Motions, ballots and closings as entries of a ledger: one verb each, and an entry read as far as it goes.
-#
-# A transaction carries a word (`kind`) and bytes (`payload`), as for acts on rights; the verbs here are others, so
-# that the word tells whom an entry concerns. Who proposes, votes or closes is whoever signed the entry.
-#
-# Not here: what comes of them (`council`), and whether the signature is right, which is judged before consensus.
+# These verbs differ from those of acts on rights, so `Transaction.kind` says which state an entry changes.
 
 
 Act = Motion | Ballot | Close
@@ -130,7 +123,7 @@ VERBS: Final[dict[str, type[Act]]] = {"propose": Motion, "vote": Ballot, "close"
 """The verb word of a transaction (`Transaction.kind`) and the act it carries."""
 
 VERB_OF: Final[dict[type[Act], str]] = {act: verb for verb, act in VERBS.items()}
-"""The other way round."""
+"""The verb of each type of act."""
 
 
 def encode_act(act: Act) -> tuple[str, bytes]:
@@ -139,7 +132,7 @@ def encode_act(act: Act) -> tuple[str, bytes]:
 
 
 def decode_act(kind: str, payload: bytes) -> Act:
-    """The act that these bytes under this verb word are. Raises EncodingError for anything else."""
+    """Decode the payload of a transaction with this verb. Raises EncodingError."""
     return decode_under(kind, payload, VERBS)
 
 

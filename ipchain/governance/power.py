@@ -1,4 +1,4 @@
-"""Who has how much power: indices of voting power, exact, of a simple game.
+"""Exact indices of voting power in a simple game.
 
 With n players, W winning and L losing coalitions (W + L = 2^n), and s_i the swings of player i (coalitions of the
 others that lose without it and win with it):
@@ -10,9 +10,22 @@ others that lose without it and win with it):
     power to prevent       s_i / W                                    Coleman 1971
     power to initiate      s_i / L                                    Coleman 1971
 
-All members vote yes or no, all coalitions (or orders) being equally likely: nothing is assumed about interests.
+All members vote yes or no, and all coalitions (or orders) are equally likely.
 
-Not here: how coalitions are counted (`swings`), minimal coalitions (`coalitions`).
+The indices follow from the two tables of `Counts`. They take a second for 200 members, not 2^200 steps:
+
+1.  The thresholds shrink by the votes of the veto players (`coalitions.parted`).
+2.  Thresholds that share no player are games of their own. Their tables are polynomials in the size, and the
+    polynomials of the whole are products of theirs.
+3.  Within a part, a table over sums of votes is filled player by player (generating functions: Mann and Shapley
+    1962; Brams and Affuso 1976). A cell holds the polynomial in the size, packed into one integer, so that one
+    addition adds all sizes at once. Sums at or beyond the threshold share a cell. A threshold under which all
+    players weigh the same needs no dimension, because the size decides it.
+4.  A player is taken out of the filled table by division of its factor: without(x) = all(x) - y without(x - w).
+
+Where the cells are too many, parts of at most 20 players are enumerated.
+
+Not here: minimal coalitions (`coalitions`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -26,27 +39,6 @@ from ipchain.governance.constitution import Constitution, DecisionKind, electora
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import Game, game_of
 from ipchain.names import OfficeId
-
-# Counting coalitions exactly: for every size, how many win, and in how many a player is critical.
-#
-# All power indices follow from these two tables, `wins[s]` (winning coalitions of s players) and `swings[i][s]`
-# (coalitions of s players without i that lose, and win once i joins).
-#
-# How, so that 200 members take a second and not 2^200 steps:
-#
-# 1.  Players that no winning coalition can spare are put in; the thresholds shrink by their votes, and thresholds
-#     that nothing is left of fall away (`parts`).
-# 2.  Thresholds that share no player are games of their own. Their tables are polynomials in the size, and the
-#     polynomials of the whole are products of theirs (`parts`).
-# 3.  Within a part, a table over sums of votes is filled player by player (generating functions: Mann and Shapley
-#     1962; Brams and Affuso 1976). A cell holds the polynomial in the size, packed into one whole number, so that one
-#     addition adds all sizes at once. Sums at or beyond what is needed share a cell. A threshold under which all
-#     players weigh the same needs no dimension: the size tells.
-# 4.  A player is taken out of the filled table by division of its factor: without(x) = all(x) - y without(x - w).
-#
-# Where the cells are too many, parts of at most 20 players are counted coalition by coalition (`enumeration`).
-#
-# Not here: what the numbers mean (`power`).
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +56,7 @@ class Counts:
 def counts_of(game: Game) -> Counts:
     """The two tables of this game.
 
-    Raises GameTooLarge when a part has both too many sums of votes (`packing`) and too many players (20).
+    Raises GameTooLarge when a part has both too many sums of votes (`Packing.most_cells`) and over 20 players.
     """
     whole = parted(game)
     packing = Packing(len(game.players))
@@ -80,7 +72,7 @@ def counts_of(game: Game) -> Counts:
             if critical not in same:
                 same[critical] = packing.shifted(critical * others, offset)
             swings[player] = same[critical]
-    # A coalition is won by the last of the players it cannot spare exactly when it wins with that player.
+    # A veto player is critical in every winning coalition.
     swings.update(dict.fromkeys(whole.vetoes, packing.shifted(wins, -1)))
     unpacked = {packed: packing.unpack(packed)[:-1] for packed in set(swings.values())}
     return Counts(packing.unpack(wins), {player: unpacked[swings[player]] for player in game.players}, whole.vetoes)
@@ -154,7 +146,7 @@ def _enough(votes: Sequence[tuple[int, ...]], needed: tuple[int, ...], packing: 
             # Joining moves a coalition up by the player's votes; beyond what is needed nothing is counted.
             ends = [*range(weight, need + 1), *repeat(need, min(weight, need + 1))]
             goals = [goal * (need + 1) + end for goal in goals for end in ends]
-        # From the far end, so that nobody joins twice: a coalition grows towards cells already done.
+        # Backwards, so that no player joins twice: a coalition grows towards cells already done.
         for cell in range(farthest, -1, -1):
             held = cells[cell]
             if held:
@@ -247,7 +239,7 @@ class Power:
 
 
 def power_of(game: Game) -> Power:
-    """All indices of this game. Raises GameTooLarge, see `swings.counts_of`."""
+    """All indices of this game. Raises GameTooLarge, see `counts_of`."""
     counts = counts_of(game)
     n = len(game.players)
     winning = sum(counts.wins)

@@ -1,14 +1,14 @@
-"""The count: ballots in, outcome out, with everything a reader needs to check it and to ask "what if".
+"""Count ballots: the outcome, the votes of each chamber, and the ballots that would have changed the outcome.
 
 A chamber's count is met, missed or undecided by this table (`a` entitled but absent, `needed` from the quota):
 
     quota of all    met: yes >= needed     missed: yes + a < needed     else undecided: the absent could have met it
-    quota of cast   met: yes >= needed     missed: somebody voted yes or no     else undecided: nobody did
+    quota of cast   met: yes >= needed     missed: a yes or no was cast     else undecided
 
 The outcome is rejected when an office with a veto says no or a chamber missed its quota, adopted when all
 chambers met theirs, and lapsed otherwise: no result in time.
 
-Not here: who may vote when (`motions`), and who has how much power (`power`).
+Not here: who may vote when (`voting_record`), and voting power (`power`).
 """
 
 from collections.abc import Mapping
@@ -76,7 +76,7 @@ def tally(constitution: Constitution, kind: DecisionKind, ballots: Ballots, prop
     """Count the ballots on a decision of this kind, as if the vote closed now.
 
     `proposed_at` (>= 0, microseconds of ledger time) matters under a rotating chair only.
-    Raises BallotsOfOthers for ballots of offices without a vote on it, NoSuchKind for a choice nobody can make.
+    Raises BallotsOfOthers for ballots of offices without a vote, NoSuchKind for an unknown choice.
     """
     return tally_of(electorate_of(constitution, kind, proposed_at), ballots)
 
@@ -100,7 +100,7 @@ def tally_of(electorate: Electorate, ballots: Ballots) -> Tally:
 
 
 def outcome_of(electorate: Electorate, ballots: Ballots) -> Outcome:
-    """What the ballots come to when no other is cast."""
+    """The outcome if no further ballot is cast."""
     results = {count_of(electorate, chamber, ballots).result for chamber in electorate.chambers}
     if "missed" in results or _vetoes(electorate, ballots):
         return "rejected"
@@ -121,12 +121,11 @@ def count_of(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> Coun
 
 
 def certain_outcome(electorate: Electorate, ballots: Ballots) -> Outcome | None:
-    """The outcome that no ballot still to come can change; None while one can.
+    """The outcome that no further ballot can change; None while one can.
 
-    Three ends are enough to tell: nobody else votes, all others say yes, all others say no. If they agree, every
-    end between them does: all yes is best and all no is worst for every chamber at once, all no uses every veto
-    that is left, and a chamber is undecided at the end only if it is when nobody else votes. (Ballots are
-    final: none is taken back.)
+    Three cases decide it: no further ballots, all others yes, all others no. If they agree, so does every case between
+    them: all yes is best and all no is worst for every chamber at once, all no uses every remaining veto, and a chamber
+    can end undecided only if it does so without further ballots. Ballots are never withdrawn.
     """
     absent = [office for office in electorate.entitled if office not in ballots]
     outcome = outcome_of(electorate, ballots)

@@ -99,7 +99,7 @@ class Poll:
 
 @dataclass(frozen=True, slots=True)
 class Ruling:
-    """Taken, when `reason` is empty; else a code of `reasons.REASONS`."""
+    """Accepted when `reason` is empty; else it is a code of `reasons.REASONS`."""
 
     reason: str = ""
 

@@ -1,12 +1,10 @@
-"""Certificates: what an office gives to show an entry to somebody who does not want to ask again.
+"""Certificates: proof of one entry that can be checked offline.
 
-A certificate is the entry, its place under the block's Merkle root, the header, the proof that the consortium
-decided the block (where the model has one), and the issuing office's signature over the header. Who checks
-it needs the roster and nothing else: no network, no clock.
+A certificate holds the entry, its Merkle path, the block header, the proof that the consortium decided the block (where
+the model has one), and the issuer's signature over the header. The check needs only the roster.
 
-What it proves depends on the model. With a quorum's signatures inside (PBFT), no single office could have made
-it up. Without (Raft), it rests on the issuing office, whose members are trusted not to lie; a checker that
-holds the same height on its own ledger compares.
+What it proves depends on the model. With a quorum's signatures (PBFT), no single office could have forged it. Without
+them (Raft), it depends on the issuer's honesty; a verifier that holds the same height compares the headers.
 
 Not here: non-inclusion, headers of other ledgers.
 """
@@ -40,7 +38,7 @@ OTHER_LEDGER = "differs-from-own-ledger"
 
 
 class Certificate(Struct, frozen=True, array_like=True, tag=6):
-    """One entry and why it stands. `proposer` and `proposed_at` complete what the batch's digest covers."""
+    """One entry with its proof. `proposer` and `proposed_at` complete what the batch's digest covers."""
 
     issuer: OfficeId
     header: Header
@@ -84,11 +82,10 @@ def check(
     issuers: Membership | None = None,
     keys: KeyRegistry | None = None,
 ) -> str:
-    """Why the certificate proves nothing, as a reason code; an empty word when it stands.
+    """The reason code for which the certificate is invalid; empty when it is valid.
 
-    `members` are those who agreed on the block, `issuers` those who sit today, where that has changed since.
-    `needs_quorum`: the model gives proofs, so a certificate without one is worth nothing. `keys`: who checks knows from
-    the ledger which event key counted when.
+    `members` decided the block; `issuers` are today's members, if they differ. `needs_quorum`: the model has proofs, so
+    a certificate must carry one. `keys` says which event key was valid at which height.
     """
     header = certificate.header
     if certificate.issuer not in (issuers or members):
@@ -96,7 +93,7 @@ def check(
     vouches = verifier.verify if keys is None else partial(keys.vouches, verifier)
     if not vouches(certificate.issuer, PURPOSE, header.digest, certificate.signature):
         return ISSUER_NOT_SIGNED
-    # What stands on the ledger keeps the keys it was signed with; the issuer's word above needs the key of today.
+    # An entry is checked with the key of its time; the issuer's signature above needs the current key.
     then = verifier.about(header.height)
     try:
         if not is_signed_by_its_office(certificate.entry, then):

@@ -1,15 +1,13 @@
-"""The four layers of interoperability, which reason code belongs to which, and pass rates over them.
+"""The four layers of interoperability, the layer of each reason code, and pass rates over the layers.
 
-The layers are those of the European Interoperability Framework. What is handed over passes them from below:
-`technical` it arrived in time, could be read and was signed; `semantic` the receiver has a place and a word for what
-it says; `organisational` the receiver was entitled to act, and answered in time; `legal` its law allows it.
-What is stopped is stopped at one layer, the lowest that refuses it, so each rate is that of those who got so far, and
-the product of all four is the share that got through.
+An exchange passes the layers of the European Interoperability Framework from below. `technical`: it arrived in time,
+could be read and was signed. `semantic`: the receiver has a field and a code for its content. `organisational`: the
+receiver was entitled to act, and answered in time. `legal`: its law allows it.
 
-Every code that a refusal can carry stands here under exactly one layer (tested against the lists it comes from).
-Source: domain research, f.1 and f.3; European Interoperability Framework, levels of interoperability.
+An exchange stops at the lowest layer that refuses it. Each rate counts the exchanges that reached that layer, so the
+product of all four is the share that got through. A test checks that every reason code has exactly one layer.
 
-Not here: what is handed over in a run (`ipchain.metrics.crossings`).
+Not here: the exchanges of a run (`ipchain.metrics.crossings`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -71,7 +69,7 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             "number-taken", "priority-unknown", "nothing-asked", "reason-unknown", "share-impossible", "share-too-fine",
             "term-impossible", "entry-unknown", "field-not-correctable",
         ),
-        # Whose turn it is: the wrong office, or one that has nothing to do here.
+        # The wrong office acted, or one that is not concerned.
         Layer.ORGANISATIONAL: (
             "unknown-office", "office-suspended", "no-part-here", "not-office-of-origin", "already-extended",
             "not-designated", "nothing-to-decide", "entry-of-another-office", "nothing-to-record",
@@ -148,7 +146,7 @@ HARMLESS: Final = frozenset(
         tendermint.ROUND_AHEAD,
     }
 )
-"""Refusals in the ordinary course of things: what was refused was sound, and came twice, early or late."""
+"""Routine refusals of valid input that came twice, early or late."""
 
 
 def layer_of(code: str, *families: Family) -> Layer:
@@ -165,9 +163,9 @@ def layer_of(code: str, *families: Family) -> Layer:
 
 @dataclass(frozen=True, slots=True)
 class Handed:
-    """One thing that was handed over. `stopped` is the layer that refused it, None when it got through.
+    """One exchange. `stopped` is the layer that refused it, None when it got through.
 
-    `unjudged` are layers of which nobody can tell whether it passed them; they let it through and do not count it.
+    `unjudged` are layers whose result is unknown; they let it through and do not count it.
     """
 
     stopped: Layer | None
@@ -176,7 +174,7 @@ class Handed:
 
 @dataclass(frozen=True, slots=True)
 class Passed:
-    """One layer: of `reached`, so many `passed`; `unjudged` reached it too, and nobody can tell."""
+    """The counts of one layer: `passed` of `reached`. `unjudged` reached it too, with an unknown result."""
 
     layer: Layer
     reached: int
@@ -190,7 +188,7 @@ class Passed:
 
 
 def pass_rates(handed: Sequence[Handed]) -> tuple[Passed, ...]:
-    """One for each layer, from below. What is stopped at a layer does not reach those above it."""
+    """The counts of each layer, from below. A stopped exchange does not reach the layers above."""
     order = tuple(Layer)
     rates: list[Passed] = []
     for height, layer in enumerate(order):

@@ -1,9 +1,9 @@
-"""A right as one office records it: the values of the fields that this right has in this office's register.
+"""A right as one office records it: the values of its fields in this office's register.
 
-A record is made from the right as the ledger keeps it, on a legal date; a field that the right does not have, such as
-a priority nobody claimed, is not in it. A specimen has every field that the office's form is known to hold, or may.
+A record is made from the right on the ledger, on a legal date. It leaves out fields that the right lacks, such as an
+unclaimed priority. A specimen has every field that the office's form holds or may hold.
 
-Not here: what another office can hold of it (`form`), and the way there and back (`round_trip`).
+Not here: what another office can hold of it (`record_form`), and the conversion (`round_trip`).
 """
 
 from collections.abc import Iterator, Mapping

@@ -1,11 +1,13 @@
-"""What the record form of one office can hold, as its profile says it: nothing is filled in by guessing.
+"""The common model of a record, and which of its fields each office's form can hold.
 
-Each field has a rule that looks at one fact of the office's law. The answer is one of three: the form holds the field,
-it cannot, or nobody says so. What nobody says is `UNKNOWN`; it is counted apart and never as held.
-A register of a kind of right holds who, what and since when for that kind; a field of another kind of right is not in
-the form at all and counts nowhere.
+The field names are ours, each with its place in WIPO's standards where one was read: an INID code (ST.60, ST.9), an
+element of ST.66 or ST.96. `nodes/standards/common-model.yaml` has these references with their confidence. WIPO calls a
+perfect conversion between its XML standards unrealistic (ST.96, Annex VI), so the loss is measured.
 
-Not here: values (`record`), and what becomes of them on the way (`round_trip`).
+Each field has a rule that reads one fact of the office's law: the form holds the field, does not, or it is `UNKNOWN`.
+Unknown fields are counted apart, never as held. Fields of another kind of right are not counted.
+
+Not here: values (`record`), and their conversion (`round_trip`).
 """
 
 from collections.abc import Callable, Mapping
@@ -18,21 +20,11 @@ from ipchain.names import OfficeId
 from ipchain.rights.law import PRIORITY_MONTHS
 from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMode
 
-# The common model: the fields in which a right's record goes from one office to another.
-#
-# The names are ours, each with its place in WIPO's standards where one was read: an INID code (ST.60, ST.9), an element
-# of ST.66 (the XML of trade marks), one of ST.96. WIPO itself holds a perfect conversion between its newer and its
-# older XML standards to be unrealistic (ST.96, Annex VI), so what is lost on the way is measured, not argued away.
-# Source of the references: `nodes/standards/common-model.yaml`, each with its confidence.
-#
-# Not here: which of the fields an office can hold (`form`), and what comes back (`round_trip`).
-
-
 STATUS: Final = "status"
 """The one field whose values are translated from each office's codes into common words and back."""
 
 LICENCE: Final = "licence_"
-"""How the fields begin that a record has once for each licence."""
+"""The prefix of the fields that a record has once per licence."""
 
 
 @dataclass(frozen=True, slots=True)

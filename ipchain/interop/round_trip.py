@@ -1,14 +1,14 @@
 """Round-trip loss: a record goes from one office through the common model to another and back.
 
-Each way is a conversion of its own. An office's code becomes the common word; a word becomes that code of the other
-office which stands for it: the first of its life cycle that has the word by the rule of the model too, else the first
-that has it. A field without a place at the receiving office is dropped. A field of which nobody says whether the
-office holds it goes on as `UNSAID`, and so does a code whose word nobody knows.
+Each direction is a separate conversion. An office's status code becomes the common word. A word becomes the first code
+of the other office's life cycle that has this word by the model's rule too, else the first that has it at all. A field
+that the receiver cannot hold is dropped. Where no source says whether it can, or which word a code has, the value
+becomes `UNSAID`.
 
-The loss is 1 - equal / fields (domain research, f.3), so what is unsaid counts as not come back; `least` counts only
-what is certainly lost. The truth lies between the two.
+The loss is 1 - equal / fields, so unknown values count as lost; `least` counts only certain losses. The true loss lies
+between the two.
 
-Not here: legal effect; a licence that comes back as a field may still bind nobody.
+Not here: legal effect; a licence that survives as a field may still have none.
 """
 
 from collections.abc import Iterable, Mapping
@@ -23,7 +23,7 @@ from ipchain.interop.status import Codes, StatusTable, Word
 
 
 class Unsaid(Enum):
-    """The value of a field that nobody can tell."""
+    """An unknown value."""
 
     UNSAID = "unsaid"
 
@@ -31,7 +31,7 @@ class Unsaid(Enum):
 UNSAID: Final = Unsaid.UNSAID
 
 Values = Mapping[Key, str | Unsaid]
-"""A record on its way: values, or that nobody can tell."""
+"""A record during conversion; some values may be unknown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +108,7 @@ def together(trips: Iterable[Trip]) -> Trip:
 
 
 def in_form(values: Values, side: Side) -> Values:
-    """What the office's form takes of these values; where nobody says whether it does, `UNSAID`."""
+    """The values that the office's form holds; `UNSAID` where that is unknown."""
     refused = _refused_licences(values, side)
     kept: dict[Key, str | Unsaid] = {}
     for key, value in values.items():

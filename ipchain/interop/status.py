@@ -1,13 +1,11 @@
-"""Status labels: what an office calls the state of a right, and the common word that its label is mapped to.
+"""Status labels of offices, their common words, and how far two offices agree on them.
 
-Two offices may use one label and mean two things; that is data, not opinion: `nodes/standards/trademark-status.yaml`
-says of every row where it was read. There are two bases. `SOURCES` knows the rows that were read and nothing else, so
-most labels of most offices are unknown. `MODEL` is what the simulator itself would hand over: the states of the
-office's life cycle, each with the office's own row where one was read, else with the word that IPAS, WIPO's software
-for offices, gives the state of that name.
+Two offices may use one label for two things; `nodes/standards/trademark-status.yaml` gives the source of every row.
+There are two bases. `SOURCES` has only the rows that were read, so most labels are unknown. `MODEL` is what the
+simulator would send: each state of the office's life cycle with the office's own row where there is one, else with the
+word that IPAS, WIPO's software for offices, gives that state.
 
-Not here: the file (`ipchain.scenario.standards`), how well two offices agree (`agreement`), where they contradict
-each other (`conflicts`).
+Not here: reading the file (`ipchain.scenario.standards`).
 """
 
 from collections import Counter
@@ -128,18 +126,6 @@ def resting_states(cycle: LifeCycle) -> tuple[State, ...]:
     return tuple(state for state in cycle.states() if state not in passed)
 
 
-# How well two offices understand each other's status codes: mapping coverage, and Cohen's kappa. Exact fractions.
-#
-# Coverage, per ordered pair: of the codes the sending office uses, the share that both offices have a common word for.
-# Kappa, per pair: of those shared codes, how far the two give the same word beyond what chance would give.
-# Kappa is (o - e) / (1 - e) with o the share of equal words and e the share that two offices would have in common
-# if each gave its words at random as often as it does (Cohen, Educational and Psychological Measurement 20, 1960).
-# Where there is no shared code, or e is 1 because both give one and the same word to everything, kappa says nothing;
-# it is then None with the reason, and never 0 or 1.
-#
-# Not here: where the words come from (`status`).
-
-
 NO_COMMON_CODE: Final = "no-common-code"
 ONE_WORD_ONLY: Final = "one-word-only"
 
@@ -183,7 +169,11 @@ def kappa(one: Codes, other: Codes) -> Kappa:
 
 
 def cohens_kappa(ratings: Sequence[tuple[Word, Word]]) -> Kappa:
-    """Kappa of two raters who both rated each item, as (word of one, word of the other)."""
+    """Kappa of two raters who both rated each item, as (word of one, word of the other).
+
+    Kappa is (o - e) / (1 - e), where o is the share of equal words and e the share expected by chance (Cohen,
+    Educational and Psychological Measurement 20, 1960). Without items, or with e = 1, it is None with the reason.
+    """
     items = len(ratings)
     if not items:
         return Kappa(None, NO_COMMON_CODE, 0)
@@ -194,15 +184,6 @@ def cohens_kappa(ratings: Sequence[tuple[Word, Word]]) -> Kappa:
     if expected == 1:
         return Kappa(None, ONE_WORD_ONLY, items, agreed, expected)
     return Kappa((agreed - expected) / (1 - expected), "", items, agreed, expected)
-
-
-# Where status labels contradict each other: one meaning, several common words. Straight from the table, unjudged.
-#
-# A conflict is found within a group of labels of one meaning, over all offices and the software IPAS, so that three
-# sorts show: one label with two words at two offices, two labels of one meaning with two words at one office, and an
-# office that differs from the software whose words others use.
-#
-# Not here: which of them is right.
 
 
 IPAS: Final = "IPAS"
@@ -233,9 +214,10 @@ class Conflict:
 
 
 def conflicts(table: StatusTable, among: Collection[OfficeId] | None = None) -> tuple[Conflict, ...]:
-    """All conflicts, in the order of the labels; `among` narrows them to rows of these offices and of IPAS.
+    """All groups of labels with one meaning but several common words, in the order of the labels.
 
-    A group in which the offices agree with one another and with IPAS is no conflict.
+    This finds one label with two words at two offices, two synonyms with two words at one office, and an office that
+    differs from IPAS. It does not say which is right. `among` keeps only the rows of these offices and of IPAS.
     """
     meanings = tuple(dict.fromkeys(label.meaning.value for label in table.labels.values()))
     found = (Conflict(meaning, tuple(_rows(table, meaning, among))) for meaning in meanings)

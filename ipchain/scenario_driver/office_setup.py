@@ -50,9 +50,9 @@ def make_byzantine(
     """The office, wrapped. `config` is the one it was opened with, `durable` gives what its disk holds by now."""
     mind = AttackContext(
         honest=office,
-        hand=office.consensus_keys.signer,
+        signer=office.consensus_keys.signer,
         settings=scenario.consensus.settings,
-        dice=RandomStream(scenario.seed, f"adversary:{config.me}"),
+        random=RandomStream(scenario.seed, f"adversary:{config.me}"),
         others=tuple(sorted(one.code for one in scenario.offices if one.code != config.me)),
         liars=byzantine_offices(scenario),
     )

@@ -25,10 +25,10 @@ def test_nothing_breaks_in_the_first_worlds(model, worlds):
 def test_everything_is_decided_when_nothing_surprises():
     for model in ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub"):
         explored = exploration(model)
-        nature, world = explored.nature, explored.nature.first
-        while (step := nature.usual(world)) is not None:
-            world, _ = nature.after(world, step)
-        heights = [len(nature.lives.standings[one].ledger) for one in world.standings]
+        next_steps, world = explored.next_steps, explored.next_steps.first
+        while (step := next_steps.usual(world)) is not None:
+            world, _ = next_steps.after(world, step)
+        heights = [len(next_steps.transitions.office_states[one].ledger) for one in world.office_states]
         assert min(heights) >= 1, (model, heights)
 
 
@@ -64,8 +64,8 @@ def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
     explored = exploration("pbft")
     found = explored.run(1, 10_000)
     assert found.broken.startswith("same-ledger")
-    assert explored.search.relive(found.story) == found.broken
-    picture = "\n".join(diagram(explored.nature, explored.offices, found.story))
+    assert explored.search.replay(found.story) == found.broken
+    picture = "\n".join(diagram(explored.next_steps, explored.offices, found.story))
     assert "are cut off from each other" in picture
     assert "o------>*" in picture
 
@@ -77,12 +77,12 @@ def test_a_shortened_story_needs_each_of_its_steps(monkeypatch):
     for place in range(len(found.story)):
         without = found.story[:place] + found.story[place + 1 :]
         try:
-            assert not explored.search.relive(without)
+            assert not explored.search.replay(without)
         except NoLongerApplies:
             continue
 
 
 def test_a_story_that_cannot_happen_says_where():
     with pytest.raises(NoLongerApplies) as told:
-        exploration("raft").search.relive([Step(0, -1), Step(1, CRASH)])
+        exploration("raft").search.replay([Step(0, -1), Step(1, CRASH)])
     assert told.value.at == 1

@@ -43,5 +43,5 @@ class NoEntry(BrokerProblem):
         self.reason = reason
 
 
-class NobodyThere(NoEntry):
+class NoMembers(NoEntry):
     """Nothing listens at the broker's address, or not yet: the one refusal that may end by itself."""

@@ -16,7 +16,7 @@ from typing import Final, Self
 from ipchain.errors import invariant
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import Credentials
-from ipchain.node.broker.errors import NobodyThere, NoEntry
+from ipchain.node.broker.errors import NoEntry, NoMembers
 
 PATIENCE_S: Final = 20
 """For every answer, unless `wait_at_most` says otherwise."""
@@ -237,7 +237,7 @@ def probe(
         reason = "nobody knows that name; is it spelt right?"
     except ConnectionRefusedError:
         reason = "nobody listens there; start the broker, or name the port it really has"
-        raise NobodyThere(host, port, office, reason) from None
+        raise NoMembers(host, port, office, reason) from None
     except NotAccepted as error:
         reason = f"it does not know this office ({error}); is {office} a member of the network?"
     except ConnectionError:
