@@ -32,7 +32,7 @@ MOVED: Final = MappingProxyType(
         "ipchain.runtime.node.words": ("ipchain.node.control_messages", {}),
         "ipchain.scenario.problems": ("ipchain.scenario.yaml.problems", {"Spot": "Position"}),
         "ipchain.staging.stage": (
-            "ipchain.scenario_driver.host",
+            "ipchain.office.queries",
             {
                 "CertificateShown": "CertificateCheck",
                 "CertificateWanted": "CertificateQuery",

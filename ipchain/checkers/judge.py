@@ -4,8 +4,7 @@ Not here: the checks themselves, one family per module.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
-from fractions import Fraction
+from dataclasses import replace
 from typing import Final, Literal, assert_never
 
 from ipchain.checkers.accusations import OnlyLiarsAccused
@@ -43,7 +42,7 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.governance.motions import KIND_OF
 from ipchain.identity.keys import Verifier
 from ipchain.metrics.table import GAUGES
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.names import Micros, OfficeId
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import (
     AGREE_AFTER_FAULTS,
@@ -71,6 +70,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.requirements import requirement
 from ipchain.scenario.steps import Propose, Query, Verify
 from ipchain.trace import Event, Listeners, QuorumReached, Sent, Watcher
+from ipchain.trace.lateness import Lateness
 
 # What honest offices promise is judged by what honest offices do.
 #
@@ -310,28 +310,6 @@ def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, n
 
 AT_ANY_TIMING: Final = frozenset(GUARANTEES) - {"registers-agree-after-faults"}
 """Guarantees that no delay excuses."""
-
-
-BEYOND_REPAIR_US: Final = 5 * SECOND
-"""Real time. A computer that was busy with something else for a moment catches up; one so late has too much to do."""
-
-
-@dataclass(frozen=True, slots=True)
-class Lateness:
-    """What came latest in a live run came `worst_us` late, at the moment `worst_at`; `allowed_us` would be in order."""
-
-    worst_us: Micros
-    worst_at: Micros
-    allowed_us: Micros
-
-    @property
-    def is_too_much(self) -> bool:
-        """True when the times of the scenario mean nothing any more."""
-        return self.worst_us > self.allowed_us
-
-    def is_beyond_repair(self, speed: Fraction) -> bool:
-        """True when it is no use to play on, at so many seconds of the run in a real one."""
-        return self.is_too_much and self.worst_us > BEYOND_REPAIR_US * speed
 
 
 def judged_in_time(scenario: Scenario, verdicts: Iterable[Verdict], lateness: Lateness) -> tuple[Verdict, ...]:

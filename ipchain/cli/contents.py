@@ -16,10 +16,10 @@ from ipchain.node.control_client import OfficeGone, RequestRefused, connect
 from ipchain.node.disclosure_file import Judgement, file_of, judged, shown_in
 from ipchain.node.keys import read_consortium
 from ipchain.office.disclosure import Disclosure
+from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery, Question
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.calendar import is_ordinal
 from ipchain.rights.confidential_action import confidential_contents_of
-from ipchain.scenario_driver.host import Answer, ContentsCheck, ContentsQuery, Question
 
 contents = App(
     name="contents",

@@ -17,7 +17,7 @@ from fractions import Fraction
 from pathlib import Path
 from typing import Literal
 
-from ipchain.checkers.judge import Lateness, checkers_for, judged_in_time, overall, show_messages, watcher
+from ipchain.checkers.judge import checkers_for, judged_in_time, overall, show_messages, watcher
 from ipchain.checkers.verdict import Checker, Finding, Verdict
 from ipchain.errors import UsageError
 from ipchain.experiment.transports import (
@@ -39,6 +39,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import StopRun
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.trace import EntryExecuted, Event, FaultBegan, Listeners, RunEnded, Trace
+from ipchain.trace.lateness import Lateness
 
 Signatures = Literal["ideal", "ed25519"]
 Ended = Literal["completed", "interrupted", "budget", "halted", "late"]

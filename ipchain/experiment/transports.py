@@ -12,7 +12,6 @@ from fractions import Fraction
 from functools import partial
 from typing import Final, Literal, Protocol, assert_never
 
-from ipchain.checkers.judge import Lateness
 from ipchain.errors import UsageError
 from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId
@@ -24,6 +23,7 @@ from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Sou
 from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import Listeners, Trace
+from ipchain.trace.lateness import Lateness
 
 Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
 """`mqtts` is `mqtt` with what a real network has: TLS, and a certificate for every office."""

@@ -15,9 +15,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Final
 
-from ipchain.checkers.judge import Lateness
 from ipchain.names import MILLISECOND, Micros
 from ipchain.scenario_driver.network import DirectedLink
+from ipchain.trace.lateness import Lateness
 
 LEAST_ALLOWED_US: Final = 100 * MILLISECOND
 """Where lines are short: an office waits ten times as long, and longer, before it gives a silent colleague up."""

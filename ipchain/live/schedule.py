@@ -17,6 +17,7 @@ from ipchain.consensus.core import Message
 from ipchain.live.lateness import LatenessMeter
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
+from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import Action
 
 Parcel = tuple[OfficeId, OfficeId, Message]
@@ -102,3 +103,12 @@ class RunSchedule:
                 else:
                     what(clock.now())
         self._wait(clock)
+
+
+def end_in_time(scenario: Scenario, agenda: RunSchedule, timeliness: LatenessMeter, end: Callable[[str], None]) -> None:
+    """Plan the end. A run goes on for as long as it was late: so what began late has all of its time, too."""
+
+    def play_out(_now: Micros) -> None:
+        agenda.put(scenario.duration_us + timeliness.worst_us, lambda _now: end("completed"))
+
+    agenda.put(scenario.duration_us, play_out)

@@ -67,8 +67,7 @@ from ipchain.node.control_messages import (
 from ipchain.node.control_server import NAME
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.disclosure import Disclosure
-from ipchain.office.state import Request, encode_request
-from ipchain.scenario_driver.host import (
+from ipchain.office.queries import (
     Answer,
     CertificateCheck,
     CertificateQuery,
@@ -77,6 +76,7 @@ from ipchain.scenario_driver.host import (
     Question,
     RightQuery,
 )
+from ipchain.office.state import Request, encode_request
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import Event
 

@@ -69,9 +69,7 @@ from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.office.confidential_request import ConfidentialRequest, sealed
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.office import Office
-from ipchain.office.state import Request, decode_request
-from ipchain.rights.right import Right
-from ipchain.scenario_driver.host import (
+from ipchain.office.queries import (
     CertificateCheck,
     CertificateQuery,
     ContentsCheck,
@@ -80,6 +78,8 @@ from ipchain.scenario_driver.host import (
     RightQuery,
     answer,
 )
+from ipchain.office.state import Request, decode_request
+from ipchain.rights.right import Right
 from ipchain.trace import Event
 
 # What the window asks of the office behind it.

@@ -18,6 +18,8 @@ from ipchain.ledger.transaction import transaction_of
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.obligations import answer_reference
+from ipchain.office.queries import Answer as Reply
+from ipchain.office.queries import CertificateCheck, CertificateQuery, Question, RightQuery
 from ipchain.office.state import Inquiry, Request
 from ipchain.rights.actions import Answer, decode_action
 from ipchain.scenario.guarantees import changes_keys
@@ -36,8 +38,7 @@ from ipchain.scenario.steps import (
 )
 from ipchain.scenario_driver.client_retries import ClientRetries
 from ipchain.scenario_driver.filing import request_of
-from ipchain.scenario_driver.host import Answer as Reply
-from ipchain.scenario_driver.host import CertificateCheck, CertificateQuery, DriverHost, Question, RightQuery
+from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load import plan_load
 from ipchain.scenario_driver.office_keys import OfficeKeys
 from ipchain.scenario_driver.queries import ASK_AGAIN_US, Disclosure, Verdicts, ask

@@ -11,8 +11,9 @@ from typing import Final
 
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.disclosure import NO_CONTENTS
+from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery, Question
 from ipchain.scenario.steps import Disclose
-from ipchain.scenario_driver.host import Answer, ContentsCheck, ContentsQuery, DriverHost, Question
+from ipchain.scenario_driver.host import DriverHost
 
 # Putting a question to an office until it answers: it may be busy, frozen or down, and it may crash over it.
 #

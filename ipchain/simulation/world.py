@@ -19,12 +19,13 @@ from ipchain.office.config import SharedExecution
 from ipchain.office.history import blocks_of
 from ipchain.office.messages import BlockRecord, Relay
 from ipchain.office.office import Office
+from ipchain.office.queries import Question, answer
 from ipchain.office.state import Request
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
 from ipchain.scenario_driver.gc_pause import gc_disabled
-from ipchain.scenario_driver.host import Action, Answered, Calendar, Question, Taken, answer
+from ipchain.scenario_driver.host import Action, Answered, Calendar, Taken
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import (

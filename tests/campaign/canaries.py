@@ -38,9 +38,9 @@ from ipchain.node.keys import consortium_of, make_keys, write_consortium
 from ipchain.node.keys.key_file import LEAST
 from ipchain.node.keys.key_store import open_key
 from ipchain.office.confidential_request import confidential_request
+from ipchain.office.queries import ContentsQuery, RightQuery
 from ipchain.rights.actions import Register
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.host import ContentsQuery, RightQuery
 
 OFFICES = ("AU", "EM", "GB", "RU")
 READERS = ("AU", "EM")

@@ -28,7 +28,7 @@ from nodes_room import PATIENCE_S, mark, room
 
 from ipchain.node.control_client import OfficeGone, connect
 from ipchain.node.failpoints import Failpoint, places_of
-from ipchain.scenario_driver.host import RightQuery
+from ipchain.office.queries import RightQuery
 
 OFFICES = {
     "raft": ("AU", "EM", "RU"),

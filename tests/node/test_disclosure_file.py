@@ -19,9 +19,9 @@ from ipchain.node.disclosure_file import file_of, judged, shown_in
 from ipchain.node.keys import open_confidant, open_hand
 from ipchain.office.confidential_request import confidential_request, sealed
 from ipchain.office.disclosure import Disclosure
+from ipchain.office.queries import RightQuery
 from ipchain.office.state import encode_request
 from ipchain.rights.confidential_action import confidential_contents_of
-from ipchain.scenario_driver.host import RightQuery
 
 TEXT = "Royalty: 4 % of net sales"
 DAY = date(2026, 3, 2)

@@ -17,7 +17,7 @@ from ipchain.node.keys.key_file import public_half
 from ipchain.node.keys.key_store import open_key
 from ipchain.node.status_page import ailment
 from ipchain.office.confidential_request import confidential_request
-from ipchain.scenario_driver.host import ContentsQuery
+from ipchain.office.queries import ContentsQuery
 
 pytestmark = pytest.mark.slow
 

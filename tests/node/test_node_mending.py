@@ -16,8 +16,8 @@ from ipchain.node.mending import PeerRecovery, RecordsRepaired
 from ipchain.node.storage.store import Missing
 from ipchain.node.wire.node_messages import RecordGiven, RecordWanted
 from ipchain.office import history as catchup
+from ipchain.office.queries import CertificateQuery, RightQuery
 from ipchain.recovery.record_chain import KIND_CODES
-from ipchain.scenario_driver.host import CertificateQuery, RightQuery
 
 DAY = date(2026, 3, 2)
 

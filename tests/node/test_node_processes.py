@@ -5,7 +5,7 @@ from datetime import date
 
 from nodes_room import PATIENCE_S, mark, room, until
 
-from ipchain.scenario_driver.host import RightQuery
+from ipchain.office.queries import RightQuery
 
 DAY = date(2026, 3, 2)
 MARKS = range(1, 12)

@@ -13,7 +13,7 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys import renewed
 from ipchain.node.keys.key_file import public_half
 from ipchain.node.keys.key_store import next_key, open_key
-from ipchain.scenario_driver.host import RightQuery
+from ipchain.office.queries import RightQuery
 
 DAY = date(2026, 3, 2)
 

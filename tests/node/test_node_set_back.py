@@ -13,7 +13,7 @@ from ipchain.node import peer_recovery as recollection
 from ipchain.node import start as life_number
 from ipchain.node.peer_recovery import ASKING
 from ipchain.node.wire.sealing import next_instance
-from ipchain.scenario_driver.host import RightQuery
+from ipchain.office.queries import RightQuery
 
 DAY = date(2026, 3, 2)
 

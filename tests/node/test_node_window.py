@@ -28,8 +28,8 @@ from ipchain.node.control_messages import (
     unpacked,
 )
 from ipchain.node.control_server import NAME, short_address
+from ipchain.office.queries import UNKNOWN_RIGHT, CertificateCheck, CertificateQuery, RightQuery
 from ipchain.office.state import encode_request
-from ipchain.scenario_driver.host import UNKNOWN_RIGHT, CertificateCheck, CertificateQuery, RightQuery
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import BlockCommitted, EntryExecuted, OfficeStarted
 

@@ -12,7 +12,7 @@ from ipchain.node import node as inside
 from ipchain.node.mqtt import port as overload
 from ipchain.node.mqtt.port import Overload, Relief
 from ipchain.node.wire import inbox
-from ipchain.scenario_driver.host import RightQuery
+from ipchain.office.queries import RightQuery
 
 DAY = date(2026, 3, 2)
 

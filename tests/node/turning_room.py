@@ -8,7 +8,7 @@ from datetime import date
 from nodes_room import PATIENCE_S, mark, until
 
 from ipchain.node.control_client import connect
-from ipchain.scenario_driver.host import RightQuery
+from ipchain.office.queries import RightQuery
 
 DAY = date(2026, 3, 2)
 

@@ -14,39 +14,42 @@ import asyncio
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from datetime import date
 from fractions import Fraction
 from pathlib import Path
 from typing import Final
 
-from ipchain.checkers.judge import Lateness
-from ipchain.consensus.core import Record
+from ipchain.consensus.core import CoreStatus, Record
 from ipchain.errors import invariant
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.live.in_process.links import Links
 from ipchain.live.in_process.office import LiveOffice
-from ipchain.live.in_process.staged import StagedLive
 from ipchain.live.lateness import LatenessMeter, allowed_us
-from ipchain.live.looking import end_in_time, look_now_and_then
-from ipchain.live.schedule import Parcel, RunSchedule
+from ipchain.live.schedule import Parcel, RunSchedule, end_in_time
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
+from ipchain.node.host import Submitted
 from ipchain.node.keys.confidential import ciphers_of_a_run
 from ipchain.node.record_writer import MemoryWriter
 from ipchain.node.recording import Recorder, recorder_in
+from ipchain.office.confidential_request import ConfidentialRequest, sealed
 from ipchain.office.history import blocks_of
-from ipchain.office.messages import BlockRecord
+from ipchain.office.messages import BlockRecord, Relay
+from ipchain.office.queries import Question, answer
+from ipchain.office.state import Request
 from ipchain.recovery.record_kinds import stored
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.clients import Clients
-from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
-from ipchain.scenario_driver.faults import Faults
+from ipchain.scenario_driver.driver import ScenarioDriver
+from ipchain.scenario_driver.end_state import OfficeAtEnd
 from ipchain.scenario_driver.gc_pause import gc_disabled
+from ipchain.scenario_driver.host import Action, Answered, Calendar, Taken
+from ipchain.scenario_driver.network import DirectedLink
+from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import Signatures, config_at_start, office_configs, signers_and_verifier
-from ipchain.scenario_driver.run_calendar import RunCalendar
+from ipchain.scenario_driver.progress import ReportProgress, watch_progress
 from ipchain.scenario_driver.topology import topology_of
 from ipchain.trace import (
     Event,
@@ -61,6 +64,7 @@ from ipchain.trace import (
     Trace,
     Watcher,
 )
+from ipchain.trace.lateness import Lateness
 
 _TO_BEGIN_S: Final = 10.0
 """So long a thread may take until it can be told to stop."""
@@ -72,6 +76,9 @@ class InProcessWorld:
     `speed` is how many seconds of the run a real one has. `new_loop` makes the event loop, whose time is the run's.
     Every life is written down in the folder `recordings`, if there is one, to be replayed.
     """
+
+    fault_injector = None
+    """Only a simulation can inject faults into disks and processors."""
 
     def __init__(
         self,
@@ -89,11 +96,8 @@ class InProcessWorld:
         self._offices = wires.offices
         signers, self.verifier = signers_and_verifier(scenario, signatures)
         shown = watchers(self.verifier) if callable(watchers) else watchers
-        staged = StagedLive(self)
-        self.clients = Clients(staged, RunCalendar(scenario.calendar))
-        self.faults = Faults(staged, wires)
-        listeners = {**self.clients.listeners, **self.faults.listeners}
-        self.trace = Trace(shown, listeners=listeners, keep_messages=keep_messages)
+        self.driver = ScenarioDriver(self, wires)
+        self.trace = Trace(shown, listeners=self.driver.listeners, keep_messages=keep_messages)
         self._network = wires.make_network(scenario.seed)
         self.ciphers = ciphers_of_a_run(scenario.name, self._offices)
         self._configs = office_configs(scenario, signers, self.verifier, None)
@@ -107,7 +111,7 @@ class InProcessWorld:
 
     # ---- one run ---------------------------------------------------------------------------------
 
-    def run(self, progress: Callable[[Micros], None] | None = None) -> None:
+    def run(self, progress: ReportProgress | None = None) -> None:
         """Play the scenario to its horizon. `progress` is told the time of the run now and then; it may raise StopRun.
 
         An interrupt ends the run early; what happened until then stays in the trace, marked so. Blocks, also where an
@@ -127,11 +131,11 @@ class InProcessWorld:
                 self._over.get_loop().call_soon_threadsafe(self._end, "interrupted")
                 played.result()
 
-    def _run(self, progress: Callable[[Micros], None] | None) -> None:
+    def _run(self, progress: ReportProgress | None) -> None:
         with gc_disabled(), asyncio.Runner(loop_factory=self._new_loop) as runner:
             runner.run(self._play(progress))
 
-    async def _play(self, progress: Callable[[Micros], None] | None) -> None:
+    async def _play(self, progress: ReportProgress | None) -> None:
         scenario = self.scenario
         loop = asyncio.get_running_loop()
         assert isinstance(loop, RunTimeLoop)
@@ -141,9 +145,8 @@ class InProcessWorld:
         self.record(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
         self.agenda = RunSchedule(self._deliver, self._timeliness)
         end_in_time(scenario, self.agenda, self._timeliness, self._end)
-        look_now_and_then(scenario, self.agenda, progress, self._end)
-        self.faults.plan()
-        self.clients.plan()
+        watch_progress(self, progress, events=lambda: self.agenda.serial, stop=self._end)
+        self.driver.begin()
         # All that can be done before is done: from now on everything costs time of the run.
         self.clock = clock = RunClock.starting_now(self._speed, loop.now_ns)
         self.lines = Links(self._offices, self._network, self.agenda, clock, self.trace)
@@ -160,7 +163,7 @@ class InProcessWorld:
             for office in self._offices
         }
         for office in self._offices:
-            self.open(0, office)
+            self.restart(0, office)
         self.agenda.begin(clock)
         try:
             why = await self._over
@@ -172,13 +175,12 @@ class InProcessWorld:
 
     def _close(self, why: str) -> None:
         end = self.clock.now()
-        self.faults.close(end)
-        self.clients.close(end)
+        self.driver.close(end)
         standings = [
             OfficeAtEnd(seat.office_id, seat.office, seat.keeper.durable, self.ciphers[seat.office_id])
             for seat in self.seats.values()
         ]
-        record_end_state(end, self.legal_date(end), standings, self.scenario.steps, self.record)
+        self.driver.record_end_state(end, standings)
         for seat in self.seats.values():
             seat.crash()
         for recorder in self._recorders.values():
@@ -203,59 +205,128 @@ class InProcessWorld:
         """How late the run was."""
         return self._timeliness.lateness
 
-    def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """The event keys of an office; only where the scenario changes keys."""
-        return self._configs[office].changing_ring(role)
-
-    def legal_date(self, now: Micros) -> date:
-        """The calendar date everywhere at this moment."""
-        return self.clients.legal_date(now)
-
     def record(self, now: Micros, event: Event) -> None:
         """Into the trace, which stands in the order of its moments."""
         invariant(now >= self._last, "live.events-in-order", now=now, last=self._last, event=event)
         self._last = now
         self.trace.record(now, event)
 
-    # ---- offices ---------------------------------------------------------------------------------
+    # ---- DriverHost ------------------------------------------------------------------------------
 
-    def open(self, now: Micros, office_id: OfficeId) -> None:
+    def at(self, moment: Micros, action: Action) -> None:
+        """Do this then, after what was planned for the same moment before."""
+        self.agenda.put(moment, action)
+
+    def is_up(self, office: OfficeId) -> bool:
+        """False between a crash and the restart."""
+        return self.seats[office].office is not None
+
+    def is_free(self, office: OfficeId) -> bool:
+        """True when it could answer at once."""
+        return self.seats[office].is_free
+
+    def knows(self, office: OfficeId, reference: str) -> bool:
+        """True when it took in a request under this reference and did not lose it."""
+        there = self.seats[office].office
+        return there is not None and there.knows(reference)
+
+    def hand_in(
+        self,
+        now: Micros,
+        office: OfficeId,
+        reference: str,
+        request: Request | ConfidentialRequest,
+        on: Calendar,
+        taken: Taken,
+    ) -> None:
+        """The office takes it in its next turn, and says so when it is durable."""
+        cipher = self.ciphers[office]
+        filed = sealed(request, reference, cipher) if isinstance(request, ConfidentialRequest) else request
+
+        def told(then: Micros) -> None:
+            taken(then, self.knows(office, reference))
+
+        self.seats[office].file(now, lambda when: (Submitted(on(when).toordinal(), reference, filed), told))
+
+    def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
+        """On the office's desk."""
+        return self._configs[office].changing_ring(role)
+
+    def pass_on(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
+        """The office hears it like what another one relays."""
+        self.seats[office].hear(office, Relay((entry,)))
+
+    def ask(self, now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
+        """Answered at once."""
+        there = self.seats[office].office
+        answered(now, None if there is None else answer(there, self.ciphers[office], question))
+
+    # ---- FaultTarget -----------------------------------------------------------------------------
+
+    def status(self, office: OfficeId) -> CoreStatus | None:
+        """What the office's core is doing; None while it is down."""
+        there = self.seats[office].office
+        return None if there is None else there.status
+
+    def make_room(self, _now: Micros, office: OfficeId) -> None:
+        """Records are kept again."""
+        self.seats[office].keeper.when_full = None
+
+    def set_clock(self, now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
+        """The office reads the time off this clock."""
+        self.seats[office].set_clock(now, errors)
+
+    def set_links(self, links: Sequence[DirectedLink]) -> None:
+        """From now on these lanes are in force."""
+        self.lines.network.replace(links)
+
+    def drop_on_closed_links(self, now: Micros) -> None:
+        """Messages under way on closed lanes never arrive."""
+        self.lines.drop_on_closed_links(now)
+
+    def stop_broker(self, now: Micros) -> None:
+        """There is none: the lanes that were cut are all there is."""
+
+    def start_broker(self, now: Micros) -> None:
+        """There is none."""
+
+    def restart(self, now: Micros, office: OfficeId) -> None:
         """The office starts, from whatever its disk holds."""
-        seat = self.seats[office_id]
+        seat = self.seats[office]
         seat.life += 1
-        office_config = config_at_start(self._configs[office_id], self.scenario.seed, seat.life, seat.keeper.durable)
-        office = seat.open(office_config, self._recorder(office_id, seat.life, office_config.records))
-        self.record(now, OfficeStarted(office_id, office.height, office.head.hex(), seat.life > 1))
+        office_config = config_at_start(self._configs[office], self.scenario.seed, seat.life, seat.keeper.durable)
+        opened = seat.open(office_config, self._recorder(office, seat.life, office_config.records))
+        self.record(now, OfficeStarted(office, opened.height, opened.head.hex(), seat.life > 1))
         seat.start()
 
-    def _recorder(self, office_id: OfficeId, life: int, records: Sequence[Record]) -> Recorder | None:
+    def _recorder(self, office: OfficeId, life: int, records: Sequence[Record]) -> Recorder | None:
         if self._recordings is None:
             return None
-        if office_id in self._recorders:
-            self._recorders[office_id].close()
+        if office in self._recorders:
+            self._recorders[office].close()
         kept = tuple(stored(record).body for record in records)
-        recorder = self._recorders[office_id] = recorder_in(self._recordings, self.scenario, office_id, life, kept)
+        recorder = self._recorders[office] = recorder_in(self._recordings, self.scenario, office, life, kept)
         return recorder
 
-    def crash(self, now: Micros, office_id: OfficeId) -> None:
+    def crash(self, now: Micros, office: OfficeId) -> None:
         """The process stops: memory and unsynced records are gone, the disk stays."""
-        seat = self.seats[office_id]
+        seat = self.seats[office]
         if seat.office is not None:
-            self.record(now, OfficeStopped(office_id, seat.crash()))
+            self.record(now, OfficeStopped(office, seat.crash()))
 
-    def fill_disk(self, office_id: OfficeId) -> None:
+    def fill_disk(self, _now: Micros, office: OfficeId) -> None:
         """The next record finds no room, and stops the office."""
-        self.seats[office_id].keeper.when_full = lambda: self.crash(self.clock.now(), office_id)
+        self.seats[office].keeper.when_full = lambda: self.crash(self.clock.now(), office)
 
-    def pause(self, now: Micros, office_id: OfficeId) -> None:
+    def pause(self, now: Micros, office: OfficeId) -> None:
         """The office freezes and keeps its memory."""
-        self.seats[office_id].freeze()
-        self.record(now, OfficePaused(office_id))
+        self.seats[office].freeze()
+        self.record(now, OfficePaused(office))
 
-    def resume(self, now: Micros, office_id: OfficeId) -> None:
+    def resume(self, now: Micros, office: OfficeId) -> None:
         """The office goes on with what waited."""
-        seat = self.seats[office_id]
-        self.record(now, OfficeResumed(office_id, seat.waiting))
+        seat = self.seats[office]
+        self.record(now, OfficeResumed(office, seat.waiting))
         seat.thaw(now)
 
     def _deliver(self, now: Micros, parcel: Parcel) -> None:

@@ -9,39 +9,47 @@ Not here: one office (`post`), the lines (`crossing`, `relay`), the order of eve
 
 import asyncio
 import shutil
-from collections.abc import Callable, Coroutine, Mapping
+from collections.abc import Callable, Coroutine, Mapping, Sequence
 from contextlib import AsyncExitStack
 from fractions import Fraction
 from pathlib import Path
 from tempfile import mkdtemp
 from typing import Final
 
-from ipchain.checkers.judge import Lateness
+from ipchain.consensus.core import CoreStatus
+from ipchain.errors import InvariantViolation
+from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier
+from ipchain.identity.purposes import KeyRole
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.lateness import LatenessMeter, allowed_us
-from ipchain.live.looking import end_in_time, look_now_and_then
 from ipchain.live.processes.broker_proxy import BrokerProxy, beyond
 from ipchain.live.processes.event_merger import EventMerger
 from ipchain.live.processes.fork_client import fork_server
 from ipchain.live.processes.link_emulator import LinkEmulator, Overheard
 from ipchain.live.processes.remote_office import OfficeFailed, RemoteOffice
 from ipchain.live.processes.run_layout import RunLayout
-from ipchain.live.processes.staged import StagedProcesses
-from ipchain.live.schedule import RunSchedule
+from ipchain.live.schedule import RunSchedule, end_in_time
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.node.broker.server import running_broker
 from ipchain.node.clock import RunClock
+from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.storage.offline_reader import records_in
 from ipchain.node.wire.kinds import kinds_of
+from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.history import blocks_of
 from ipchain.office.messages import BlockRecord
+from ipchain.office.queries import Question
+from ipchain.office.state import Request
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.clients import Clients
+from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
-from ipchain.scenario_driver.faults import Faults
 from ipchain.scenario_driver.gc_pause import gc_disabled
+from ipchain.scenario_driver.host import Action, Answered, Calendar, Taken
+from ipchain.scenario_driver.network import DirectedLink
+from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import signers_and_verifier
-from ipchain.scenario_driver.run_calendar import RunCalendar
+from ipchain.scenario_driver.progress import ReportProgress, watch_progress
 from ipchain.scenario_driver.topology import topology_of
 from ipchain.trace import (
     ContentsTried,
@@ -50,12 +58,15 @@ from ipchain.trace import (
     LedgerShown,
     LifeShown,
     Listeners,
+    OfficePaused,
+    OfficeResumed,
     RegisterShown,
     RunEnded,
     RunStarted,
     Trace,
     Watcher,
 )
+from ipchain.trace.lateness import Lateness
 
 NETWORK: Final = "run"
 """How the offices call their network at the broker, which serves nobody else."""
@@ -75,6 +86,9 @@ class ProcessWorld:
     `recordings`, if there is one, to be replayed.
     """
 
+    fault_injector = None
+    """Only a simulation can inject faults into disks and processors."""
+
     def __init__(
         self,
         scenario: Scenario,
@@ -92,12 +106,9 @@ class ProcessWorld:
         # The offices are other processes: what they sign must be checked without them.
         _signers, self.verifier = signers_and_verifier(scenario, "ed25519")
         shown = watchers(self.verifier) if callable(watchers) else watchers
-        staged = StagedProcesses(self)
-        self.clients = Clients(staged, RunCalendar(scenario.calendar))
-        self.faults = Faults(staged, wires)
+        self.driver = ScenarioDriver(self, wires)
         self.trace = Trace(shown, keep_messages=keep_messages)
-        at_once = {**self.clients.listeners, **self.faults.listeners}
-        self.gathering = EventMerger(self.trace, at_once, round(_PATIENCE_US * speed))
+        self.gathering = EventMerger(self.trace, self.driver.listeners, round(_PATIENCE_US * speed))
         self._network = wires.make_network(scenario.seed)
         self._timeliness = LatenessMeter(allowed_us(wires.links()))
         self._speed = speed
@@ -118,7 +129,7 @@ class ProcessWorld:
 
     # ---- one run ---------------------------------------------------------------------------------
 
-    def run(self, progress: Callable[[Micros], None] | None = None) -> None:
+    def run(self, progress: ReportProgress | None = None) -> None:
         """Play the scenario to its horizon. `progress` is told the time of the run now and then; it may raise StopRun.
 
         An interrupt ends the run early; what happened until then stays in the trace, marked so. Raises ComputerError
@@ -127,7 +138,7 @@ class ProcessWorld:
         with gc_disabled(), asyncio.Runner() as runner:
             runner.run(self._play(progress))
 
-    async def _play(self, progress: Callable[[Micros], None] | None) -> None:
+    async def _play(self, progress: ReportProgress | None) -> None:
         scenario = self.scenario
         self.gathering.take(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
         why = "interrupted"
@@ -184,7 +195,7 @@ class ProcessWorld:
         ends.push_async_callback(self._stop_deeds)
         ends.callback(self.agenda.close)
         for post in self.posts.values():
-            self.do(post.live())
+            self._spawn(post.live())
         await self._or_failure(self._until_all_hear())
 
     async def _until_all_hear(self) -> None:
@@ -196,20 +207,19 @@ class ProcessWorld:
     def _now(self) -> Micros:
         return self.clock.now()
 
-    def _plan(self, progress: Callable[[Micros], None] | None) -> None:
+    def _plan(self, progress: ReportProgress | None) -> None:
         """Moment 0 is now."""
         end_in_time(self.scenario, self.agenda, self._timeliness, self._end)
-        look_now_and_then(self.scenario, self.agenda, progress, self._end)
+        watch_progress(self, progress, events=lambda: self.agenda.serial, stop=self._end)
         self._settle_now_and_then(0)
         self._ask_now_and_then(0)
-        self.faults.plan()
-        self.clients.plan()
+        self.driver.begin()
         self.clock = RunClock.starting_now(self._speed)
         for post in self.posts.values():
-            self.do(post.begin(self.clock))
+            self._spawn(post.begin(self.clock))
         self.agenda.begin(self.clock)
 
-    async def let_begin(self, due: Micros, office: OfficeId) -> None:
+    async def _restart(self, due: Micros, office: OfficeId) -> None:
         """Let an office begin again."""
         was_frozen = not self.posts[office].goes.is_set()
         await self.posts[office].begin(self.clock)
@@ -226,22 +236,142 @@ class ProcessWorld:
             for post in self.posts.values():
                 if post.owes_since is not None:
                     self._timeliness.note(post.owes_since, now)
-                self.do(self._ask(now, post))
+                self._spawn(self._ask(now, post))
         self.agenda.put(now + self.gathering.patience_us // 4, self._ask_now_and_then)
 
     async def _ask(self, now: Micros, post: RemoteOffice) -> None:
         if await post.answers(now):
             self._timeliness.note(now, self.clock.now())
 
-    # ---- the broker ------------------------------------------------------------------------------
+    # ---- DriverHost ------------------------------------------------------------------------------
 
-    def lose_broker(self) -> None:
+    def record(self, now: Micros, event: Event) -> None:
+        """Leave an event in the trace."""
+        self.gathering.take(now, event)
+
+    def at(self, moment: Micros, action: Action) -> None:
+        """Do this then, after what was planned for the same moment before."""
+        self.agenda.put(moment, action)
+
+    def is_up(self, office: OfficeId) -> bool:
+        """False between a crash and the restart."""
+        return self.posts[office].status is not None
+
+    def is_free(self, office: OfficeId) -> bool:
+        """True when it can answer: up, and not frozen."""
+        post = self.posts[office]
+        return post.status is not None and post.goes.is_set()
+
+    def knows(self, office: OfficeId, reference: str) -> bool:
+        """True when it said that it took in a request under this reference, and that this is durable."""
+        return reference in self.posts[office].known
+
+    def hand_in(
+        self,
+        _now: Micros,
+        office: OfficeId,
+        reference: str,
+        request: Request | ConfidentialRequest,
+        on: Calendar,
+        taken: Taken,
+    ) -> None:
+        """The office says when it is durable. A frozen one takes it, and dates it, when it goes on."""
+        post, clock = self.posts[office], self.clock
+
+        async def file() -> None:
+            await post.goes.wait()
+            window = await post.window()
+            try:
+                said = await window.hand_in(on(clock.now()), reference, request)
+            except OfficeGone:
+                return  # whoever filed will ask again when the office is back
+            except RequestRefused:
+                taken(clock.now(), False)
+                return
+            if said.is_in:
+                post.known.add(reference)
+            taken(clock.now(), said.is_in)
+
+        self._spawn(file())
+
+    def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
+        """A process keeps its keys to itself; `experiment.transports` lets no such scenario come here."""
+        raise InvariantViolation("processes.keep-their-keys", office=office, role=role.value)
+
+    def pass_on(self, _now: Micros, office: OfficeId, _entry: SignedTransaction) -> None:
+        """Nobody but a member reaches the wire."""
+        raise InvariantViolation("processes.hear-members-alone", office=office)
+
+    def ask(self, _now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
+        """Answered by the office's own copy."""
+        post, clock = self.posts[office], self.clock
+
+        async def put() -> None:
+            try:
+                reply = await (await post.window()).ask(question)
+            except (OfficeGone, RequestRefused):
+                answered(clock.now(), None)
+            else:
+                answered(clock.now(), reply)
+
+        self._spawn(put())
+
+    # ---- FaultTarget -----------------------------------------------------------------------------
+
+    def status(self, office: OfficeId) -> CoreStatus | None:
+        """What the office last told of its core; None while it is down."""
+        return self.posts[office].status
+
+    def crash(self, now: Micros, office: OfficeId) -> None:
+        """Kill its process."""
+        self.posts[office].kill(now)
+
+    def restart(self, now: Micros, office: OfficeId) -> None:
+        """Let its successor begin."""
+        self._spawn(self._restart(now, office))
+
+    def pause(self, now: Micros, office: OfficeId) -> None:
+        """Freeze its process."""
+        self.posts[office].freeze()
+        self.record(now, OfficePaused(office))
+
+    def resume(self, now: Micros, office: OfficeId) -> None:
+        """Let its process go on."""
+        # What waits for it lies in the buffers of the system, uncounted.
+        self.record(now, OfficeResumed(office, 0))
+        self.posts[office].thaw()
+
+    def fill_disk(self, _now: Micros, office: OfficeId) -> None:
+        """The system lets its process write to no file."""
+        self.posts[office].fill_disk()
+
+    def make_room(self, _now: Micros, office: OfficeId) -> None:
+        """It may write again, if it lives."""
+        self.posts[office].make_room()
+
+    def set_clock(self, _now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
+        """Tell its process, and every later one."""
+        self._spawn(self.posts[office].set_clock(errors))
+
+    def set_links(self, links: Sequence[DirectedLink]) -> None:
+        """From now on these lanes are in force."""
+        self.crossing.network.replace(links)
+
+    def drop_on_closed_links(self, now: Micros) -> None:
+        """Messages under way on closed lanes never arrive."""
+        self.crossing.drop_on_closed_links(now)
+
+    def start_broker(self, _now: Micros) -> None:
+        """Start it again; the offices find it by themselves."""
+        self._spawn(self._restart_broker())
+
+    def stop_broker(self, _now: Micros) -> None:
         """Kill it, with everything that it had not passed on."""
         self._broker.kill()
         for relay in self._relays:
             relay.shut()
 
-    async def regain_broker(self) -> None:
+    async def _restart_broker(self) -> None:
         """Start it again; the offices find it by themselves."""
         await asyncio.to_thread(self._broker.start)
         for relay in self._relays:
@@ -266,9 +396,8 @@ class ProcessWorld:
         self.agenda.close()
         posts = self.posts.values()
         now = self.clock.now()
-        today = self.clients.legal_date(now)
-        self.faults.close(now)
-        self.clients.close(now)
+        today = self.driver.calendar.legal_date(now)
+        self.driver.close(now)
         async with asyncio.timeout(_CLOSING_S):
             shown = await asyncio.gather(*(post.show_end(today) for post in posts))
             self.crossing.close()
@@ -292,9 +421,9 @@ class ProcessWorld:
         if not self._over.done():
             self._over.set_exception(error)
 
-    # ---- deeds that take time --------------------------------------------------------------------
+    # ---- background tasks ------------------------------------------------------------------------
 
-    def do(self, deed: Coroutine[None, None, None]) -> None:
+    def _spawn(self, deed: Coroutine[None, None, None]) -> None:
         """Do this beside everything else; should it fail, the run fails."""
         task = asyncio.get_running_loop().create_task(deed)
         self._deeds.add(task)

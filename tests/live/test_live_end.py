@@ -5,7 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from ipchain.live.lateness import LatenessMeter
-from ipchain.live.looking import end_in_time
+from ipchain.live.schedule import end_in_time
 
 
 @pytest.mark.parametrize("late_us", [0, 70])
