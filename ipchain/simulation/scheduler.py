@@ -110,27 +110,26 @@ class Scheduler:
         """
         order = self._order
         buckets = self._buckets
-        try:
-            while order:
-                number = heappop(order)
-                bucket = buckets.pop(number)
+        while order:
+            number = self._current_number = heappop(order)
+            bucket = self._current = buckets.pop(number)
+            if len(bucket) > 1:
                 bucket.sort(key=_time)
-                self._current = bucket
-                self._current_number = number
-                entries = iter(bucket)
+            entries = iter(bucket)
+            try:
                 for time, host, sender, message in entries:
-                    # Read first, then called: as a method it would be looked for in the class each time.
+                    # Read first, then call: a method call would search the class each time.
                     receive = host.receive
                     effects = receive(time, sender, message)
                     if effects:
                         self.now = time
                         perform(host, time, effects)
-                self._current_number = -1
-        except Stop:
-            # The rest of the bucket waits for the next call.
-            buckets[number] = list(entries)
-            heappush(order, number)
-            self._current_number = -1
+            except Stop:
+                # The rest of the bucket waits for the next call.
+                buckets[number] = list(entries)
+                heappush(order, number)
+                break
+        self._current_number = -1
 
 
 def _nothing(_now: Micros) -> None:
