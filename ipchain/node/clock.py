@@ -1,10 +1,9 @@
-"""The clock of a live run: whole microseconds since its start, by the machine's monotonic clock.
+"""The clock of a live run: whole microseconds since its start, from the monotonic clock.
 
-All processes of one machine share that clock, so events of different offices stand in one order; it never goes back,
-whatever is done to the date. A run may be played faster than real where nothing real depends on it: a timer of one
-second then rings after a second divided by `speed`.
+All processes of a computer share that clock, so their events are ordered, and it ignores changes of the date. A run can
+be faster than real time: a timer of one second then fires after 1 / `speed` seconds.
 
-Not here: legal time (`staging.clients`), and what is due when (`host`).
+Not here: legal dates (`scenario_driver`), and timers (`host`).
 """
 
 import time
@@ -26,7 +25,7 @@ class RunClock:
     speed: Fraction = Fraction(1)
     reading: Callable[[], int] = time.monotonic_ns
     _parts: tuple[int, int] = field(init=False, repr=False, compare=False)
-    """The speed as plain numbers, the lower one for nanoseconds: the clock is read many times for each request."""
+    """The speed as numerator and denominator, scaled for nanoseconds, because the clock is read very often."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "_parts", (self.speed.numerator, 1000 * self.speed.denominator))
@@ -38,14 +37,11 @@ class RunClock:
 
     @classmethod
     def since_1970(cls) -> "RunClock":
-        """For an office that runs for itself: all computers with the right time agree on its moments.
-
-        Read off the wall once; from then on it goes with the monotonic clock, whatever is done to the date.
-        """
+        """The clock of a deployed node: Unix time, read once and then continued by the monotonic clock."""
         return cls(time.monotonic_ns() - time.time_ns())
 
     def now(self) -> Micros:
-        """This moment of the run; never less than before."""
+        """The current time of the run; never decreases."""
         numerator, denominator = self._parts
         return (self.reading() - self.started_ns) * numerator // denominator
 

@@ -1,7 +1,4 @@
-"""What an office sits at in a process of its own: the desk of its scenario with its keys, watched while it is recorded.
-
-Not here: what lies on every desk (`staging.furnishing`), its store (`inside`).
-"""
+"""The configuration of a node, and the `OfficeConfig` derived from it."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
@@ -22,23 +19,18 @@ from ipchain.office.config import OfficeConfig
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.office_setup import office_configs
 
-# What an office is started with as a process: who it is, whom it knows, where its data lie, where its broker listens.
-#
-# Not here: its life (`starting`, `inside`).
-
 
 @dataclass(frozen=True, slots=True)
 class NodeConfig:
-    """Everything but its store, which lies in `folder`.
+    """Everything a node needs besides its store, which is in `folder`.
 
-    With `waits` it opens everything and begins when it is told to at its window. `status_port` is where this computer
-    can read how it is doing; 0 for any port, None for none. `failpoint` is where a test lets it drop dead. The life is
-    written down in the folder `recordings`, if there is one, to be replayed.
+    With `waits` the node opens everything and then waits for `Begin` on its control socket. `status_port` is the local
+    port of the status page; 0 for any, None for none. `failpoint` kills the process in tests. Inputs are recorded in
+    the folder `recordings`, if given.
 
-    `is_remembered` is False where nobody can set a data folder back, as in a run that makes its own: colleagues are not
-    asked what they heard (`recollection`), and the office speaks as soon as it begins. Without `keys` no event key can
-    change on the ledger. `start` counts the processes of an office in a run that can also be simulated: its dice fall
-    as they do there. Elsewhere no two lives have the same.
+    `is_remembered` is False where a data folder cannot be rolled back or copied, as in a live run: the node then asks
+    its peers nothing. Without `keys` no key can change on the ledger. `start` counts the starts of an office in a live
+    run, so that it draws the same random numbers as in a simulation; otherwise they differ at every start.
     """
 
     consortium: Consortium
@@ -58,16 +50,16 @@ class NodeConfig:
 
     @property
     def me(self) -> OfficeId:
-        """Who it is."""
+        """The code of this office."""
         return self.signer.office
 
 
 EXECUTES_AFTER_US: Final = 3 * MILLISECOND
-"""About as long as the disk takes until an acknowledgement may leave."""
+"""About the duration of a sync, which an acknowledgement waits for."""
 
 
 def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Callable[[str], None]) -> Recorder | None:
-    """Who writes this life down; None where nobody is to. Raises ComputerError."""
+    """The recorder for this start; None if recording is off. Raises ComputerError."""
     if config.recordings is None:
         return None
     known = b"" if config.keys is None else packed(config.keys)
@@ -87,13 +79,13 @@ def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Call
 
 
 def office_config_of(config: NodeConfig, recorder: Recorder | None, *, votes: bool) -> OfficeConfig:
-    """Its desk. One that does not vote sits at it as a listener."""
+    """The configuration of the office. One that does not vote gets a learner as its core."""
     signer, verifier = config.signer, config.verifier
     if recorder is not None:
         signer, verifier = recorder.signer(signer), recorder.verifier(verifier)
-    # One desk of many: the scenario furnishes them all, and this process has one hand.
-    hands = dict.fromkeys((office.code for office in config.scenario.offices), signer)
-    office_config = office_configs(config.scenario, hands, verifier, None)[config.me]
+    # `office_configs` needs a signer for every office, but only our own configuration is used.
+    signers = dict.fromkeys((office.code for office in config.scenario.offices), signer)
+    office_config = office_configs(config.scenario, signers, verifier, None)[config.me]
     model = MODELS[config.scenario.consensus.model]
     if config.keys is not None:
         ring, consensus_ring = config.keys.ring, config.keys.consensus_ring if model.turns_keys else None

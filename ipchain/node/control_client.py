@@ -1,14 +1,12 @@
-"""Talking to a running office through its window: the asker's side.
+"""The client of a running office's control socket.
 
-    async with calling(data_folder, told=print) as office:
-        await office.follow(messages=True)          # from here on `told` gets every word, in order
+    async with connect(data_folder, told=print) as office:
+        await office.follow(messages=True)          # `told` now receives every notification, in order
         await office.begin(clock)
         taken = await office.hand_in(day, "step-1", request)
 
-What the office refuses is raised as `Declined`; when it is gone, with or without a word, every open question ends with
-`OfficeGone`. Events that an office told before it was killed still arrive.
-
-Not here: what can be said (`words`), the office's side (`window`).
+A refusal raises `RequestRefused`. When the office ends, every open call raises `OfficeGone`. Events that it sent before
+it was killed still arrive.
 """
 
 import asyncio
@@ -81,7 +79,7 @@ from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import Event
 
 Listener = Callable[[Happened | Spoke | Heard], None]
-"""Told every word that answers no question; `words.unpacked` reads the event of a `Happened`."""
+"""Receives notifications; `control_messages.unpacked` decodes the event of a `Happened`."""
 
 Reply = TypeVar("Reply", bound=Struct)
 
@@ -89,7 +87,7 @@ _POLL_S: Final = 0.01
 
 
 class RequestRefused(IpchainError):
-    """The office said no. `reason` is its code."""
+    """The office refused the request. `reason` is the code."""
 
     def __init__(self, reason: str, words: str) -> None:
         super().__init__(words)
@@ -97,37 +95,34 @@ class RequestRefused(IpchainError):
 
 
 class OfficeGone(IpchainError):
-    """Nobody is at the window any more, or not yet."""
+    """No office listens on the control socket."""
 
 
 @asynccontextmanager
 async def connect(
     folder: Path, told: Listener | None = None, *, patience_s: float = 0
 ) -> AsyncIterator["ControlClient"]:
-    """Somebody at the window of the office with this data folder. Raises OfficeGone when nobody opens.
-
-    `patience_s`: how long an office may take to open its window.
-    """
-    caller = await _connected(folder / NAME, ControlClient(told or _ignored), patience_s)
+    """Connect to the office with this data folder. Raises OfficeGone if none listens within `patience_s`."""
+    client = await _connected(folder / NAME, ControlClient(told or _ignored), patience_s)
     try:
-        yield caller
+        yield client
     finally:
-        caller.leave()
-        await caller.gone.wait()
+        client.leave()
+        await client.gone.wait()
 
 
 def _ignored(_word: Happened | Spoke | Heard) -> None:
     pass
 
 
-async def _connected(path: Path, caller: "ControlClient", patience_s: float) -> "ControlClient":
+async def _connected(path: Path, client: "ControlClient", patience_s: float) -> "ControlClient":
     loop = asyncio.get_running_loop()
     latest = loop.time() + patience_s
     while True:
         try:
             with short_address(path) as address:
-                await loop.create_unix_connection(lambda: caller, address)
-                return caller
+                await loop.create_unix_connection(lambda: client, address)
+                return client
         except PermissionError as error:
             raise ComputerError(f"{path.parent} is somebody else's: ask as the user who runs the office") from error
         except (FileNotFoundError, NotADirectoryError, ConnectionRefusedError) as error:
@@ -137,7 +132,7 @@ async def _connected(path: Path, caller: "ControlClient", patience_s: float) -> 
 
 
 class ControlClient(asyncio.Protocol):
-    """Made by `calling`. Questions may be asked at the same time."""
+    """Created by `connect`. Calls may overlap."""
 
     def __init__(self, told: Listener) -> None:
         self._told = told
@@ -146,10 +141,10 @@ class ControlClient(asyncio.Protocol):
         self._numbers = count(1)
         self._open: dict[int, asyncio.Future[Any]] = {}
         self.gone = asyncio.Event()
-        """Set when the office is gone and everything it said has been told."""
+        """Set when the connection has ended and all notifications were delivered."""
 
     async def begin(self, clock: RunClock) -> None:
-        """Let an office that waits begin to live, by this clock."""
+        """Start a waiting office with this clock."""
         speed = clock.speed
         await self._ask(
             lambda call: Begin(call, clock.started_ns, speed.numerator, speed.denominator),
@@ -161,15 +156,15 @@ class ControlClient(asyncio.Protocol):
         await self._ask(lambda call: SetClockErrors(call, tuple(errors)), Done)
 
     async def hand_in(self, on: date, reference: str, request: Request | ConfidentialRequest) -> RequestAccepted:
-        """Enter this. Returns when whatever the office took in is durable; see `TakenIn.is_in`.
+        """Submit a request. Returns when the result is durable; see `RequestAccepted.is_in`.
 
-        The text of a `Confided` request goes no farther than the office, which seals it.
+        The office encrypts the text of a `ConfidentialRequest` before it leaves the process.
         """
         verb, payload = encode_request(request)
         return await self._ask(lambda call: HandIn(call, on.toordinal(), reference, verb, payload), RequestAccepted)
 
     async def ask(self, question: Question) -> Answer:
-        """What the office answers from its own copy."""
+        """Query the office's own copy of the ledger."""
 
         def put(call: int) -> Struct:
             match question:
@@ -197,7 +192,7 @@ class ControlClient(asyncio.Protocol):
         return await self._ask(lambda call: ReadRight(call, right, on.toordinal()), RightTold)
 
     async def take_key(self, secret: Secret, role: KeyRole = KeyRole.EVENT) -> None:
-        """Let the office hold a further key."""
+        """Give the office an additional secret key."""
         await self._ask(lambda call: TakeKey(call, secret.expose(), role.value), Done)
 
     async def key_of(self, office: OfficeId, role: KeyRole = KeyRole.EVENT) -> KeyTold:
@@ -205,11 +200,11 @@ class ControlClient(asyncio.Protocol):
         return await self._ask(lambda call: WantKey(call, office, role.value), KeyTold)
 
     async def standing(self) -> NodeStatus:
-        """How the office stands."""
+        """The status of the office."""
         return await self._ask(StatusQuery, NodeStatus)
 
     async def follow(self, *, messages: bool = False) -> None:
-        """Be told every event from now on, and with `messages` everything that is spoken and heard."""
+        """Subscribe to events, and with `messages` also to sent and received messages."""
         await self._ask(lambda call: Follow(call, messages), Done)
 
     async def show_end(self, on: date) -> tuple[Event, ...]:
@@ -218,11 +213,11 @@ class ControlClient(asyncio.Protocol):
         return tuple(unpacked(event) for event in shown.events)
 
     async def copy(self, to: Path) -> None:
-        """Let it copy its store into a new file. Returns when that is durable."""
+        """Back up the store to a new file. Returns when the file is durable."""
         await self._ask(lambda call: Copy(call, str(to.absolute())), Done)
 
     async def stop(self) -> None:
-        """Ask it to end well. `gone` is set when it has."""
+        """Request a clean stop. `gone` is set when it is complete."""
         await self._ask(Stop, Done)
 
     # ---- inside ----------------------------------------------------------------------------------
@@ -233,43 +228,43 @@ class ControlClient(asyncio.Protocol):
         call = next(self._numbers)
         answered: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
         self._open[call] = answered
-        self._outgoing.say(frame(put(call)))
+        self._outgoing.write(frame(put(call)))
         reply = await answered
         assert isinstance(reply, expected), reply
         return reply
 
     def leave(self) -> None:
-        """Say what was still to be said, and go."""
-        self._outgoing.hand_over()
+        """Flush pending requests and close the connection."""
+        self._outgoing.flush()
         self._transport.close()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        """Somebody opened."""
+        """Store the transport."""
         assert isinstance(transport, asyncio.Transport)
         self._transport = transport
         self._outgoing = FrameWriter(transport)
 
     def data_received(self, data: bytes) -> None:
-        """Take in what the office says."""
+        """Decode and dispatch complete messages."""
         for body in self._incoming.bodies(data):
             self._take(self._decoder.decode(body))
 
     def connection_lost(self, exc: Exception | None) -> None:
-        """Killed, or ended well: the process's exit code tells."""
+        """Fail all open calls."""
         self.gone.set()
         for answered in self._open.values():
             if not answered.done():
                 answered.set_exception(OfficeGone("the office was gone before it answered"))
         self._open.clear()
 
-    def _take(self, word: Told) -> None:
-        if isinstance(word, Happened | Spoke | Heard):
-            self._told(word)
+    def _take(self, message: Told) -> None:
+        if isinstance(message, Happened | Spoke | Heard):
+            self._told(message)
             return
-        answered = self._open.pop(word.call, None)
+        answered = self._open.pop(message.call, None)
         if answered is None or answered.done():
-            return  # the asker has gone
-        if isinstance(word, Refused):
-            answered.set_exception(RequestRefused(word.reason, word.words))
+            return  # the call was cancelled
+        if isinstance(message, Refused):
+            answered.set_exception(RequestRefused(message.reason, message.words))
         else:
-            answered.set_result(word)
+            answered.set_result(message)

@@ -1,10 +1,8 @@
-"""What is said at the window of a running office: questions in, answers and events out, each in one frame.
+"""The messages of the control socket: requests, replies and notifications.
 
-A frame is the length of its body, four bytes, big-endian; then the body, MessagePack of one struct in array form.
-Every question has a number of the asker's choice, and what answers it has the same one. A mistake of the asker is an
-answer too: `Refused`. Events come without a number, in the order in which they happened.
-
-Not here: who may ask (`window`), and how (`caller`).
+A frame is the length of its body (four bytes, big-endian) and the body: one struct as a MessagePack array. The client
+numbers each request (`call`), and the reply has the same number. An invalid request gets `Refused`. Notifications have
+no number and arrive in the order of their events.
 """
 
 import asyncio
@@ -41,7 +39,7 @@ MOST_TOLD_BYTES: Final = 64 * 1024 * 1024
 
 
 class Begin(Struct, frozen=True, array_like=True, tag=201):
-    """Begin to live, by this clock: see `runtime.clock`. Asked once, of an office that waits for it."""
+    """Start a waiting office with this `RunClock`."""
 
     call: int
     started_ns: int
@@ -50,7 +48,7 @@ class Begin(Struct, frozen=True, array_like=True, tag=201):
 
 
 class HandIn(Struct, frozen=True, array_like=True, tag=202):
-    """Please enter this. The request is a verb word with its canonical bytes, as on the ledger."""
+    """Submit a request: a verb and its canonical bytes, as on the ledger."""
 
     call: int
     legal_day: int
@@ -60,7 +58,7 @@ class HandIn(Struct, frozen=True, array_like=True, tag=202):
 
 
 class WantCertificate(Struct, frozen=True, array_like=True, tag=203):
-    """A certificate of the newest entry on a right, please."""
+    """Request a certificate of the newest entry on a right."""
 
     call: int
     right: RightId
@@ -68,14 +66,14 @@ class WantCertificate(Struct, frozen=True, array_like=True, tag=203):
 
 
 class ShowCertificate(Struct, frozen=True, array_like=True, tag=204):
-    """Whether this certificate stands, please; its canonical bytes."""
+    """Verify a certificate, given as canonical bytes."""
 
     call: int
     certificate: bytes
 
 
 class WantRight(Struct, frozen=True, array_like=True, tag=205):
-    """Whether there is such a right, please."""
+    """Ask whether a right exists."""
 
     call: int
     right: RightId
@@ -83,27 +81,27 @@ class WantRight(Struct, frozen=True, array_like=True, tag=205):
 
 
 class StatusQuery(Struct, frozen=True, array_like=True, tag=206):
-    """How the office stands, please."""
+    """Request a `NodeStatus`."""
 
     call: int
 
 
 class Follow(Struct, frozen=True, array_like=True, tag=207):
-    """Tell me every event from now on; with `messages` also what is spoken and heard."""
+    """Subscribe to events, and with `messages` also to sent and received messages."""
 
     call: int
     messages: bool
 
 
 class ShowEnd(Struct, frozen=True, array_like=True, tag=208):
-    """What the office holds now, as the events at the end of a run, please."""
+    """Request the events that describe the office's state at the end of a run."""
 
     call: int
     legal_day: int
 
 
 class Stop(Struct, frozen=True, array_like=True, tag=209):
-    """End well, please. Answered before the end."""
+    """Request a clean stop. The reply comes first."""
 
     call: int
 
@@ -116,7 +114,7 @@ class SetClockErrors(Struct, frozen=True, array_like=True, tag=210):
 
 
 class WantContents(Struct, frozen=True, array_like=True, tag=220):
-    """What the confidential contents say that came with an office's entry of this reference, please."""
+    """Request the confidential text of an office's entry with this reference."""
 
     call: int
     entered_by: OfficeId
@@ -124,16 +122,16 @@ class WantContents(Struct, frozen=True, array_like=True, tag=220):
 
 
 class ShowContents(Struct, frozen=True, array_like=True, tag=221):
-    """Whether this is what an office entered, please; the canonical bytes of a `Disclosed`."""
+    """Verify a `Disclosure`, given as canonical bytes, against the ledger."""
 
     call: int
     shown: bytes
 
 
 class TakeKey(Struct, frozen=True, array_like=True, tag=222):
-    """Hold this key, please, and sign with it as soon as the ledger has it; `seed` is 32 bytes.
+    """Add a secret key, to be used once the ledger names it. `seed` has 32 bytes.
 
-    It passes from one process of the owner to another, through a socket that nobody else can open.
+    Only the owner of the data folder can open the socket that carries it.
     """
 
     call: int
@@ -145,7 +143,7 @@ class TakeKey(Struct, frozen=True, array_like=True, tag=222):
 
 
 class WantKey(Struct, frozen=True, array_like=True, tag=223):
-    """With which key an office signs its entries by now, please; or its votes, by `role`."""
+    """Request the current public key of an office for a role."""
 
     call: int
     office: OfficeId
@@ -153,14 +151,14 @@ class WantKey(Struct, frozen=True, array_like=True, tag=223):
 
 
 class Copy(Struct, frozen=True, array_like=True, tag=225):
-    """Copy your store into this file, please: an absolute path where nothing is yet. Answered when it is durable."""
+    """Back up the store to a new file at this absolute path. The reply comes when the file is durable."""
 
     call: int
     path: str
 
 
 class ReadRight(Struct, frozen=True, array_like=True, tag=226):
-    """What the register says of this right on a legal date, please."""
+    """Request the state of a right on a legal date."""
 
     call: int
     right: RightId
@@ -177,7 +175,7 @@ Asked = (
 
 
 class Refused(Struct, frozen=True, array_like=True, tag=211):
-    """No. `reason` is a code, `words` say what was wrong and what to do."""
+    """A refusal. `reason` is a code; `words` give the cause and the remedy."""
 
     call: int
     reason: str
@@ -185,15 +183,15 @@ class Refused(Struct, frozen=True, array_like=True, tag=211):
 
 
 class Done(Struct, frozen=True, array_like=True, tag=212):
-    """It is done, or will be."""
+    """The request succeeded or is under way."""
 
     call: int
 
 
 class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
-    """The office has looked at a request, and what came of it is durable. `is_in` is False when it was not taken in.
+    """The durable result of `HandIn`. `is_in` is False if the office did not accept the request.
 
-    `was_in`: it had taken in something under this reference before, so nothing came of this one.
+    `was_in`: the reference was used before, so this request changed nothing.
     """
 
     call: int
@@ -203,9 +201,9 @@ class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
 
 
 class Answered(Struct, frozen=True, array_like=True, tag=214):
-    """`reason` is the code of a refusal. `certificate` and `disclosed` hold canonical bytes where there is one.
+    """`reason` is the code of a refusal. `certificate` and `disclosed` are canonical bytes, or empty.
 
-    `newest_entry`: see `staging.stage.Answer`.
+    `newest_entry` is that of the query's `Answer`.
     """
 
     call: int
@@ -217,12 +215,10 @@ class Answered(Struct, frozen=True, array_like=True, tag=214):
 
 
 class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
-    """How the office stands. `role` is empty and the rest nothing while it waits to begin.
+    """The status of an office. `role` is empty before it begins, and `asking` while it waits for its peers.
 
-    `role` is `asking` while it says nothing because colleagues have not told yet what they heard from it.
-    `hears` is True while it is connected to its broker; `may_vote` False in quarantine; `found` the row of the
-    recovery table in which its store was found. `keyless` says which of its keys was revoked and not replaced, by the
-    role; empty when it has all that it signs with.
+    `hears` is True while it is connected to the broker. `may_vote` is False in quarantine. `found` is the `StoreState`
+    at its start. `keyless` is the role of a key that was revoked and not replaced, or empty.
     """
 
     call: int
@@ -241,7 +237,7 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
 
 
 class EndShown(Struct, frozen=True, array_like=True, tag=216):
-    """The events of `staging.closing` for this office alone, in their order."""
+    """The events of `scenario_driver.end_state` for this office, in order."""
 
     call: int
     events: tuple[bytes, ...]
@@ -255,7 +251,7 @@ class Happened(Struct, frozen=True, array_like=True, tag=217):
 
 
 class Spoke(Struct, frozen=True, array_like=True, tag=218):
-    """A message left this office. Who hears it tells the same three: sender, life and number."""
+    """A message was sent. Sender, `life` and `number` identify it in the receiver's `Heard`."""
 
     at: Micros
     life: int
@@ -266,7 +262,7 @@ class Spoke(Struct, frozen=True, array_like=True, tag=218):
 
 
 class Heard(Struct, frozen=True, array_like=True, tag=219):
-    """A message reached this office, was opened and waits to be dealt with."""
+    """A message was received, verified and queued."""
 
     at: Micros
     sender: OfficeId
@@ -323,9 +319,9 @@ _EVERY_EVENT: Final[Any] = reduce(or_, KINDS)
 _EVENTS: Final[msgpack.Decoder[Event]] = msgpack.Decoder(_EVERY_EVENT)
 
 
-def frame(word: Struct) -> bytes:
-    """The word as it goes over the counter."""
-    body = _ENCODER.encode(word)
+def frame(message: Struct) -> bytes:
+    """A message with its length prefix."""
+    body = _ENCODER.encode(message)
     return len(body).to_bytes(LENGTH_BYTES, "big") + body
 
 
@@ -347,49 +343,41 @@ def certificate_of(raw: bytes) -> Certificate:
     return plain(_CERTIFICATES.decode(raw), Certificate)
 
 
-# Both sides of a window's counter: words go over it together, and what comes is cut into words.
-#
-# A system call, and waking whoever listens, cost more than most words. So what is said in one turn of the loop leaves
-# at its end, in its order.
-#
-# Not here: what a word means (`words`), who may say it (`window`, `caller`).
-
-
 _LONGEST_ADDRESS: Final = 100
-"""Bytes of a socket's path that every system takes."""
+"""The longest socket path that every system accepts, in bytes."""
 
 
 class TooLong(IpchainError):
-    """A word is longer than anybody may say."""
+    """A message exceeds the size limit."""
 
     def __init__(self, length: int, most_bytes: int) -> None:
         super().__init__(f"one word here has at most {most_bytes:,} bytes, this one {length:,}")
 
 
 class FrameWriter:
-    """What this side says over one connection."""
+    """Sends the frames of one loop iteration in one write, because a system call costs more than most messages."""
 
-    __slots__ = ("_said", "_transport")
+    __slots__ = ("_pending", "_transport")
 
     def __init__(self, transport: asyncio.Transport) -> None:
         self._transport = transport
-        self._said: list[bytes] = []
+        self._pending: list[bytes] = []
 
-    def say(self, told: bytes) -> None:
-        """Let a frame leave with all others of this turn."""
-        if not self._said:
-            asyncio.get_running_loop().call_soon(self.hand_over)
-        self._said.append(told)
+    def write(self, told: bytes) -> None:
+        """Queue a frame for the end of this iteration."""
+        if not self._pending:
+            asyncio.get_running_loop().call_soon(self.flush)
+        self._pending.append(told)
 
-    def hand_over(self) -> None:
-        """Let what was said leave now."""
-        said, self._said = self._said, []
+    def flush(self) -> None:
+        """Write the queued frames now."""
+        said, self._pending = self._pending, []
         if said and not self._transport.is_closing():
             self._transport.write(b"".join(said))
 
 
 class FrameReader:
-    """What the other side says over one connection."""
+    """Splits a byte stream into frames."""
 
     __slots__ = ("_most_bytes", "_read")
 
@@ -398,7 +386,7 @@ class FrameReader:
         self._read = bytearray()
 
     def bodies(self, data: bytes) -> Iterator[bytes]:
-        """Every word that is whole with these bytes. Raises TooLong before such a word is read."""
+        """The bodies that these bytes complete. Raises TooLong before buffering an oversized one."""
         read, start = self._read, 0
         read += data
         try:

@@ -1,12 +1,10 @@
-"""Where those outside talk to a running office on the same machine: a unix socket in its data folder.
+"""The control socket of a running office: a Unix socket in its data folder.
 
-Only the owner of the folder gets there: the folder is 0700, the socket 0600. Whoever comes may ask anything of `words`,
-also several things at once, and may follow what happens. Nobody's mistake ends the office; an asker whose words cannot
-be read, or who does not take what it asked for, loses its connection.
+Only the owner can connect: the folder has mode 0700, the socket 0600. A client may send several requests at once and
+subscribe to events. A client's mistake never stops the office; a client that sends garbage or does not read is
+disconnected.
 
-A request is answered when whatever the office took in is durable, never before.
-
-Not here: what the office answers (`inside`), the asker's side (`caller`).
+A request is acknowledged only after it is on disk.
 """
 
 import asyncio
@@ -82,59 +80,55 @@ from ipchain.office.state import Request, decode_request
 from ipchain.rights.right import Right
 from ipchain.trace import Event
 
-# What the window asks of the office behind it.
-#
-# Not here: what is said at the window (`words`), and who answers (`inside`).
-
 
 class ControlledNode(Protocol):
-    """The running office, as its window sees it. Everything is asked on its own loop and answered at once."""
+    """What the control server needs from the node. No method blocks."""
 
     @property
     def host(self) -> AsyncOfficeHost | None:
-        """Its present life; None while it waits to begin."""
+        """The host of the office; None before it begins."""
         ...
 
     @property
     def was_given_its_clock(self) -> bool:
-        """True when it waited to be told to begin, and by which clock."""
+        """True in a live run, where `Begin` supplies the clock."""
         ...
 
     @property
     def cipher(self) -> TextCipher:
-        """Who seals and opens confidential contents for it."""
+        """The cipher for confidential texts."""
         ...
 
     def now(self) -> Micros:
-        """This moment of the run; 0 before it began."""
+        """The current time of the run; 0 before it begins."""
         ...
 
     def begin(self, clock: RunClock) -> bool:
-        """Begin to live; False when it does already."""
+        """Start the office. False if it has already started."""
         ...
 
     def standing(self, call: int) -> NodeStatus:
-        """How it stands."""
+        """The current status."""
         ...
 
     def show_end(self, on: date) -> tuple[Event, ...]:
-        """What it holds, as at the end of a run."""
+        """The events that describe the office's state at the end of a run."""
         ...
 
     def refuses_work(self) -> tuple[str, str] | None:
-        """Why it takes in nothing new, as a code and in words; None when it does."""
+        """Why requests are refused now, as a code and a message; None if they are accepted."""
         ...
 
     def reach(self, place: str) -> None:
-        """A place at which a test may let it drop dead."""
+        """Pass a failpoint."""
         ...
 
     def reach_soon(self, place: str) -> None:
-        """The same, once what was said has left."""
+        """Pass a failpoint after pending output has been sent."""
         ...
 
     def take_key(self, seed: bytes, role: str) -> bool:
-        """Hold a further event key; False when it cannot."""
+        """Add a secret key. False if keys cannot change."""
         ...
 
     def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
@@ -142,26 +136,20 @@ class ControlledNode(Protocol):
         ...
 
     def copy(self, to: Path) -> asyncio.Future[None]:
-        """Copy the store into a new file; the office stands still meanwhile."""
+        """Back up the store to a new file; writes wait meanwhile."""
         ...
 
     def stop(self) -> None:
-        """End well, soon."""
+        """Stop cleanly."""
         ...
 
     def fail(self, error: BaseException) -> None:
-        """A bug of ours: end at once, loudly."""
+        """Stop with an error."""
         ...
 
 
-# Days that come over the counter as numbers: read without fear of what they say, and held against the calendar.
-#
-# The registers' date never goes back (`rights.register`), so a real office takes in nothing from the future. What
-# another one signs all the same counts as dated the day after its block's at most (`rights.calendar.latest_day`).
-
-
 _FIRST_ZONE: Final = timedelta(hours=14)
-"""So far ahead are the clocks of the first places on earth where a day begins."""
+"""The offset of the earliest time zone."""
 
 
 def nearest(day: int) -> date:
@@ -170,13 +158,8 @@ def nearest(day: int) -> date:
 
 
 def is_to_come(day: date) -> bool:
-    """True when it has not begun anywhere yet."""
+    """True if the day has not begun in any time zone. Such dates are refused: the registers' date never goes back."""
     return day > (datetime.now(UTC) + _FIRST_ZONE).date()
-
-
-# What an office tells whoever asks for a right: the view of it, and the days in each register.
-#
-# Not here: who may ask (`window`), and how it is shown (`ipchain.cli.showing`).
 
 
 def right_told(call: int, office: Office, name: RightId, asked: date) -> RightTold:
@@ -199,17 +182,17 @@ NAME: Final = "window"
 """The socket in the data folder."""
 
 MOST_BEHIND_BYTES: Final = 256 * 1024 * 1024
-"""So much may wait for one asker who does not read; then the connection ends."""
+"""A client with more unread output than this is disconnected."""
 
 
 class ControlServer:
     """Open it when the office can answer; close it last."""
 
-    def __init__(self, inside: ControlledNode, folder: Path) -> None:
-        self._inside = inside
+    def __init__(self, node: ControlledNode, folder: Path) -> None:
+        self._node = node
         self._path = folder / NAME
         self._server: asyncio.Server | None = None
-        self._askers: set[_Asker] = set()
+        self._clients: set[_Client] = set()
         self._decoder: msgpack.Decoder[Asked] = msgpack.Decoder(Asked)
 
     async def open(self) -> None:
@@ -219,120 +202,120 @@ class ControlServer:
             self._path.unlink(missing_ok=True)
             with short_address(self._path) as address:
                 listening.bind(address)
-            # Before anybody can connect: nobody listens yet.
+            # Before `listen`, so that no client can connect earlier.
             self._path.chmod(0o600)
             loop = asyncio.get_running_loop()
-            self._server = await loop.create_unix_server(self._asker, sock=listening)
+            self._server = await loop.create_unix_server(self._new_client, sock=listening)
         except OSError as error:
             listening.close()
             raise ComputerError(f"cannot open the window {self._path}: {error.strerror or error}") from error
 
     async def close(self) -> None:
-        """Let everybody read what they were told, then end. The next start takes the socket away."""
+        """Let clients read their pending replies, then close the socket."""
         if self._server is None:
             return
         self._server.close()
-        for asker in tuple(self._askers):
-            asker.bid_farewell()
+        for client in tuple(self._clients):
+            client.close()
         with suppress(TimeoutError):
-            async with asyncio.timeout(_FAREWELL_S):
-                await asyncio.gather(*(asker.gone.wait() for asker in tuple(self._askers)))
-        for asker in tuple(self._askers):
-            asker.drop()
+            async with asyncio.timeout(_CLOSE_TIMEOUT_S):
+                await asyncio.gather(*(client.gone.wait() for client in tuple(self._clients)))
+        for client in tuple(self._clients):
+            client.drop()
         self._path.unlink(missing_ok=True)
 
     # ---- what followers are told -----------------------------------------------------------------
 
-    def happened(self, at: Micros, event: Event) -> None:
-        """Tell an event to everybody who follows."""
-        followers = [asker for asker in self._askers if asker.follows]
+    def publish_event(self, at: Micros, event: Event) -> None:
+        """Send an event to all subscribers."""
+        followers = [client for client in self._clients if client.follows]
         if followers:
             told = frame(Happened(at, packed(event)))
-            for asker in followers:
-                asker.write(told)
+            for client in followers:
+                client.write(told)
 
-    def carried(self, word: Spoke | Heard) -> None:
-        """Tell a message that left or came to everybody who follows messages."""
-        followers = [asker for asker in self._askers if asker.follows_messages]
+    def publish_message(self, message: Spoke | Heard) -> None:
+        """Report a sent or received message to the subscribers of messages."""
+        followers = [client for client in self._clients if client.follows_messages]
         if followers:
-            told = frame(word)
-            for asker in followers:
-                asker.write(told)
+            told = frame(message)
+            for client in followers:
+                client.write(told)
 
     # ---- who asks --------------------------------------------------------------------------------
 
-    def _asker(self) -> "_Asker":
-        return _Asker(self._heed, self._inside.fail, self._askers)
+    def _new_client(self) -> "_Client":
+        return _Client(self._handle, self._node.fail, self._clients)
 
-    def _heed(self, asker: "_Asker", body: bytes) -> None:
-        """One question. Raises MsgspecError when it is none."""
+    def _handle(self, client: "_Client", body: bytes) -> None:
+        """Handle one request. Raises MsgspecError if it cannot be decoded."""
         asked = self._decoder.decode(body)
-        inside = self._inside
+        node = self._node
         match asked:
             case Begin(call, started_ns, numerator, denominator):
                 if numerator < 1 or denominator < 1:
-                    asker.tell(Refused(call, "speed", "a speed is above nothing; write 1 and 1 for real time"))
-                elif inside.begin(RunClock(started_ns, Fraction(numerator, denominator))):
-                    asker.tell(Done(call))
+                    client.reply(Refused(call, "speed", "a speed is above nothing; write 1 and 1 for real time"))
+                elif node.begin(RunClock(started_ns, Fraction(numerator, denominator))):
+                    client.reply(Done(call))
                 else:
-                    asker.tell(Refused(call, "begun", "this office lives already"))
+                    client.reply(Refused(call, "begun", "this office lives already"))
             case HandIn():
-                self._hand_in(asker, asked)
+                self._hand_in(client, asked)
             case WantCertificate(call, right, day):
-                self._answer(asker, call, CertificateQuery(right, nearest(day)))
+                self._answer(client, call, CertificateQuery(right, nearest(day)))
             case ShowCertificate(call, raw):
-                self._answer(asker, call, CertificateCheck(certificate_of(raw)))
+                self._answer(client, call, CertificateCheck(certificate_of(raw)))
             case WantRight(call, right, day):
-                self._answer(asker, call, RightQuery(right, nearest(day)))
+                self._answer(client, call, RightQuery(right, nearest(day)))
             case ReadRight(call, right, day):
-                if inside.host is None:
-                    asker.tell(_not_begun(call))
+                if node.host is None:
+                    client.reply(_not_begun(call))
                 else:
-                    asker.tell(right_told(call, inside.host.office, right, nearest(day)))
+                    client.reply(right_told(call, node.host.office, right, nearest(day)))
             case WantContents(call, entered_by, reference):
-                self._answer(asker, call, ContentsQuery(entered_by, reference))
+                self._answer(client, call, ContentsQuery(entered_by, reference))
             case ShowContents(call, raw):
-                self._answer(asker, call, ContentsCheck(msgpack.decode(raw, type=Disclosure)))
+                self._answer(client, call, ContentsCheck(msgpack.decode(raw, type=Disclosure)))
             case StatusQuery(call):
-                asker.tell(inside.standing(call))
+                client.reply(node.standing(call))
             case Follow(call, messages):
-                asker.tell(Done(call))
-                asker.follows, asker.follows_messages = True, messages
+                client.reply(Done(call))
+                client.follows, client.follows_messages = True, messages
             case ShowEnd(call, day):
-                if inside.host is None:
-                    asker.tell(_not_begun(call))
+                if node.host is None:
+                    client.reply(_not_begun(call))
                 else:
-                    shown = inside.show_end(nearest(day))
-                    asker.tell(EndShown(call, tuple(packed(event) for event in shown)))
+                    shown = node.show_end(nearest(day))
+                    client.reply(EndShown(call, tuple(packed(event) for event in shown)))
             case SetClockErrors(call, errors):
-                if inside.host is None or not inside.was_given_its_clock:
-                    asker.tell(Refused(call, "clock", "this office reads the time off its own computer"))
+                if node.host is None or not node.was_given_its_clock:
+                    client.reply(Refused(call, "clock", "this office reads the time off its own computer"))
                 else:
-                    inside.host.set_clock(inside.now(), errors)
-                    asker.tell(Done(call))
+                    node.host.set_clock(node.now(), errors)
+                    client.reply(Done(call))
             case TakeKey(call, seed, role):
-                if inside.take_key(seed, role):
-                    asker.tell(Done(call))
+                if node.take_key(seed, role):
+                    client.reply(Done(call))
                 else:
-                    asker.tell(Refused(call, "key", "this office cannot take a key"))
+                    client.reply(Refused(call, "key", "this office cannot take a key"))
             case WantKey(call, office, role):
-                asker.tell(inside.key_told(call, office, role))
+                client.reply(node.key_told(call, office, role))
             case Copy(call, path):
-                inside.copy(Path(path)).add_done_callback(partial(self._copied, asker, call))
+                node.copy(Path(path)).add_done_callback(partial(self._copied, client, call))
             case Stop(call):
-                asker.tell(Done(call))
-                inside.stop()
+                client.reply(Done(call))
+                node.stop()
             case _:
                 assert_never(asked)
 
-    def _hand_in(self, asker: "_Asker", asked: HandIn) -> None:
-        host, call = self._inside.host, asked.call
+    def _hand_in(self, client: "_Client", asked: HandIn) -> None:
+        host, call = self._node.host, asked.call
         if host is None:
-            asker.tell(_not_begun(call))
+            client.reply(_not_begun(call))
             return
-        refusal = self._inside.refuses_work()
+        refusal = self._node.refuses_work()
         if refusal is not None:
-            asker.tell(Refused(call, *refusal))
+            client.reply(Refused(call, *refusal))
             return
         try:
             asked_for = decode_request(asked.verb, asked.payload)
@@ -341,67 +324,67 @@ class ControlServer:
                 self._sealed(asked_for, asked.reference) if isinstance(asked_for, ConfidentialRequest) else asked_for
             )
         except (EncodingError, ValueError, OverflowError) as error:
-            asker.tell(Refused(call, "request", f"this is no request: {error}"))
+            client.reply(Refused(call, "request", f"this is no request: {error}"))
             return
 
-        if is_to_come(on) and not self._inside.was_given_its_clock:
-            asker.tell(Refused(call, "date", f"{on} has not begun yet"))
+        if is_to_come(on) and not self._node.was_given_its_clock:
+            client.reply(Refused(call, "date", f"{on} has not begun yet"))
             return
         was_in = host.office.knows(asked.reference)
 
         def told(at: Micros) -> None:
-            self._inside.reach("before-answer")
-            asker.tell(RequestAccepted(call, at, host.office.knows(asked.reference), was_in))
-            self._inside.reach_soon("after-answer")
+            self._node.reach("before-answer")
+            client.reply(RequestAccepted(call, at, host.office.knows(asked.reference), was_in))
+            self._node.reach_soon("after-answer")
 
         host.hand_in(Submitted(asked.legal_day, asked.reference, request), told)
 
     def _sealed(self, asked: ConfidentialRequest, reference: str) -> Request:
         """The request with its text sealed. Raises EncodingError where that cannot be done."""
-        cipher = self._inside.cipher
+        cipher = self._node.cipher
         if strangers := sorted(set(asked.readers) - set(cipher.readers)):
             raise EncodingError(f"{strangers[0]} has no key for confidential contents")
         if len(asked.text.encode()) > MOST_TEXT_BYTES:
             raise EncodingError(f"a confidential text has at most {MOST_TEXT_BYTES:,} bytes")
         return sealed(asked, reference, cipher)
 
-    def _copied(self, asker: "_Asker", call: int, copied: asyncio.Future[None]) -> None:
+    def _copied(self, client: "_Client", call: int, copied: asyncio.Future[None]) -> None:
         error = copied.exception()
         if error is None or isinstance(error, IpchainError):
-            asker.tell(Done(call) if error is None else Refused(call, "copy", str(error)))
+            client.reply(Done(call) if error is None else Refused(call, "copy", str(error)))
         else:
-            self._inside.fail(error)
+            self._node.fail(error)
 
-    def _answer(self, asker: "_Asker", call: int, question: Question) -> None:
-        """From the office's own copy, at once."""
-        host = self._inside.host
+    def _answer(self, client: "_Client", call: int, question: Question) -> None:
+        """Answer a query from the office's own copy of the ledger."""
+        host = self._node.host
         if host is None:
-            asker.tell(_not_begun(call))
+            client.reply(_not_begun(call))
             return
-        reply = answer(host.office, self._inside.cipher, question)
+        reply = answer(host.office, self._node.cipher, question)
         certificate, disclosed = (b"" if one is None else encode(one) for one in (reply.certificate, reply.disclosed))
-        asker.tell(Answered(call, self._inside.now(), reply.reason, certificate, reply.newest_entry, disclosed))
+        client.reply(Answered(call, self._node.now(), reply.reason, certificate, reply.newest_entry, disclosed))
 
 
 def _not_begun(call: int) -> Refused:
     return Refused(call, "waits", "this office waits to begin")
 
 
-_FAREWELL_S: Final = 5
+_CLOSE_TIMEOUT_S: Final = 5
 
 
-class _Asker(asyncio.Protocol):
+class _Client(asyncio.Protocol):
     """One connection."""
 
     def __init__(
         self,
-        heed: Callable[["_Asker", bytes], None],
+        handle: Callable[["_Client", bytes], None],
         fail: Callable[[BaseException], None],
-        askers: "set[_Asker]",
+        clients: "set[_Client]",
     ) -> None:
-        self._heed = heed
+        self._handle = handle
         self._fail = fail
-        self._askers = askers
+        self._clients = clients
         self._transport: asyncio.Transport | None = None
         self._incoming = FrameReader(MOST_ASKED_BYTES)
         self.follows = False
@@ -412,11 +395,11 @@ class _Asker(asyncio.Protocol):
         assert isinstance(transport, asyncio.Transport)
         self._transport = transport
         self._outgoing = FrameWriter(transport)
-        self._askers.add(self)
+        self._clients.add(self)
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._transport = None
-        self._askers.discard(self)
+        self._clients.discard(self)
         self.gone.set()
 
     def data_received(self, data: bytes) -> None:
@@ -424,7 +407,7 @@ class _Asker(asyncio.Protocol):
             for body in self._incoming.bodies(data):
                 if self._transport is None:
                     return
-                self._heed(self, body)
+                self._handle(self, body)
         except TooLong as error:
             self._end("too-long", str(error))
         except (MsgspecError, UnicodeDecodeError, RecursionError) as error:
@@ -432,8 +415,8 @@ class _Asker(asyncio.Protocol):
         except Exception as error:  # noqa: BLE001 - whatever else it is, it is our bug
             self._fail(error)
 
-    def tell(self, word: Struct) -> None:
-        self.write(frame(word))
+    def reply(self, message: Struct) -> None:
+        self.write(frame(message))
 
     def write(self, told: bytes) -> None:
         if self._transport is None:
@@ -441,11 +424,11 @@ class _Asker(asyncio.Protocol):
         if self._transport.get_write_buffer_size() > MOST_BEHIND_BYTES:
             self.drop()
             return
-        self._outgoing.say(told)
+        self._outgoing.write(told)
 
-    def bid_farewell(self) -> None:
+    def close(self) -> None:
         if self._transport is not None:
-            self._outgoing.hand_over()
+            self._outgoing.flush()
             self._transport.close()
 
     def drop(self) -> None:
@@ -453,5 +436,5 @@ class _Asker(asyncio.Protocol):
             self._transport.abort()
 
     def _end(self, reason: str, words: str) -> None:
-        self.tell(Refused(0, reason, words))
-        self.bid_farewell()
+        self.reply(Refused(0, reason, words))
+        self.close()

@@ -1,16 +1,14 @@
-"""A confidential text for a court: one file with the text and the signed entry it came in, checked without a ledger.
+"""A file that proves a confidential text to a court: the text and its signed entry.
 
     {
       "schema": "ipchain.disclosure/1",
-      "note": "Whoever has this file can read the text ...",
+      "note": "...",
       "text": "Royalty: 4 % of net sales",
       "salt": "...", "entry": "...", "signature": "..."
     }
 
-With the consortium file alone anybody finds out whether the office that entered it signed a commitment to exactly this
-text. That the entry stands on the ledger as well, an office can say (`ipchain.office.disclosure`).
-
-Not here: where such a file comes from (`ipchain.cli.contents`).
+The consortium file suffices to check that the office signed a commitment to this text. Only an office can confirm that
+the entry is also on the ledger (`ipchain.office.disclosure`).
 """
 
 from typing import Final, Literal
@@ -49,25 +47,25 @@ class DisclosureFile(
 
 
 def file_of(shown: Disclosure) -> bytes:
-    """The file of what a reader shows."""
+    """The file for a disclosure."""
     file = DisclosureFile(_NOTE, shown.opening.text, shown.opening.salt, shown.entry.body, shown.entry.signature)
     return msgspec.json.format(msgspec.json.encode(file), indent=2) + b"\n"
 
 
 def shown_in(raw: bytes, name: str) -> Disclosure:
-    """What a file shows. Raises UsageError for any other file."""
+    """The disclosure in a file. Raises UsageError for any other file."""
     try:
         file = msgspec.json.decode(raw, type=DisclosureFile)
         entry = SignedTransaction(file.entry, file.signature)
         _ = entry.content
     except (msgspec.MsgspecError, EncodingError, UnicodeDecodeError, RecursionError):
-        # Why is left out: a parser may quote what it read.
+        # The parser's message is omitted because it may quote the text.
         raise UsageError(f"{name} is no file that 'ipchain contents read --out' made, or it is damaged") from None
     return Disclosure(entry, Opening(file.text, file.salt))
 
 
 def judged(shown: Disclosure, consortium: ConsortiumFile) -> Judgement:
-    """What this is worth to somebody who has the consortium file and no ledger."""
+    """Verify a disclosure with the consortium file alone."""
     letter = confidential_contents_of(shown.entry)
     if letter is None:
         return "no-contents"

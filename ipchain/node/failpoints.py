@@ -1,12 +1,9 @@
-"""Places at which a running office can be made to drop dead, to see that it loses nothing there.
+"""Failpoints: named places where a test kills a node with SIGKILL.
 
-A place is before or after one kind of deed: a record made durable, a message said, a request answered, a start. The
-names follow from the kinds of records and messages that there are, so none is forgotten; and an office that was told
-no place has nothing of this around its port and keeper. Only offices with test keys can be told one (`cli.office`).
+There is one before and one after each kind of record, message, reply and start step. The names are derived from the
+types, so none is missing. Only a node with test keys accepts a failpoint, and other nodes do not run this code.
 
-Death is SIGKILL: no handler, no buffer, no farewell.
-
-Not here: places within the store, where its own tests cut the power at every call to the disk.
+Not here: failures inside the store, whose own tests cut the power at every disk call.
 """
 
 import asyncio
@@ -21,26 +18,26 @@ from ipchain.consensus.core import Message, Record
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.node.host import Port
-from ipchain.node.record_writer import Kept, RecordWriter
+from ipchain.node.record_writer import OnWritten, RecordWriter
 from ipchain.node.wire.kinds import KINDS as MESSAGES
 from ipchain.node.wire.node_messages import ASIDES
 from ipchain.recovery.record_kinds import KINDS as RECORDS
 
-DEEDS: Final = ("open-store", "count-life", "begin", "answer")
-"""Deeds that are neither records nor messages."""
+STEPS: Final = ("open-store", "count-life", "begin", "answer")
+"""The steps that are neither records nor messages."""
 
 
 def places_of(*protocols: str) -> tuple[str, ...]:
-    """Every place to which an office comes under one of these protocols."""
+    """The failpoints of these protocols."""
     others = tuple(f"ipchain.consensus.{model}." for model in MODELS if model not in protocols)
     records = (kind for kind in RECORDS if not kind.__module__.startswith(others))
     messages = (kind.message for kind in MESSAGES if kind.protocol in {None, *protocols} and kind.message not in ASIDES)
     deeds = (
-        *DEEDS,
+        *STEPS,
         *(f"keep-{kind.__name__}" for kind in records),
         *(f"say-{kind.__name__}" for kind in messages),
     )
-    return tuple(f"{side}-{deed}" for deed in deeds for side in ("before", "after"))
+    return tuple(f"{side}-{step}" for step in deeds for side in ("before", "after"))
 
 
 PLACES: Final = places_of(*MODELS)
@@ -51,9 +48,9 @@ _LEFT_AFTER_S: Final = 0.02
 
 
 class Failpoint:
-    """One place, and how often it is passed unharmed. `text` is `before-keep-HardState` or `before-keep-HardState:3`.
+    """A failpoint with an optional count: `before-keep-HardState` or `before-keep-HardState:3`.
 
-    Raises UsageError for a place that there is not.
+    Raises UsageError for an unknown name.
     """
 
     def __init__(self, text: str) -> None:
@@ -63,12 +60,12 @@ class Failpoint:
         self._left = int(times or "0")
 
     def reach(self, place: str) -> None:
-        """Die, if this is the place and its time has come."""
+        """Kill the process if this is the failpoint and its count is reached."""
         if self._is_due(place):
             die()
 
     def reach_soon(self, place: str) -> None:
-        """The same, once what was said has left."""
+        """Like `reach`, after pending output has been sent."""
         if self._is_due(place):
             asyncio.get_running_loop().call_later(_LEFT_AFTER_S, die)
 
@@ -80,28 +77,28 @@ class Failpoint:
 
 
 def die() -> None:
-    """As a power cut would have it."""
+    """Kill this process with SIGKILL."""
     os.kill(os.getpid(), signal.SIGKILL)
 
 
-class FailingKeeper:
+class FailingWriter:
     """Dies before or after a kind of record is durable."""
 
-    def __init__(self, keeper: RecordWriter, failpoint: Failpoint) -> None:
-        self._keeper = keeper
+    def __init__(self, writer: RecordWriter, failpoint: Failpoint) -> None:
+        self._writer = writer
         self._failpoint = failpoint
 
-    def keep(self, records: Sequence[Record], kept: Kept) -> None:
+    def write(self, records: Sequence[Record], written: OnWritten) -> None:
         """Make them durable, if it gets that far."""
         kinds = [type(record).__name__ for record in records]
         for kind in kinds:
             self._failpoint.reach(f"before-keep-{kind}")
-        self._keeper.keep(records, partial(self._kept, kinds, kept))
+        self._writer.write(records, partial(self._written, kinds, written))
 
-    def _kept(self, kinds: Sequence[str], kept: Kept, error: BaseException | None) -> None:
+    def _written(self, kinds: Sequence[str], written: OnWritten, error: BaseException | None) -> None:
         for kind in kinds:
             self._failpoint.reach(f"after-keep-{kind}")
-        kept(error)
+        written(error)
 
 
 class FailingPort:

@@ -1,10 +1,8 @@
-"""A key is given one store, and never a second.
+"""Each consensus key gets at most one store.
 
-An office that lost its disk has its old keys and no memory: with an empty store it would vote as if it had never
-spoken. So beside the keys lies a file that says that there was a store, written before the office can say a word. A key
-that replaced a lost one has none yet, and is given its own.
-
-Not here: what a store is (`runtime.storage`), what colleagues remember of the lost one (`recollection`).
+With its old key and an empty store, an office that lost its disk could vote twice. A marker file beside the keys
+therefore records that a store exists; it is written before the office sends anything. A key that replaces a lost one
+has no marker yet and gets a new store.
 """
 
 import shlex
@@ -23,20 +21,20 @@ _WORDS: Final = "This key was given a store in '{}'. Should that be lost, the ke
 
 
 def new_key_words(office: str, keys: Path, consortium: str) -> str:
-    """What an office types that may not vote under its old key any more. `keys` is the folder from which it starts."""
+    """The command that replaces the consensus key in the folder `keys` by means of the recovery key."""
     folder, file = shlex.quote(str(keys)), shlex.quote(consortium)
     return f"ipchain node rotate {office} consensus --keys {folder} --recovery FOLDER --consortium {file}"
 
 
 def had_store(keys: Path, identity: StoreIdentity) -> bool:
-    """Whether the key of this store was ever given one, as far as the folder with the keys says."""
+    """True if the folder `keys` has the marker of this store."""
     return (keys / _mark_of(identity)).exists()
 
 
 def give_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
-    """Make the store of an office that never had one. Raises UsageError for one that had, ComputerError otherwise.
+    """Create the first store of a key. Raises UsageError if it had one, ComputerError for other failures.
 
-    A power cut in between leaves no store, or one that `remember_store` finds.
+    A power cut leaves either no store or one that `remember_store` finds.
     """
     if had_store(keys, identity) and not (data / DATABASE).exists():
         raise UsageError(
@@ -49,7 +47,7 @@ def give_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
 
 
 def remember_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
-    """Write down that there is a store, if there is. Raises ComputerError."""
+    """Write the marker if a store exists. Raises ComputerError."""
     if not (data / DATABASE).exists() or had_store(keys, identity):
         return
     try:

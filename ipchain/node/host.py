@@ -1,19 +1,19 @@
-"""One office in real time: gives it one input at a time and carries out what it wants done.
+"""Runs one office in real time: passes it one input at a time and carries out its effects.
 
-The office is the one that is simulated (`office.Office`); only this surrounding differs. It keeps the contract of
-`consensus.core` in a way that does not wait for the disk:
+The office is the same `Office` as in a simulation. The host keeps the contract of `consensus.core` without waiting for
+the disk:
 
-- Timers are set and cancelled at once: nobody outside can see a timer.
-- Everything that can be seen outside, a message, an event, an answer to whoever files, carries the number of records
-  that were asked for before it, and leaves when so many are durable. The rest of the order stays as the office gave it.
-- Meanwhile the office takes further inputs, and their records gather for the next sync.
+- Timers are set and cancelled at once, because they are invisible outside.
+- Messages, events and acknowledgements are held until all records requested before them are durable. Their order is
+  preserved.
+- Meanwhile the office handles further inputs, and their records are collected for the next sync.
 
-To the outside this is an office that was given its inputs later; a crash loses what had not left, and nothing that had.
+From outside this looks like an office that received its inputs later. A crash loses only outputs that were still held.
+Inputs are plain values, so a recording of them reproduces the run (`recording`).
 
-One life of one office: after a crash its owner makes a new host from what the keeper holds. One task of one loop owns
-the office; no method waits, and none may be called from another thread.
+A host serves one start of one office. It belongs to one event loop; no method blocks or is thread-safe.
 
-Not here: who sends (`port`), what is durable (`keeper`), the steps and faults of a scenario (`staging`).
+Not here: sending (`mqtt.port`), writing (`record_writer`), steps and faults of a scenario (`scenario_driver`).
 """
 
 import asyncio
@@ -35,17 +35,9 @@ from ipchain.office.state import Request
 from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.trace import Event
 
-# The timers of one life of an office: set, set again, cancelled, rung.
-#
-# An office sets some of its timers again with every message or request, and hardly one of them ever rings. So a timer
-# that is set again for later keeps its place in the loop, and looks when it wakes whether it is too early. One that is
-# to ring at once does, behind what waits already: a leader lets all that comes at one moment go into one block so.
-#
-# Not here: what the office does when one rings (`host`).
 
-
-class _Alarm:
-    """One timer that runs. `wakes_at` is when the loop will look at it; None once it has rung."""
+class _Timer:
+    """A running timer. `wakes_at` is when the loop will check it; None once it has fired."""
 
     __slots__ = ("due", "handle", "setting", "wakes_at")
 
@@ -55,82 +47,79 @@ class _Alarm:
         self.handle = handle
         self.wakes_at = None if handle is None else due
 
-    def let_go(self) -> None:
+    def cancel(self) -> None:
         if self.handle is not None:
             self.handle.cancel()
 
 
 class Timers:
-    """`ring` is told the name of a timer that is due, and the number of its setting: ask `take` before heeding it."""
+    """The timers of an office. `fire` gets the name and setting number of a due timer; check them with `take`.
 
-    __slots__ = ("_clock", "_rang", "_ring", "_running", "_settings")
+    Some timers are reset with every message and rarely fire. A postponed timer therefore keeps its loop handle and
+    reschedules itself when it wakes early. A timer of length 0 fires behind the waiting inputs, which lets a leader put
+    simultaneous requests into one block.
+    """
+
+    __slots__ = ("_clock", "_fire", "_on_fired", "_running", "_settings")
 
     def __init__(
-        self, clock: RunClock, ring: Callable[[str, int], None], rang: Callable[[Micros, Micros], None] | None
+        self, clock: RunClock, fire: Callable[[str, int], None], rang: Callable[[Micros, Micros], None] | None
     ) -> None:
         self._clock = clock
-        self._ring = ring
-        self._rang = rang
-        self._running: dict[str, _Alarm] = {}
+        self._fire = fire
+        self._on_fired = rang
+        self._running: dict[str, _Timer] = {}
         self._settings = 0
 
     def set(self, timer: str, now: Micros, after_us: Micros) -> None:
-        """Ring so long after this moment; an earlier setting is forgotten."""
+        """Fire `after_us` after `now`; replaces an earlier setting."""
         self._settings += 1
         due = now + after_us
-        alarm = self._running.get(timer)
-        if alarm is not None:
-            if after_us > 0 and alarm.wakes_at is not None and alarm.wakes_at <= due:
-                alarm.setting, alarm.due = self._settings, due
+        running = self._running.get(timer)
+        if running is not None:
+            if after_us > 0 and running.wakes_at is not None and running.wakes_at <= due:
+                running.setting, running.due = self._settings, due
                 return
-            alarm.let_go()
+            running.cancel()
         if after_us > 0:
-            self._running[timer] = _Alarm(self._settings, due, self._wake_after(timer, after_us))
+            self._running[timer] = _Timer(self._settings, due, self._wake_after(timer, after_us))
         else:
-            self._running[timer] = _Alarm(self._settings, due, None)
-            self._ring(timer, self._settings)
+            self._running[timer] = _Timer(self._settings, due, None)
+            self._fire(timer, self._settings)
 
     def cancel(self, timer: str) -> None:
-        """It will not ring, even if it is due already."""
-        alarm = self._running.pop(timer, None)
-        if alarm is not None:
-            alarm.let_go()
+        """Cancel the timer, even if it is already due."""
+        running = self._running.pop(timer, None)
+        if running is not None:
+            running.cancel()
 
     def take(self, timer: str, setting: int) -> bool:
-        """True when this ring still counts: the timer was neither cancelled nor set again. Then it is over."""
-        alarm = self._running.get(timer)
-        if alarm is None or alarm.setting != setting:
+        """Consume a fired timer. False if it was cancelled or reset meanwhile."""
+        running = self._running.get(timer)
+        if running is None or running.setting != setting:
             return False
         del self._running[timer]
         return True
 
     def stop(self) -> None:
-        """Nothing rings any more."""
-        for alarm in self._running.values():
-            alarm.let_go()
+        """Cancel all timers."""
+        for running in self._running.values():
+            running.cancel()
         self._running.clear()
 
     def _wake_after(self, timer: str, wait_us: Micros) -> asyncio.TimerHandle:
         return asyncio.get_running_loop().call_later(self._clock.real_s(wait_us), self._wake, timer)
 
     def _wake(self, timer: str) -> None:
-        alarm = self._running[timer]
+        running = self._running[timer]
         now = self._clock.now()
-        if alarm.due != alarm.wakes_at and now < alarm.due:
-            alarm.handle, alarm.wakes_at = self._wake_after(timer, alarm.due - now), alarm.due
+        if running.due != running.wakes_at and now < running.due:
+            running.handle, running.wakes_at = self._wake_after(timer, running.due - now), running.due
             return
-        alarm.wakes_at = None
-        if self._rang is not None:
-            self._rang(alarm.due, now)
-        self._ring(timer, alarm.setting)
-
-
-# Everything that can be put to a living office, as values.
-#
-# A host gives its office one input at a time. Because inputs are values, and an office has no clock, disk or dice of
-# its own, a record of them is the whole life of the office: fed to the same code again, it gives the same effects.
-#
-# Not here: when an input is given (`host`), and questions, which change nothing (`staging.stage`).
+        running.wakes_at = None
+        if self._on_fired is not None:
+            self._on_fired(running.due, now)
+        self._fire(timer, running.setting)
 
 
 class Started(Struct, frozen=True, tag="started"):
@@ -138,7 +127,7 @@ class Started(Struct, frozen=True, tag="started"):
 
 
 class Heard(Struct, frozen=True, tag="heard", gc=False):
-    """A message of a member; the port vouches for who sent it."""
+    """A message from a peer; the port has authenticated the sender."""
 
     sender: OfficeId
     message: Message
@@ -151,7 +140,7 @@ class TimerFired(Struct, frozen=True, tag="rang", gc=False):
 
 
 class Submitted(Struct, frozen=True, tag="handed-in"):
-    """Somebody files here. `legal_day` is the ordinal of the calendar date (`date.toordinal`)."""
+    """A client request. `legal_day` is the ordinal of the calendar date (`date.toordinal`)."""
 
     legal_day: int
     reference: str
@@ -162,7 +151,7 @@ Input = Started | Heard | TimerFired | Submitted
 
 
 def give(office: Office, now: Micros, one: Input) -> Sequence[Effect]:
-    """Put one input to an office; returns what it wants done."""
+    """Pass one input to an office and return its effects."""
     match one:
         case Heard(sender, message):
             return office.receive(now, sender, message)
@@ -176,16 +165,11 @@ def give(office: Office, now: Micros, one: Input) -> Sequence[Effect]:
             assert_never(one)
 
 
-# How a live office speaks and hears: the seam between a host and whatever carries messages.
-#
-# A port is best effort: what it takes may be lost, late, repeated or overtaken, and it says nothing of that. It vouches
-# for one thing only, who sent what it hands over.
-#
-# Not here: offices in one process (`memory`), frames over a broker (`mqtt`).
-
-
 class Port(Protocol):
-    """One office's connection to its colleagues. A host calls it from its own loop; no method waits."""
+    """An office's connection to its peers. No method blocks.
+
+    Messages may be lost, delayed, duplicated or reordered without notice. A port guarantees only who sent a message.
+    """
 
     def send(self, to: OfficeId, message: Message) -> None:
         """To one other member."""
@@ -196,35 +180,49 @@ class Port(Protocol):
         ...
 
     def next(self) -> tuple[OfficeId, Message] | None:
-        """The oldest message that waits to be heard, with its sender; None when nothing waits.
+        """The oldest waiting message with its sender; None if there is none.
 
-        Whoever fills a port calls `LiveHost.wake` when something new waits. How much may wait, and what is lost
-        when it is too much, the port decides.
+        The port calls `AsyncOfficeHost.wake` when a message arrives, and bounds its own queue.
         """
         ...
 
 
 INPUTS_A_TURN: Final = 96
-"""So many inputs in a row, then the loop has its turn: sockets and timers must not starve."""
+"""Inputs handled before yielding to the event loop, so that sockets and timers do not starve."""
 
-Outward = Send | Broadcast | Observe | Callable[[Micros], None]
-"""What can be seen outside; a function tells somebody who waits for an answer."""
+Output = Send | Broadcast | Observe | Callable[[Micros], None]
+"""An output that is visible outside; a function acknowledges a request."""
 
 Recorder = Callable[[Micros, Input, Sequence[Effect]], None]
-"""Told every input and what came of it, before anything of it is carried out."""
+"""Called with every input and its effects, before they are carried out."""
 
 
 class AsyncOfficeHost:
-    """The surroundings of one life of an office.
+    """Runs one office from a start to its stop.
 
-    `leave` takes its events into the trace. `failed` is told, once, why this life is over: a record that could not be
-    kept, or a bug of ours; nothing leaves the office from then on. `rang` is told when a timer was due and when it did
-    ring: how late the computer is.
+    `leave` receives its events. `failed` is called once, with a write error or a bug; nothing is sent afterwards.
+    `rang` receives the due time and the actual time of every timer, to measure lateness.
     """
 
     __slots__ = (
-        "_asked", "_clock", "_durable", "_failed", "_frozen", "_held", "_is_at_work", "_is_keeping", "_is_over",
-        "_is_scheduled", "_keeper", "_leave", "_own", "_port", "_recorder", "_timers", "_unkept", "office",
+        "_clock",
+        "_durable",
+        "_failed",
+        "_held",
+        "_is_at_work",
+        "_is_over",
+        "_is_paused",
+        "_is_scheduled",
+        "_is_writing",
+        "_own",
+        "_port",
+        "_record_event",
+        "_recorder",
+        "_requested",
+        "_timers",
+        "_unwritten",
+        "_writer",
+        "office",
         "wrong_clock",
     )  # fmt: skip
 
@@ -232,7 +230,7 @@ class AsyncOfficeHost:
         self,
         office: Office,
         port: Port,
-        keeper: RecordWriter,
+        writer: RecordWriter,
         clock: RunClock,
         *,
         leave: Callable[[Micros, Event], None],
@@ -242,42 +240,42 @@ class AsyncOfficeHost:
     ) -> None:
         self.office = office
         self._port = port
-        self._keeper = keeper
+        self._writer = writer
         self._clock = clock
-        self._leave = leave
+        self._record_event = leave
         self._failed = failed
         self._recorder = recorder
         self.wrong_clock: OfficeClock | None = None
-        """What the office reads the time off, where a fault has put that in the place of `clock`."""
-        self._timers = Timers(clock, self._ring, rang)
+        """The faulty clock that the office reads during a clock fault."""
+        self._timers = Timers(clock, self._fire, rang)
         self._own: deque[tuple[Input, int | Callable[[Micros], None] | None]] = deque()
-        """Inputs that come from no colleague: the start, timers that ran out, requests; served before messages."""
-        self._unkept: list[Record] = []
-        self._asked = 0
+        """Local inputs: the start, fired timers and requests. They are handled before messages."""
+        self._unwritten: list[Record] = []
+        self._requested = 0
         self._durable = 0
-        self._held: deque[tuple[int, Outward]] = deque()
-        """What waits to leave, and how many records must be durable before it."""
-        self._is_keeping = False
+        self._held: deque[tuple[int, Output]] = deque()
+        """Held outputs, each with the number of records that must be durable first."""
+        self._is_writing = False
         self._is_scheduled = False
         self._is_at_work = False
-        self._frozen = False
+        self._is_paused = False
         self._is_over = False
 
     # ---- what its owner asks ---------------------------------------------------------------------
 
     def start(self) -> None:
-        """The office is up: begin."""
+        """Start the office."""
         self._own.append((Started(), None))
         self.wake()
 
     def hand_in(self, request: Submitted, told: Callable[[Micros], None]) -> None:
-        """Give the office a request. `told` is called once whatever it took in is durable; never after a crash."""
+        """Pass a request to the office. `told` is called once its result is durable; never after a crash."""
         self._own.append((request, told))
         self.wake()
 
     def wake(self) -> None:
-        """Something waits, here or at the port: deal with it in the loop's next turn."""
-        if not (self._is_scheduled or self._frozen or self._is_over):
+        """Handle waiting inputs in the next iteration of the loop."""
+        if not (self._is_scheduled or self._is_paused or self._is_over):
             self._is_scheduled = True
             asyncio.get_running_loop().call_soon(self._turn)
 
@@ -287,17 +285,17 @@ class AsyncOfficeHost:
             self.wrong_clock = OfficeClock(now)
         self.wrong_clock.set(now, errors)
 
-    def freeze(self) -> None:
-        """Stand still, and keep everything: inputs, timers that run out, and what has not left."""
-        self._frozen = True
+    def pause(self) -> None:
+        """Stop handling inputs. Inputs, fired timers and held outputs are kept."""
+        self._is_paused = True
 
-    def thaw(self) -> None:
-        """Go on."""
-        self._frozen = False
+    def resume(self) -> None:
+        """Continue after `pause`."""
+        self._is_paused = False
         self.wake()
 
     def stop(self) -> None:
-        """This life is over: nothing leaves and nothing rings any more. Safe to call twice."""
+        """Stop for good: drop held outputs and timers. Safe to call twice."""
         self._is_over = True
         self._timers.stop()
         self._own.clear()
@@ -310,30 +308,30 @@ class AsyncOfficeHost:
 
     @property
     def is_settled(self) -> bool:
-        """True when nothing of its own waits: no input, no record, no word."""
-        return not (self._own or self._unkept or self._is_keeping or self._held)
+        """True when no local input, record or output is pending."""
+        return not (self._own or self._unwritten or self._is_writing or self._held)
 
     @property
     def unsynced(self) -> int:
-        """Records that it wants kept and that are not durable yet: what a crash would take."""
-        return self._asked - self._durable
+        """The number of records that are not durable yet, and that a crash would lose."""
+        return self._requested - self._durable
 
     @property
     def waiting(self) -> int:
-        """Inputs of its own that wait; messages wait at the port."""
+        """The number of waiting local inputs; messages wait in the port."""
         return len(self._own)
 
     # ---- one turn --------------------------------------------------------------------------------
 
     def _turn(self) -> None:
         self._is_scheduled = False
-        if self._is_over or self._frozen:
+        if self._is_over or self._is_paused:
             return
         self._is_at_work = True
         try:
             self._release()
             more = self._work()
-            self._keep()
+            self._write()
             self._release()
         except Exception as error:  # noqa: BLE001 - whatever it is, it is our bug and ends this life, loudly
             self._fail(error)
@@ -344,7 +342,7 @@ class AsyncOfficeHost:
             self.wake()
 
     def _work(self) -> bool:
-        """Some of what waits; True when there may be more."""
+        """Handle up to `INPUTS_A_TURN` inputs. True if more may be waiting."""
         for _ in range(INPUTS_A_TURN):
             if self._own:
                 self._own_input(*self._own.popleft())
@@ -362,7 +360,7 @@ class AsyncOfficeHost:
                 return  # cancelled, or set again, while it waited here
         self._give(one)
         if isinstance(one, Submitted) and callable(of):
-            self._utter(of)
+            self._output(of)
 
     def _give(self, one: Input) -> None:
         now = self._clock.now()
@@ -374,10 +372,10 @@ class AsyncOfficeHost:
             # By type, the most frequent first: a block has an event for each of its entries.
             kind = type(effect)
             if kind is Observe or kind is Broadcast or kind is Send:
-                self._utter(cast("Outward", effect))
+                self._output(cast("Output", effect))
             elif kind is Persist:
-                self._unkept.append(cast("Persist", effect).record)
-                self._asked += 1
+                self._unwritten.append(cast("Persist", effect).record)
+                self._requested += 1
             elif kind is SetTimer:
                 self._timers.set(cast("SetTimer", effect).timer, now, cast("SetTimer", effect).after_us)
             elif kind is CancelTimer:
@@ -385,29 +383,29 @@ class AsyncOfficeHost:
             else:
                 invariant(False, "office.commit-stays-inside", effect=effect)
 
-    def _ring(self, timer: str, setting: int) -> None:
+    def _fire(self, timer: str, setting: int) -> None:
         self._own.append((TimerFired(timer), setting))
         if not self._is_at_work:
             self.wake()
 
     # ---- what leaves, and when -------------------------------------------------------------------
 
-    def _utter(self, word: Outward) -> None:
-        """Let it leave now, or when all records asked for so far are durable."""
-        if self._durable == self._asked:
-            self._let_go(word)
+    def _output(self, output: Output) -> None:
+        """Emit an output now, or once all records requested so far are durable."""
+        if self._durable == self._requested:
+            self._emit(output)
         else:
-            self._held.append((self._asked, word))
+            self._held.append((self._requested, output))
 
-    def _keep(self) -> None:
-        """Make durable what has gathered, unless the keeper is still busy with the group before."""
-        while self._unkept and not (self._is_keeping or self._is_over):
-            group, self._unkept = self._unkept, []
-            self._is_keeping = True
-            self._keeper.keep(group, partial(self._kept, len(group)))
+    def _write(self) -> None:
+        """Write the collected records, unless the previous group is still being written."""
+        while self._unwritten and not (self._is_writing or self._is_over):
+            group, self._unwritten = self._unwritten, []
+            self._is_writing = True
+            self._writer.write(group, partial(self._written, len(group)))
 
-    def _kept(self, count: int, error: BaseException | None) -> None:
-        self._is_keeping = False
+    def _written(self, count: int, error: BaseException | None) -> None:
+        self._is_writing = False
         if self._is_over:
             return
         if error is not None:
@@ -415,27 +413,27 @@ class AsyncOfficeHost:
             return
         self._durable += count
         if not self._is_at_work:
-            # At once, not in the loop's next turn: what is durable has been said, whatever comes next.
+            # Release at once, not in the next iteration, so that no stop falls between a sync and its outputs.
             self._turn()
 
     def _release(self) -> None:
-        """Say what had to wait for records that are durable now, in its order."""
+        """Emit, in order, the held outputs whose records are now durable."""
         held = self._held
         while held and held[0][0] <= self._durable and not self._is_over:
-            self._let_go(held.popleft()[1])
+            self._emit(held.popleft()[1])
 
-    def _let_go(self, word: Outward) -> None:
-        match word:
+    def _emit(self, output: Output) -> None:
+        match output:
             case Observe():
-                self._leave(self._clock.now(), word.event)
+                self._record_event(self._clock.now(), output.event)
             case Broadcast():
-                self._port.broadcast(word.message)
+                self._port.broadcast(output.message)
             case Send():
-                self._port.send(word.to, word.message)
-            case _ if callable(word):
-                word(self._clock.now())
+                self._port.send(output.to, output.message)
+            case _ if callable(output):
+                output(self._clock.now())
             case _:
-                assert_never(word)
+                assert_never(output)
 
     def _fail(self, error: BaseException) -> None:
         self.stop()

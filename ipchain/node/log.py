@@ -1,10 +1,7 @@
-"""What a running office says of itself: one JSON object a line, each with a reason from a closed list.
+"""The log of a node: one JSON object per line, each with a reason from a fixed list.
 
-Nothing floods the log: of each reason so many lines in a while, then their number. Everything outside ASCII is written
-as an escape, so no name and no broker's answer can move a reader's cursor or look like a line of ours. No line holds a
-secret, because no reason has a field for one.
-
-Not here: where the lines go (`ipchain node` writes them to its error output).
+Lines are rate-limited per reason, and suppressed lines are counted. Non-ASCII text is escaped, so that names and broker
+responses cannot control a terminal or forge a line. No reason has a field for a secret.
 """
 
 import json
@@ -54,11 +51,11 @@ REASONS: Final[Mapping[str, tuple[Level, str]]] = MappingProxyType(
         "failed": ("error", "the office has ended, and why"),
     }
 )
-"""Every reason, how grave it is, and what it says."""
+"""Every reason with its level and meaning."""
 
 MOST_LINES: Final = 20
 WITHIN_S: Final = 10
-"""Of one reason."""
+"""The rate limit per reason."""
 
 
 class Log:
@@ -68,10 +65,10 @@ class Log:
         self._office = office
         self._write = write
         self._spans: dict[str, tuple[float, int]] = {}
-        """By reason: when its present span began, and how many lines were due in it."""
+        """Per reason: the start of the current interval, and the number of lines in it."""
 
     def note(self, reason: str, /, **facts: str | int) -> None:
-        """One line. Facts are plain values under names of ours."""
+        """Write one line."""
         known = REASONS.get(reason)
         if known is None:
             invariant(False, "log.reason-is-listed", reason=reason)

@@ -1,12 +1,9 @@
-"""What a real office spends on a message and on a record, measured on this computer.
+"""Measures what a message and a record cost a real office on this computer.
 
-A simulation knows how long a message is on its way. It does not know what it costs to sign it, to carry it through a
-broker and to check it, nor how long this disk takes. These are the figures it lacks; a scenario takes them in under
-`network: {disk: ..., handling: ...}`.
+A simulation models network delay, but not signing, the broker, verification or the disk. A scenario takes these figures
+as `network: {disk: ..., handling: ...}`. Each is a median, because load makes some rounds slow.
 
-Each figure is the median of many rounds: a busy computer makes some rounds slow, and only few of them fast.
-
-Not here: how far simulated and live runs differ then (`experiment.fidelity`).
+Not here: comparing simulated and live runs (`experiment.fidelity`).
 """
 
 import asyncio
@@ -117,7 +114,7 @@ def _median(act: Callable[[], object]) -> Nanos:
 
 
 def _sync(folder: Path, signer: Ed25519Signer) -> Nanos:
-    """One record at a time into a real store: the longest a record can take, and what a quiet office pays."""
+    """The time to write one record to a real store without group commit, as an idle office does."""
     identity = StoreIdentity(_NETWORK, _HERE, signer.public_key)
     create_store(folder, identity)
     store = open_store(folder, identity).store

@@ -1,13 +1,12 @@
-"""A running office: the same office as in a simulation, with a real disk, a real broker and a window.
+"""A running office: the `Office` of the simulation with a real store, a broker and a control socket.
 
-    office = RunningOffice(berth, opened, life, thread, log)
-    await office.run()                  # until it was asked to end; raises whatever else ended it
+    node = Node(config, opened, life, thread, log)
+    await node.run()        # returns after `stop`; raises any error that ends it
 
-Everything happens on one loop, but for the store, which has a thread of its own. One set of tasks: what ends one
-of them ends the office. Nothing is said that is not durable: `LiveHost` sees to that. A store that fails ends the
-process at once, without another word.
+Everything runs on one event loop, except the store, which has its own thread. If one task ends, the node ends. After a
+store failure nothing more is sent.
 
-Not here: how a store and a life come to be (`starting`), what is told outside (`window`, `page`).
+Not here: opening and reopening the store (`start`), the interfaces to users (`control_server`, `status_page`).
 """
 
 import asyncio
@@ -30,7 +29,7 @@ from ipchain.node.clock import RunClock
 from ipchain.node.config import EXECUTES_AFTER_US, NodeConfig, office_config_of, recorder_of
 from ipchain.node.control_messages import Heard, KeyTold, NodeStatus, Refused, Spoke
 from ipchain.node.control_server import ControlServer
-from ipchain.node.failpoints import FailingKeeper, FailingPort
+from ipchain.node.failpoints import FailingPort, FailingWriter
 from ipchain.node.host import AsyncOfficeHost, Port
 from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.event_keys import put
@@ -46,7 +45,7 @@ from ipchain.node.storage.ledger_reader import StoredLedger, StoredRecords
 from ipchain.node.storage.opening import OpenedStore
 from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.frame import Header
-from ipchain.node.wire.frame_keys import FrameSigner, heeding, remembering
+from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.last_heard import Recall, counted
 from ipchain.node.wire.node_messages import Aside, Gone, RecordGiven, RecordWanted
@@ -58,40 +57,34 @@ from ipchain.scenario_driver.end_state import record_end_state
 from ipchain.scenario_driver.office_setup import config_at_start
 from ipchain.trace import Event, OfficeStarted
 
-# Who leads when the process of a leader has ended: the next office, at once, not when somebody has waited long enough.
-#
-# Where an office alone leads, the others notice its end by its silence, and have to bear that for a second or two
-# before they may take it for dead. The broker knows sooner: the line of a dead process is closed by its system. Then it
-# says the word that the office had signed for this case (`wire.asides.Gone`).
-#
-# Raft has a way to hand over the lead without a timeout (Ongaro's dissertation, 3.10). The next office, in the order of
-# seats, takes the word for that: it stands for election at once, and the others vote although they heard the leader a
-# moment ago. Should its log be behind, or should it be down too, the timers do what they always do.
-#
-# Nothing rests on it but time. A broker that says the word too soon brings about an election, as it could by being
-# silent.
-
 
 def leadership_transfer(
     gone: OfficeId, me: OfficeId, members: Sequence[OfficeId], protocol: str, status: CoreStatus
 ) -> Message | None:
-    """What the leader that is gone would have told this office; None where it did not lead, or another one is next."""
+    """The message that passes leadership from `gone` to this office; None unless `gone` led and this office is next.
+
+    The broker notices a dead process before any election timer does, and publishes its `Gone`. The next office in seat
+    order treats that as a leadership transfer (Ongaro's dissertation, 3.10) and stands for election at once. If it is
+    down or its log is behind, the usual timeouts apply.
+
+    Safety does not depend on this: a premature `Gone` causes an election, as a silent broker could anyway.
+    """
     succession = MODELS[protocol].leadership_transfer
     if succession is None or gone != status.leader or gone not in members:
         return None
-    heir = members[(members.index(gone) + 1) % len(members)]
-    return succession(status.round) if heir == me else None
+    successor = members[(members.index(gone) + 1) % len(members)]
+    return succession(status.round) if successor == me else None
 
 
 LOOKS_AT_ROOM_EVERY_S: Final = 1
 LOOKS_AT_BACKLOG_EVERY_S: Final = 0.5
 
-_SPEAKING: Final = (KeyRole.CONSENSUS, KeyRole.EVENT)
-"""The keys without which nobody believes what an office says."""
+_SIGNING_ROLES: Final = (KeyRole.CONSENSUS, KeyRole.EVENT)
+"""The keys without which peers reject an office's votes or entries."""
 
 
 class Node:
-    """One life of one office as a process. `window.Inside` and `mqtt.Attendant`."""
+    """One start of one office. Implements `ControlledNode` and `PortOwner`."""
 
     def __init__(
         self, config: NodeConfig, opened: OpenedStore, life: int, thread: ThreadPoolExecutor, log: Log
@@ -110,20 +103,20 @@ class Node:
         self.office: Office = DeferredExecutionOffice(
             replace(office_config, records=records, archive=self._ledger), EXECUTES_AFTER_US
         )
-        self._lived_before = opened.sound > 0
-        book = self.office.consensus_keys.keys
+        self._is_restart = opened.sound > 0
+        registry = self.office.consensus_keys.keys
         voice = (
             config.signer
             if config.keys is None
-            else FrameSigner(config.signer, config.keys.consensus_ring, book, config.keys.entered)
+            else FrameSigner(config.signer, config.keys.consensus_ring, registry, config.keys.entered)
         )
-        self.port = MqttPort(config.broker, heeding(config.consortium, book), voice, life, self)
+        self.port = MqttPort(config.broker, with_current_keys(config.consortium, registry), voice, life, self)
         self._is_unwitnessed = opened.found.case is StoreState.WITNESS_DAMAGED
         self._is_confirmed = asyncio.Event()
         self._recollection: Restart | None = None
         if self._is_unwitnessed or (config.is_remembered and opened.found.may_promise):
             self._recollection = Restart(
-                remembering(config.consortium, book, b"" if config.keys is None else config.keys.entered),
+                with_past_keys(config.consortium, registry, b"" if config.keys is None else config.keys.entered),
                 config.me,
                 life,
                 opened.store.last,
@@ -135,7 +128,7 @@ class Node:
                 self._is_confirmed.set()  # alone in its network
         peers = config.consortium.current.membership.peers_of(config.me)
         self._mending = PeerRecovery(opened.store, thread, peers, self.port.send)
-        self.window = ControlServer(self, config.folder)
+        self.control = ControlServer(self, config.folder)
         self.page = StatusPage(self.figures, lambda: ailment(self.standing(0)), self.fail)
         self.host: AsyncOfficeHost | None = None
         self._thread = thread
@@ -147,8 +140,8 @@ class Node:
         """How often each kind of event happened."""
 
     async def run(self) -> None:
-        """Live until the end. Raises what ended it, unless it was asked to."""
-        await self.window.open()
+        """Run until `stop`. Raises any error that ends the node."""
+        await self.control.open()
         try:
             if self._config.status_port is not None:
                 self.note("status-page", port=await self.page.open(self._config.status_port))
@@ -158,8 +151,8 @@ class Node:
                 self.begin(RunClock.since_1970())
             await run_until_one_ends(
                 self.port.run(),
-                self._look_at_room(),
-                self._look_at_backlog(),
+                self._watch_disk(),
+                self._watch_backlog(),
                 self._remember(),
                 self._mending.give(),
                 self._mend(),
@@ -169,7 +162,7 @@ class Node:
             if self.host is not None:
                 self.host.stop()
             self.page.close()
-            await self.window.close()
+            await self.control.close()
             if self._recorder is not None:
                 self._recorder.close()
 
@@ -194,38 +187,38 @@ class Node:
             raise RecordsRepaired("colleagues confirmed all that this office had said")
         await self._ended.wait()
 
-    async def _look_at_room(self) -> None:
-        """A disk that fills up is noticed before it is full."""
+    async def _watch_disk(self) -> None:
+        """Check the free disk space periodically."""
         while True:
             had_room, self._has_room = self._has_room, self._store.takes_work
             if had_room and not self._has_room:
                 self.note("little-room")
             await asyncio.sleep(LOOKS_AT_ROOM_EVERY_S)
 
-    async def _look_at_backlog(self) -> None:
-        """Messages that come faster than the office thinks. While it stands still to ask, they may wait."""
+    async def _watch_backlog(self) -> None:
+        """Check for overload periodically. Messages may queue up while the office is asking its peers."""
         while True:
             if self.host is not None and not self._is_asking:
                 self.port.look_at_backlog()
             await asyncio.sleep(LOOKS_AT_BACKLOG_EVERY_S)
 
-    # ---- window.Inside ---------------------------------------------------------------------------
+    # ---- ControlledNode --------------------------------------------------------------------------
 
     @property
     def was_given_its_clock(self) -> bool:
-        """An office that runs for itself is told nothing about the time."""
+        """True in a live run, where `Begin` supplies the clock."""
         return self._config.waits
 
     @property
     def cipher(self) -> TextCipher:
-        """Who seals and opens confidential contents for it; by the reading keys of its ledger, where these change."""
+        """The cipher for confidential texts, with the current reading keys of the ledger."""
         cipher = self._config.cipher
         if self._config.keys is not None and isinstance(cipher, SealingCipher):
             cipher.heed(self.office.consensus_keys.keys)
         return cipher
 
     def take_key(self, seed: bytes, role: str) -> bool:
-        """Hold a further key. False where none can change."""
+        """Add a secret key. False if keys cannot change."""
         keys, cipher = self._config.keys, self._config.cipher
         if keys is None or len(seed) != SEED_BYTES:
             return False
@@ -246,36 +239,38 @@ class Node:
         return KeyTold(call, tenures[-1].key, tenures[-1].until_height is None, self.office.height)
 
     def now(self) -> Micros:
-        """This moment of the run."""
+        """The current time of the run."""
         return 0 if self._clock is None else self._clock.now()
 
     def begin(self, clock: RunClock) -> bool:
-        """Begin to live, once."""
+        """Start the office. False if it has already started."""
         if self.host is not None:
             return False
         self.reach("before-begin")
         self._clock = clock
         port: Port = self.port
-        keeper: RecordWriter = StoreWriter(self._store, self._thread, self._ledger)
+        writer: RecordWriter = StoreWriter(self._store, self._thread, self._ledger)
         if not self._found.may_promise:
-            port, keeper = LearnerPort(port), LearnerWriter()
+            port, writer = LearnerPort(port), LearnerWriter()
         if self._config.failpoint is not None:
-            port, keeper = FailingPort(port, self._config.failpoint), FailingKeeper(keeper, self._config.failpoint)
+            port, writer = FailingPort(port, self._config.failpoint), FailingWriter(writer, self._config.failpoint)
         self.host = AsyncOfficeHost(
-            self.office, port, keeper, clock, leave=self._leave, failed=self.fail, recorder=self._recorder
+            self.office, port, writer, clock, leave=self._record_event, failed=self.fail, recorder=self._recorder
         )
         office = self.office
-        self._leave(clock.now(), OfficeStarted(self._config.me, office.height, office.head.hex(), self._lived_before))
+        self._record_event(
+            clock.now(), OfficeStarted(self._config.me, office.height, office.head.hex(), self._is_restart)
+        )
         self.host.start()
         if self._is_asking:
             self.note("asking")
-            self.host.freeze()
+            self.host.pause()
         self.note("begun", height=office.height)
         self.reach("after-begin")
         return True
 
     def standing(self, call: int) -> NodeStatus:
-        """How it stands."""
+        """The current status."""
         office, status = self.office, self.office.status
         return NodeStatus(
             call=call,
@@ -290,18 +285,18 @@ class Node:
             hears=self.port.is_connected,
             may_vote=self._found.may_promise,
             found=self._found.case.value,
-            keyless=next((role.value for role in _SPEAKING if office.keys.is_without(self._config.me, role)), ""),
+            keyless=next((role.value for role in _SIGNING_ROLES if office.keys.is_without(self._config.me, role)), ""),
         )
 
     def show_end(self, on: date) -> tuple[Event, ...]:
-        """What it holds."""
+        """The events that describe the office's state at the end of a run."""
         shown: list[Event] = []
         at_end = AtEnd(self._config.me, self.office, (), self._config.cipher)
         record_end_state(self.now(), on, [at_end], self._config.scenario.steps, lambda _now, event: shown.append(event))
         return tuple(shown)
 
     def refuses_work(self) -> tuple[str, str] | None:
-        """Why nothing new is taken in."""
+        """Why requests are refused now, as a code and a message; None if they are accepted."""
         if not self._found.may_promise:
             return "quarantine", f"this office signs nothing new: {self._found}"
         if not self._has_room:
@@ -311,12 +306,12 @@ class Node:
         return None
 
     def reach(self, place: str) -> None:
-        """A place at which a test may let it drop dead."""
+        """Pass a failpoint."""
         if self._config.failpoint is not None:
             self._config.failpoint.reach(place)
 
     def reach_soon(self, place: str) -> None:
-        """The same, once what was said has left."""
+        """Pass a failpoint after pending output has been sent."""
         if self._config.failpoint is not None:
             self._config.failpoint.reach_soon(place)
 
@@ -325,20 +320,20 @@ class Node:
         return asyncio.get_running_loop().run_in_executor(self._thread, self._store.backup, to)
 
     def stop(self) -> None:
-        """End well."""
+        """Stop cleanly."""
         self.note("stopping")
         self._ended.set()
 
     def fail(self, error: BaseException) -> None:
-        """End at once."""
+        """Stop with an error."""
         self._why = self._why or error
         self._ended.set()
 
     def figures(self) -> str:
-        """How it is doing, for Prometheus."""
+        """The metrics in the Prometheus text format."""
         return exposition(figures_of(self.standing(0), self.port, self.events, has_room=self._has_room))
 
-    # ---- mqtt.Attendant --------------------------------------------------------------------------
+    # ---- PortOwner -------------------------------------------------------------------------------
 
     def wake(self) -> None:
         """A message waits."""
@@ -350,19 +345,19 @@ class Node:
         return self.office.status.round
 
     def records(self) -> int:
-        """How many are durable: the store counts a record when it is synced and witnessed."""
+        """The `records` field of outgoing frames. A record counts once it is synced and witnessed."""
         return counted(self._store.last) if self._found.may_promise else 0
 
     def aside(self, peer: OfficeId, message: Aside) -> None:
-        """Between two processes. Raises SetBack."""
+        """Handle a message that is for the node, not for the core."""
         if isinstance(message, Gone):
             members = self._config.consortium.current.membership.offices
-            wish = leadership_transfer(
+            transfer = leadership_transfer(
                 peer, self._config.me, members, self._config.scenario.consensus.model, self.office.status
             )
-            if wish is not None and self.host is not None:
+            if transfer is not None and self.host is not None:
                 self.note("stands-for-leader", gone=peer)
-                self.port.suppose(peer, wish)
+                self.port.suppose(peer, transfer)
         elif isinstance(message, RecordWanted | RecordGiven):
             self._mending.take(peer, message)
         elif self._recollection is not None:
@@ -370,12 +365,12 @@ class Node:
 
     def spoke(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
         """A message left."""
-        word = Spoke(self.now(), header.instance, header.sequence, kind, header.payload_bytes, receivers)
-        self.window.carried(word)
+        sent = Spoke(self.now(), header.instance, header.sequence, kind, header.payload_bytes, receivers)
+        self.control.publish_message(sent)
 
     def heard(self, envelope: Envelope) -> None:
         """A message came."""
-        self.window.carried(Heard(self.now(), envelope.sender, envelope.instance, envelope.sequence))
+        self.control.publish_message(Heard(self.now(), envelope.sender, envelope.instance, envelope.sequence))
 
     def note(self, reason: str, /, **facts: str | int) -> None:
         """A line of the log."""
@@ -388,17 +383,17 @@ class Node:
 
     @property
     def _is_asking(self) -> bool:
-        """True while it stands still. In quarantine it follows the others meanwhile."""
+        """True while the office waits for its peers' answers. In quarantine it does not wait."""
         return self._found.may_promise and self._recollection is not None and not self._recollection.is_sure
 
     def _go_on(self) -> None:
         self._is_confirmed.set()
         if self.host is not None:
-            self.host.thaw()
+            self.host.resume()
 
     def _unconfirmed(self, peer: OfficeId) -> None:
         self.note("unconfirmed", peer=peer)
 
-    def _leave(self, at: Micros, event: Event) -> None:
+    def _record_event(self, at: Micros, event: Event) -> None:
         self.events[type(event).__name__] += 1
-        self.window.happened(at, event)
+        self.control.publish_event(at, event)

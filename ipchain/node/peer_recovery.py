@@ -30,7 +30,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError
 from ipchain.names import OfficeId
-from ipchain.node.wire.last_heard import Recall, Recalled, counted, word_in
+from ipchain.node.wire.last_heard import Recall, Recalled, counted, header_in
 from ipchain.node.wire.members import Consortium
 
 ASKING: Final = "asking"
@@ -121,7 +121,7 @@ class Restart:
             return
         if message.life != self._life:
             return  # meant for an earlier process: its colleagues knew less
-        word = word_in(message.shown, self._consortium, self._me)
+        word = header_in(message.shown, self._consortium, self._me)
         if message.shown and word is None:
             return  # no word of this office; who makes them up has not answered
         if word is not None and word.life != self._life and word.records > counted(self._held):

@@ -1,16 +1,16 @@
-"""An office that has forgotten what it said: it listens, applies what others decided, serves it, and promises nothing.
+"""The guards of a quarantined office, which follows and serves decisions but promises nothing.
 
-What it forgot, others have heard, so under its old key it must not vote, acknowledge, propose or sign entries again.
-Four things see to that, each enough by itself for what it covers:
+Peers hold messages that its store has lost, so under its old key it must not vote, acknowledge, propose or sign
+entries. Four independent guards ensure this:
 
-- its core is one that cannot vote: it only follows decisions (`consensus.catalogue`, `Model.learner`);
-- its port lets through nothing but questions for decisions and answers with them;
-- its keeper writes nothing: only damaged records that colleagues give back change the folder (`mending`);
-- its window takes nothing in (`inside`).
+- its core is a learner, which cannot vote (`Model.learner`);
+- its port sends only requests for decisions and answers to them;
+- its writer writes nothing; only repairs change the store (`peer_recovery`);
+- its control server refuses requests (`Node.refuses_work`).
 
-It fetches what it missed again after every start.
+It therefore fetches the newer blocks again after every start.
 
-Not here: how a store comes into quarantine (`durability.recovery`), how an office is readmitted.
+Not here: what leads to quarantine (`ipchain.recovery`).
 """
 
 from collections.abc import Sequence
@@ -20,26 +20,26 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message, Record
 from ipchain.names import OfficeId
 from ipchain.node.host import Port
-from ipchain.node.record_writer import Kept
+from ipchain.node.record_writer import OnWritten
 from ipchain.node.wire.node_messages import ASIDES
 
 HARMLESS: Final[tuple[type[Message], ...]] = (
     *(said for model in MODELS.values() for said in model.learner_messages),
     *ASIDES,
 )
-"""What it may say: where it stands, what others decided, and what processes say to each other beside that."""
+"""The messages that a quarantined office may send."""
 
 
 class LearnerWriter:
-    """Keeps nothing, and says so at once: nothing that leaves rests on it."""
+    """Discards records: no message of a learner depends on them."""
 
-    def keep(self, records: Sequence[Record], kept: Kept) -> None:
-        """Done."""
-        kept(None)
+    def write(self, records: Sequence[Record], written: OnWritten) -> None:
+        """Report success at once."""
+        written(None)
 
 
 class LearnerPort:
-    """Hears everything and says only what is harmless."""
+    """Receives everything and sends only `HARMLESS` messages."""
 
     def __init__(self, port: Port) -> None:
         self._port = port
@@ -50,7 +50,7 @@ class LearnerPort:
             self._port.send(to, message)
 
     def broadcast(self, message: Message) -> None:
-        """Nothing that all should hear is harmless."""
+        """Drop the message: no broadcast is harmless."""
 
     def next(self) -> tuple[OfficeId, Message] | None:
         """The oldest message that waits."""

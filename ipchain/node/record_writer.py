@@ -1,10 +1,9 @@
-"""Where a live office's records become durable, many at once.
+"""Group commit of an office's records.
 
-Syncing a disk takes a hundred times longer than thinking, so a host does not wait for it: while one group of records is
-written, the office goes on, and its next records gather for the next group. What must not be said before a record is
-durable waits in the host (`host`).
+A sync takes a hundred times longer than handling an input. While one group is written, the office continues and its
+next records form the next group; the host holds back the outputs that depend on them.
 
-`MemoryKeeper` forgets what was not durable when its office crashes, like a disk; `StoreKeeper` writes to the real one.
+`StoreWriter` writes to a real store. `MemoryWriter` imitates a disk and loses unsynced records in a crash.
 """
 
 import asyncio
@@ -19,71 +18,71 @@ from ipchain.node.storage.ledger_reader import StoredLedger
 from ipchain.node.storage.store import Store
 from ipchain.recovery.record_kinds import stored
 
-Kept = Callable[[BaseException | None], None]
-"""Told on the host's loop that a group is durable, or why it is not: then nobody may speak any more."""
+OnWritten = Callable[[BaseException | None], None]
+"""Called on the host's loop when a group is durable, or with the error, after which nothing may be sent."""
 
 
 class RecordWriter(Protocol):
     """Makes records durable, one group at a time."""
 
-    def keep(self, records: Sequence[Record], kept: Kept) -> None:
-        """Make all of these durable, in order, and call `kept`. Not called again before that."""
+    def write(self, records: Sequence[Record], written: OnWritten) -> None:
+        """Make all of these durable, in order, and call `written`. Not called again before that."""
         ...
 
 
 class MemoryWriter:
-    """A disk that is a list: survives a crash of its office, not of the process. A sync takes `sync_us`.
+    """A disk in memory: survives a crash of its office, not of the process. A sync takes `sync_us`.
 
-    A frozen office hears of no sync, and should it crash then, it cannot have relied on one: so a sync that ends
-    meanwhile counts only when the office goes on.
+    A sync that ends while the office is paused counts only when it resumes, because the office cannot rely on it
+    earlier.
     """
 
-    __slots__ = ("_clock", "_is_frozen", "_late", "_sync_us", "_under_way", "durable", "when_full")
+    __slots__ = ("_clock", "_is_paused", "_late", "_sync_us", "_under_way", "durable", "when_full")
 
     def __init__(self, clock: RunClock, sync_us: Micros) -> None:
         self._clock = clock
         self._sync_us = sync_us
         self._under_way: asyncio.TimerHandle | None = None
-        self._is_frozen = False
+        self._is_paused = False
         self._late: Callable[[], None] | None = None
         self.durable: list[Record] = []
         self.when_full: Callable[[], None] | None = None
-        """Called instead of keeping anything, while there is no room."""
+        """Called instead of writing while the disk is full."""
 
-    def keep(self, records: Sequence[Record], kept: Kept) -> None:
-        """Durable after one sync; at once on a disk that takes no time. `kept` hears nothing of a full one."""
+    def write(self, records: Sequence[Record], written: OnWritten) -> None:
+        """Make the records durable after one sync. On a full disk `written` is never called."""
         if self.when_full is not None:
-            # In a turn of its own: the office that asks is about to stop.
+            # Deferred, because the callback stops the calling office.
             asyncio.get_running_loop().call_soon(self.when_full)
             return
         if not self._sync_us:
             self.durable += records
-            kept(None)
+            written(None)
             return
 
         def synced() -> None:
-            if self._is_frozen:
+            if self._is_paused:
                 self._late = synced
                 return
             self._under_way = None
             self.durable += records
-            kept(None)
+            written(None)
 
         self._under_way = asyncio.get_running_loop().call_later(self._clock.real_s(self._sync_us), synced)
 
-    def freeze(self) -> None:
-        """Its office stands still."""
-        self._is_frozen = True
+    def pause(self) -> None:
+        """Hold back finished syncs."""
+        self._is_paused = True
 
-    def thaw(self) -> None:
-        """Its office goes on."""
-        self._is_frozen = False
+    def resume(self) -> None:
+        """Report a sync that finished during the pause."""
+        self._is_paused = False
         late, self._late = self._late, None
         if late is not None:
             late()
 
     def crash(self) -> None:
-        """Power is gone: a group under way is lost."""
+        """Lose the group that is being written."""
         if self._under_way is not None:
             self._under_way.cancel()
             self._under_way = None
@@ -91,9 +90,9 @@ class MemoryWriter:
 
 
 class StoreWriter:
-    """The store of a real node. `thread` is the one that opened the store; it alone may touch it.
+    """Writes to the store of a node. Only `thread`, which opened the store, may use it.
 
-    `ledger` hears of every block that is durable, so that the office's memory can let go of it.
+    `ledger` is told of every durable block, so that the office can drop it from memory.
     """
 
     __slots__ = ("_ledger", "_store", "_thread")
@@ -103,12 +102,12 @@ class StoreWriter:
         self._thread = thread
         self._ledger = ledger
 
-    def keep(self, records: Sequence[Record], kept: Kept) -> None:
-        """Written and synced in the store's thread, told on this one."""
+    def write(self, records: Sequence[Record], written: OnWritten) -> None:
+        """Write and sync in the store's thread, then call `written` on this one."""
         loop = asyncio.get_running_loop()
 
         def told(done: Future[None]) -> None:
-            loop.call_soon_threadsafe(kept, done.exception())
+            loop.call_soon_threadsafe(written, done.exception())
 
         self._thread.submit(self._append, records).add_done_callback(told)
 

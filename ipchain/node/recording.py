@@ -1,16 +1,14 @@
-"""A life of an office as a file: everything that was put to it, and a digest of everything that came of it.
+"""Records every input of an office, with a digest of each effect, from one start to its stop.
 
-An office has no clock, disk or dice of its own, so its inputs are its whole life (`inputs`). What it learns besides, it
-learns from its keys: the signatures it makes are written down, and so are those of others that did not hold. So a
-recording is replayed without any secret, also by somebody who was never part of the network.
+An office has no clock, disk or random source of its own, so its inputs determine its behaviour. The file also holds the
+signatures it made and those it rejected, so a replay needs no keys.
 
-    recorder = recorder_in(folder, ...)             # `recorder.signer(...)` and `.verifier(...)` go to the desk
-    LiveHost(..., recorder=recorder)
+    recorder = recorder_in(folder, ...)     # wrap the keys with `recorder.signer` and `recorder.verifier`
+    AsyncOfficeHost(..., recorder=recorder)
 
-A process that is killed leaves all but the input it died of. The file holds what was entered and said, so keep it as
-you would keep the ledger.
+A killed process loses at most its last input. A recording is as confidential as the ledger.
 
-Not here: playing it again (`replay`).
+Not here: replaying (`replay`).
 """
 
 import os
@@ -48,11 +46,10 @@ _DIGEST_BYTES: Final = 16
 
 
 class Opening(Struct, frozen=True, array_like=True, tag=231):
-    """With what the life began. `records` are the stored bytes of its disk; `votes` is False in quarantine.
+    """The header of a recording. `records` are the contents of the store; `votes` is False in quarantine.
 
-    The scenario is written out in full, with the seed that was played. `keys` are the public keys of the network
-    (`keys.event_keys.packed`), where event keys can change on the ledger and the scenario does not say how.
-    `executes_after_us`: how long it let a decision wait for an answer (`office.answering_first`); 0 for not at all.
+    The scenario is written out in full, with its seed. `keys` are the public keys of a deployed network
+    (`keys.event_keys.packed`). `executes_after_us` is the delay of `DeferredExecutionOffice`; 0 for a plain `Office`.
     """
 
     format: int
@@ -77,7 +74,7 @@ class Step(Struct, frozen=True, array_like=True, tag=232):
 
 
 class Recorder:
-    """Writes one life, as long as there is room. A `host.Recorder`. `ended` is told why it writes no more."""
+    """Writes one recording; a `host.Recorder`. If a write fails, it stops and calls `ended` with the cause."""
 
     def __init__(self, path: Path, opening: Opening, ended: Callable[[str], None]) -> None:
         self._ended = ended
@@ -88,7 +85,7 @@ class Recorder:
         self._write(opening)
 
     def __call__(self, now: Micros, one: Input, effects: Sequence[Effect]) -> None:
-        """Write down an input, before anything of it is carried out."""
+        """Record an input before its effects are carried out."""
         if self._is_over:
             self._signed.clear()
             self._wrong.clear()
@@ -99,19 +96,19 @@ class Recorder:
         self._write(step)
 
     def signer(self, signer: Signer) -> Signer:
-        """The same hand, watched."""
+        """Wrap a signer so that its signatures are recorded."""
         return _WatchedSigner(signer, self._signed)
 
     def verifier(self, verifier: Verifier) -> Verifier:
-        """The same eye, watched."""
+        """Wrap a verifier so that its rejections are recorded."""
         return _WatchedVerifier(verifier, self._wrong, 0)
 
     def close(self) -> None:
-        """The life is over."""
+        """Close the file."""
         os.close(self._file)
 
     def _write(self, what: Struct) -> None:
-        # One call for each input: what a killed process had written stays with the system.
+        # One unbuffered write per input, so that it survives a kill.
         body = encode(what)
         whole = len(body).to_bytes(_LENGTH_BYTES, "big") + body + _sum(body)
         try:
@@ -205,7 +202,7 @@ class _WatchedVerifier:
 
 
 def question(height: Height, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bytes:
-    """What a verifier was asked, in a few bytes; `height` is that of the block it was about, 0 for none."""
+    """A digest of one signature check; `height` is the block it concerns, 0 for none."""
     return blake2b(encode((height, office, purpose, statement, signature)), digest_size=_DIGEST_BYTES).digest()
 
 
@@ -252,9 +249,9 @@ def unpacked(raw: bytes) -> Input:
 
 
 def read(path: Path) -> tuple[Opening, Iterator[Step], int]:
-    """A recording, step by step, and how many bytes at its end are no whole step. Raises UsageError, also later on.
+    """The header, the steps and the number of trailing bytes. Raises UsageError, also during iteration.
 
-    Such bytes are what the process died of writing; or a length before them is damaged.
+    Trailing bytes come from an interrupted write or a damaged length.
     """
     raw = path.read_bytes()
     whole = _bodies(raw)
@@ -283,7 +280,7 @@ def _steps(path: Path, bodies: Iterator[tuple[memoryview, bool]]) -> Iterator[St
 
 
 def _bodies(raw: bytes) -> list[tuple[memoryview, bool]]:
-    """What stands in a recording, each with whether it is as it was written."""
+    """The bodies in a recording, each with whether its checksum is right."""
     found: list[tuple[memoryview, bool]] = []
     start, view = 0, memoryview(raw)
     while start + _LENGTH_BYTES <= len(raw):

@@ -1,11 +1,10 @@
-"""A recorded life, lived again: the same office is given the same inputs, and every effect is compared.
+"""Replays a recording: gives an office the recorded inputs and compares every effect.
 
-When all are equal, what happened in the field can be looked at in a debugger, and a change of the code that alters
-behaviour shows at the first input that it alters. When they differ and the code is the same, something in the office is
-not a function of its inputs, and that is our bug.
+This reproduces a real run in a debugger, and shows the first input at which changed code behaves differently. A
+difference under the same code is a bug in ipchain.
 
-Not here: how a life is recorded (`recording`); lives in which an office lost the event key that the ledger had for it,
-for a recording does not say which keys were held.
+A run in which the office lacked its current event key cannot be replayed, because a recording does not list the keys
+that were held.
 """
 
 from collections import deque
@@ -50,9 +49,9 @@ class Difference:
 
 @dataclass(frozen=True, slots=True)
 class Replayed:
-    """What came of a replay. `inputs` were equal in everything, up to the difference if there is one.
+    """The result of a replay. `inputs` counts the inputs before the first difference.
 
-    `left` bytes at the end of the file are no whole input, and nothing was compared there.
+    `left` is the number of trailing bytes that form no complete input.
     """
 
     opening: Opening
@@ -63,22 +62,22 @@ class Replayed:
 
 
 def replay(path: Path) -> Replayed:
-    """Live a recorded life again. Raises UsageError for a file that is no recording."""
+    """Replay a recording. Raises UsageError for any other file."""
     opening, steps, left = read(path)
-    memory = _Memory(opening.office)
+    recorded_keys = _RecordedSigner(opening.office)
     first = next(steps, None)
     if first is None:
         return Replayed(opening, 0, 0, None, left)
-    # What the office signed and disbelieved while it was opened stands with its first input.
-    memory.remember(first)
+    # Signatures made or rejected during construction are stored with the first input.
+    recorded_keys.remember(first)
     try:
-        office = _office(opening, memory)
+        office = _office(opening, recorded_keys)
     except (MsgspecError, EncodingError, KeyError) as error:
         raise UsageError(f"{path} is damaged in its opening: {error}") from error
     inputs = effects = 0
     for number, step in enumerate(chain([first], steps), 1):
         if number > 1:
-            memory.remember(step)
+            recorded_keys.remember(step)
         try:
             one = unpacked(step.input)
         except (MsgspecError, EncodingError) as error:
@@ -98,19 +97,23 @@ def _first_difference(recorded: Sequence[bytes], now: Sequence[bytes]) -> int | 
     return next(same, min(len(recorded), len(now)) + 1)
 
 
-def _office(opening: Opening, memory: "_Memory") -> Office:
+def _office(opening: Opening, recorded_keys: "_RecordedSigner") -> Office:
     name = opening.scenario_name
     scenario = load_text(ScenarioText(name, name, opening.scenario_source, allow_large=True))
-    hands = dict.fromkeys((office.code for office in scenario.offices), memory)
-    office_config = office_configs(scenario, hands, memory.eye, None)[opening.office]
+    signers = dict.fromkeys((office.code for office in scenario.offices), recorded_keys)
+    office_config = office_configs(scenario, signers, recorded_keys.verifier, None)[opening.office]
     if opening.keys:
-        known = unpacked_keys(opening.keys, KeyRing(memory, memory))
+        known = unpacked_keys(opening.keys, KeyRing(recorded_keys, recorded_keys))
         office_config = replace(office_config, keys=known.began, renewals=known.renewals, ring=known.ring)
         office_config = replace(
             office_config, consensus_ring=known.consensus_ring if MODELS[scenario.consensus.model].turns_keys else None
         )
     elif office_config.ring is not None:
-        office_config = replace(office_config, ring=KeyRing(memory, memory), consensus_ring=KeyRing(memory, memory))
+        office_config = replace(
+            office_config,
+            ring=KeyRing(recorded_keys, recorded_keys),
+            consensus_ring=KeyRing(recorded_keys, recorded_keys),
+        )
     if not opening.votes:
         office_config = replace(office_config, make_core=MODELS[scenario.consensus.model].learner)
     office_config = config_at_start(
@@ -123,39 +126,39 @@ def _office(opening: Opening, memory: "_Memory") -> Office:
     )
 
 
-class _Eye:
-    """The eye of a recorded office, for what is about one height: it disbelieves what it disbelieved."""
+class _RecordedVerifier:
+    """A verifier for one height that rejects exactly what the recorded one rejected."""
 
     def __init__(self, wrong: set[bytes], height: Height) -> None:
         self._wrong = wrong
         self._height = height
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """What was found then."""
+        """The recorded result."""
         return question(self._height, office, purpose, statement, signature) not in self._wrong
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """What was found then."""
+        """The recorded results."""
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
-    def about(self, height: Height) -> "_Eye":
-        """The same eye on another height."""
-        return _Eye(self._wrong, height)
+    def about(self, height: Height) -> "_RecordedVerifier":
+        """The verifier for another height."""
+        return _RecordedVerifier(self._wrong, height)
 
 
-class _Memory:
-    """Hand and eye of a recorded office."""
+class _RecordedSigner:
+    """A signer that returns the recorded signatures, with the matching verifier."""
 
     def __init__(self, office: OfficeId) -> None:
         self.office = office
         self._signed: deque[bytes] = deque()
         self._wrong: set[bytes] = set()
-        self.eye = _Eye(self._wrong, 0)
+        self.verifier = _RecordedVerifier(self._wrong, 0)
 
     def remember(self, step: Step) -> None:
-        """What was signed and disbelieved in the step that comes now."""
+        """Load the signatures and rejections of the next step."""
         self._signed.extend(step.signed)
         self._wrong.update(step.wrong)
 
@@ -163,6 +166,6 @@ class _Memory:
         """The next signature; nothing where none was made, which then shows as a difference."""
         return Signature(self._signed.popleft() if self._signed else b"")
 
-    def about(self, _height: Height) -> "_Memory":
+    def about(self, _height: Height) -> "_RecordedSigner":
         """Itself: it has the signatures in their order."""
         return self

@@ -1,11 +1,11 @@
-"""How a life of an office begins and ends: store, number of the life, broker; and everything closed in its order.
+"""Starting and stopping a node: open the store, number the start, run, and close everything in order.
 
-    await live(berth, identity, log, ready)         # returns when it has ended well
+    await run_node(config, identity, log, ready)        # returns after a clean stop
 
-What stops it is an error with a remedy (`ComputerError`, exit code 4), a store that failed (`StorageStopped`, which has
-its own), or a bug of ours. After a failed store the process must be left at once; closing it would write once more.
+A node fails with `ComputerError` (exit code 4, with a remedy), `StorageStopped` or a bug. After `StorageStopped` the
+process must exit at once, because closing the store would write to it again.
 
-Not here: where the words of the command line lead (`ipchain.cli.node_run`).
+Not here: the command line (`ipchain.cli.node_run`).
 """
 
 import asyncio
@@ -35,21 +35,16 @@ from ipchain.node.wire.sealing import next_instance
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
-# Which life of its office a process is: a number that grows with every start, written down before it is used.
-#
-# Not here: how the number is chosen (`wire.sealing.next_instance`).
-
-
 NAME: Final = "life"
 
 _STEP_BYTES: Final = 4
-"""Microseconds, so that numbers stay near the clock: an hour at most."""
+"""The size of the random step in microseconds: about an hour at most, so that numbers stay near the clock."""
 
 
 def next_life(folder: NodeFolder) -> int:
-    """The number of the process that starts now, durable. The folder is locked by it. Raises ComputerError.
+    """Choose and store the instance number of this start. The folder must be locked. Raises ComputerError.
 
-    A file that cannot be read counts as none: the wall clock alone is then enough, unless it was set back.
+    An unreadable file counts as absent: the wall clock suffices unless it was set back.
     """
     try:
         last = _number(folder.read(NAME)) if NAME in folder.names() else 0
@@ -61,7 +56,7 @@ def next_life(folder: NodeFolder) -> int:
 
 
 def surpass(folder: NodeFolder, life: int) -> None:
-    """Let the next number be above that of this life, which colleagues know and the file does not. Raises OSError."""
+    """Make the next instance number larger than this one, which peers have seen. Raises OSError."""
     put_file(folder, NAME, f"{life}\n".encode())
 
 
@@ -70,22 +65,13 @@ def _number(text: bytes) -> int:
     return int(words) if words.isdigit() and len(words) < 20 else 0
 
 
-# What an office settles for its whole process when it has one to itself.
-#
-# - Python lets a thread work for 5 ms before another one gets its turn. The store has a thread of its own and asks for
-# a   turn after every call of the disk: beside a busy office, making something durable took 50 ms instead of 15. - The
-# program itself is no garbage (`staging.collector`).
-#
-# Not here: the life of the office (`starting`), which may also be lived in a process that has other things to do.
-
-
 TURN_S: Final = 0.0001
-"""So long a thread works while another one waits."""
+"""The thread switch interval. With the default of 5 ms, a write beside a busy office takes 50 ms instead of 15."""
 
 
 @contextmanager
 def configure_process() -> Iterator[None]:
-    """Everything inside is the life of one office. Afterwards all is as it was."""
+    """Tune thread switching and garbage collection for a process that runs only one node; restore both afterwards."""
     before = sys.getswitchinterval()
     sys.setswitchinterval(TURN_S)
     try:
@@ -98,20 +84,19 @@ def configure_process() -> Iterator[None]:
 async def run_node(
     config: NodeConfig, identity: StoreIdentity, log: Log, ready: Callable[[Node], None], *, is_new: bool = False
 ) -> None:
-    """One life, from the opening of the store to its closing. `is_new`: make the store first, as for a new office.
+    """Run a node until it is stopped. With `is_new`, create its store first.
 
-    `ready` is given the office before it begins; by its `stop` it ends. The store is opened again, and `ready` given
-    another office, where colleagues prove that it was set back or that this life's number is an old one, where its
-    damaged records came back, and where one was found damaged when it was read.
+    `ready` receives the `Node` before it starts. The store is reopened, and `ready` called with a new `Node`, after a
+    rollback is detected, an instance number turns out stale, or a record is found damaged or repaired.
     """
     while True:
         with suppress(StoreRolledBack, StaleLifeNumber, RecordsRepaired, RecordDamaged):
-            await _live(config, identity, log, ready, is_new=is_new)
+            await _run_once(config, identity, log, ready, is_new=is_new)
             return
         is_new = False
 
 
-async def _live(
+async def _run_once(
     config: NodeConfig, identity: StoreIdentity, log: Log, ready: Callable[[Node], None], *, is_new: bool
 ) -> None:
     loop = asyncio.get_running_loop()
@@ -120,7 +105,7 @@ async def _live(
     log.note("store-opened", found=opened.found.case.value, records=opened.sound, life=life)
     is_sound = True
     try:
-        await _knock(config, log)
+        await _probe_broker(config, log)
         if not opened.found.may_promise:
             log.note("quarantine", found=str(opened.found))
         office = Node(config, opened, life, thread, log)
@@ -169,8 +154,8 @@ def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[Op
     return opened, life
 
 
-async def _knock(config: NodeConfig, log: Log) -> None:
-    """Find out why the broker would refuse, and how fast it is. One that is not there yet is waited for later."""
+async def _probe_broker(config: NodeConfig, log: Log) -> None:
+    """Check that the broker accepts this office, and measure its delay. An absent broker is retried later."""
     address, credentials = config.broker.address, config.broker.credentials
     network = config.consortium.network
     try:

@@ -1,9 +1,7 @@
-"""`/metrics` and `/health` on a port of this computer alone, for those who watch over offices.
+"""`/metrics` for Prometheus and `/health`, on a loopback port.
 
-Read-only, and closed to web pages: it answers only GET, and only when it is asked for by the name of this computer, so
-no foreign page can read it through a browser. It shows figures, never what is on the ledger.
-
-Not here: the figures (`figures`).
+The server answers only GET requests with a local Host header, so that web pages cannot read it through a browser. It
+never shows the contents of the ledger.
 """
 
 import asyncio
@@ -18,16 +16,11 @@ from ipchain.node.control_messages import NodeStatus
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.node.peer_recovery import ASKING
 
-# How a running office is doing, as figures for Prometheus and as one word for a load balancer.
-#
-# Not here: who may read them (`page`).
-
-
 Labels = Mapping[str, str]
 
 
 class Figure(NamedTuple):
-    """One figure with its values by label; `counter` only ever grows while the process lives."""
+    """A metric with its values by label."""
 
     name: str
     kind: Literal["gauge", "counter"]
@@ -46,7 +39,7 @@ _ESCAPES: Final = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})
 
 
 def figures_of(standing: NodeStatus, port: MqttPort, events: Counter[str], *, has_room: bool) -> tuple[Figure, ...]:
-    """Every figure there is."""
+    """All metrics of a node."""
 
     def one(value: int) -> tuple[tuple[Labels, int]]:
         return ((_NONE, value),)
@@ -80,7 +73,7 @@ def exposition(figures: Iterable[Figure]) -> str:
 
 
 def ailment(standing: NodeStatus) -> str:
-    """Why the office is not well, in words; empty when it is."""
+    """Why the office is unhealthy; empty if it is healthy."""
     if not standing.role:
         return "it waits to begin"
     if standing.role == ASKING:
@@ -121,7 +114,7 @@ _REASONS: Final = {
 
 
 class StatusPage:
-    """`figures` gives the metrics as text, `ailment` why the office is not well; `fail` is told of a bug of ours."""
+    """`figures` returns the metrics as text, `ailment` why the office is unhealthy; `fail` receives any bug."""
 
     def __init__(
         self, figures: Callable[[], str], ailment: Callable[[], str], fail: Callable[[BaseException], None]
@@ -142,12 +135,12 @@ class StatusPage:
         return number
 
     def close(self) -> None:
-        """Listen no more."""
+        """Stop listening."""
         if self._server is not None:
             self._server.close()
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        """One question a connection."""
+        """Answer one request and close the connection."""
         try:
             async with asyncio.timeout(_PATIENCE_S):
                 asked = await reader.readuntil(b"\r\n\r\n")
@@ -161,7 +154,7 @@ class StatusPage:
                 writer.write(head.encode() + content)
                 await writer.drain()
         except (TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError, ConnectionError):
-            pass  # whoever asks badly gets no answer
+            pass  # malformed or slow requests get no answer
         except Exception as error:  # noqa: BLE001 - whatever else it is, it is our bug
             self._fail(error)
         finally:

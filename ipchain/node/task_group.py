@@ -1,7 +1,4 @@
-"""Deeds that stand and fall together: no task of ours ever dies alone and in silence.
-
-Not here: what is done about it (`runtime.node`).
-"""
+"""Run tasks as a group: when one ends, cancel the rest."""
 
 import asyncio
 from collections.abc import Coroutine, Iterable
@@ -10,9 +7,9 @@ from typing import Final
 _AGAIN_AFTER_S: Final = 0.1
 
 
-async def run_until_one_ends(*deeds: Coroutine[None, None, None]) -> None:
-    """Do all of them at the same time until one ends, then end the others; raises what ended it."""
-    tasks = [asyncio.ensure_future(deed) for deed in deeds]
+async def run_until_one_ends(*coroutines: Coroutine[None, None, None]) -> None:
+    """Run all coroutines until one ends, then cancel the others. Raises the error of the one that ended."""
+    tasks = [asyncio.ensure_future(coroutine) for coroutine in coroutines]
     ended: list[asyncio.Future[None]] = []
     try:
         await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
@@ -24,10 +21,10 @@ async def run_until_one_ends(*deeds: Coroutine[None, None, None]) -> None:
 
 
 async def end(tasks: Iterable[asyncio.Future[None]]) -> None:
-    """End tasks whose outcome no longer matters.
+    """Cancel tasks and wait for them, ignoring their results.
 
-    Asked more than once: before Python 3.12, `asyncio.wait_for` forgets that it was cancelled when what it waited for
-    is done at the same moment, and the client library waits that way.
+    Cancellation is repeated: before Python 3.12, `asyncio.wait_for`, which the MQTT client uses, swallows a
+    cancellation that coincides with its result.
     """
     left = set(tasks)
     while left:
@@ -36,4 +33,4 @@ async def end(tasks: Iterable[asyncio.Future[None]]) -> None:
         done, left = await asyncio.wait(left, timeout=_AGAIN_AFTER_S)
         for task in done:
             if not task.cancelled():
-                task.exception()  # looked at, so that nobody complains that it was not
+                task.exception()  # retrieved, so that asyncio does not log it

@@ -1,13 +1,14 @@
-"""What an office must never forget, and what follows when its disk did: the same rules for a real and a simulated disk.
+"""Store verification and restart: the same rules for real and simulated disks.
 
-Every record is chained to the one before it, and a witness says how far the office has spoken. From both, one table
-says what was found when a store is opened, what it means, and what is done. A disk that lost something is never a
-reason to vote again.
+Each record is hash-chained to the previous one, and a witness file counts the records that sent messages may depend on.
+An office whose disk lost such a record never votes again under the same key.
 
 | module | decides |
-| kinds | which records are promises |
-| seals | what proves a record: its hash and the chain of all before it |
-| recovery | the table: what is found, what it means, what is done |
+| record_kinds | which records are safety records |
+| record_chain | how records are hashed, chained and verified |
+| diagnosis | the state of a store, and the action for it |
+| restart | what a starting office asks its peers, and when it may vote |
+| replayed_events | events of blocks that were stored but not reported before a crash |
 
-Not here: how records lie on a disk (`ipchain.node.storage`, `ipchain.simulation`).
+Not here: the layout on disk (`ipchain.node.storage`, `ipchain.simulation`).
 """

@@ -1,11 +1,9 @@
-"""The table: what is found when a store is opened, what it means, what is done.
+"""The recovery table: the states a store can be found in, and the action for each.
 
-The first row that applies is the one. `docs/storage.md` shows the table with the rows that others judge (key files;
-snapshots, which are not kept). What may have been acknowledged is never cut off, and a
-damaged record is unknown, not absent (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST
-2018).
+The first matching row applies. Records that may have been acknowledged are never truncated, and a damaged record counts
+as unknown, not as absent (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018).
 
-Not here: how records are read, and the action carried out (`runtime.storage.opening`, `simulation.sick_disk`).
+Not here: reading records and carrying out the action (`node.storage.opening`, `simulation.faulty_disk`).
 """
 
 from collections.abc import Callable
@@ -44,7 +42,7 @@ class StoreState(StrEnum):
 
 
 class Action(Enum):
-    """What is done about it. Only the first three may vote."""
+    """The action for a state. Only the first three allow voting."""
 
     START = "start"
     CUT = "truncate from that record on, start"
@@ -63,11 +61,10 @@ WitnessState = Literal["valid", "damaged", "missing"]
 
 @dataclass(frozen=True, slots=True)
 class StoreFacts:
-    """All that decides.
+    """The input of the recovery table.
 
-    `obstacle` is a row of its own that stopped the opening; the places are 0 when there is no record. `bad_tail` is
-    the first of the places at the end that are all bad. `root` says how the records fail to replay to what was
-    certified.
+    `obstacle` is a state that prevented opening. Record positions are 0 in an empty store. `bad_tail` is the first
+    position of a damaged suffix. `root` describes how the replayed state differs from the certified one.
     """
 
     obstacle: StoreState | None = None
@@ -108,9 +105,9 @@ def facts_of(
     has_strays: bool = False,
     root: str | None = None,
 ) -> StoreFacts:
-    """What a walk over all records has found, beside the newest valid word of the witness: a place and its chain value.
+    """Combine a chain check with the newest valid witness slot, a position and its chain value.
 
-    `walked` has looked for that place (`seals.walk`). `has_strays`: there are hashes of records that are not there.
+    `walked` must have been given that slot (`check_chain`). `has_strays`: the store has hashes of absent records.
     """
     return StoreFacts(
         marks=marks,
@@ -316,12 +313,12 @@ RECOVERY: Final = (
         "",
     ),
 )
-"""In the order of judging."""
+"""The rows, in the order in which they are tried."""
 
 
 @dataclass(frozen=True, slots=True)
 class Diagnosis:
-    """The row that was found, and what it was found by."""
+    """The matching row and the facts that selected it."""
 
     row: RecoveryRule
     facts: StoreFacts
@@ -329,7 +326,7 @@ class Diagnosis:
 
     @property
     def case(self) -> StoreState:
-        """Its name."""
+        """The state of the store."""
         return self.row.case
 
     @property

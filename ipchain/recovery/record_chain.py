@@ -1,14 +1,13 @@
-"""What proves a record: its hash, and the chain of all hashes before it.
+"""The hash chain over the records of a store.
 
-Every record has a place (1, 2, 3, ...), a kind, a digest of its bytes and a chain value: the digest over the chain
-value before, place, kind and own digest. The first chain value stands for the identity of the store, so that a file of
-another node, network or key never fits. `walk` reads a whole store and says which records are proven; where a record
-is bad it still finds the exact hash of what was written, because digest and chain are kept twice (`tables`).
+Every record has a place (1, 2, 3, ...), a kind, a digest of its bytes and a chain value: the hash of the previous chain
+value, place, kind and digest. The first chain value is derived from the identity of the store, so a file of another
+office, network or key never verifies. Digest and chain value are stored twice, so `check_chain` usually finds the exact
+hash of a damaged record.
 
-Hash: BLAKE2b with 128 bits. It guards against disks, not against a forger who may rewrite
-every copy; what a peer must believe is signed.
+The hash is BLAKE2b-128. It detects disk errors, not an attacker who rewrites every copy; data for peers is signed.
 
-Not here: SQL (`runtime.storage.tables`), and what a finding means (`recovery`).
+Not here: SQL (`node.storage.tables`), and what a finding means (`diagnosis`).
 """
 
 from collections.abc import Iterable, Iterator
@@ -20,7 +19,7 @@ from ipchain.encoding import encode
 from ipchain.names import OfficeId
 
 Kind = Literal["safety", "log"]
-"""`safety`: a promise of this node, which nobody else can give back. `log`: what peers hold as well."""
+"""`safety`: a promise that only this node holds. `log`: data that peers hold too."""
 
 KIND_CODES: Final[dict[Kind, int]] = {"log": 0, "safety": 1}
 SAFETY: Final = KIND_CODES["safety"]
@@ -44,7 +43,7 @@ class StoreIdentity:
 
 
 class RecordLink(NamedTuple):
-    """All that is known of a record without its bytes."""
+    """The position, kind and hashes of a record."""
 
     place: int
     kind: int
@@ -54,7 +53,7 @@ class RecordLink(NamedTuple):
 
 
 class Written(NamedTuple):
-    """A row of the records as it was read; whatever did not have the right type is empty, or -1."""
+    """A row of the record table as read; a value of the wrong type is empty or -1."""
 
     place: int
     kind: int
@@ -106,12 +105,12 @@ class HashRepair(NamedTuple):
 
 
 STATION: Final = 256
-"""Every so many places the chain value is kept in memory, so that a later read need not start at the first record."""
+"""The interval of chain values kept in memory, so that a read need not start at the first record."""
 
 
 @dataclass(slots=True)
 class ChainCheck:
-    """What a walk has found; filled by `walk`."""
+    """The result of `check_chain`."""
 
     head: bytes
     """Chain value of the last place, for the next record to build on."""
@@ -127,7 +126,7 @@ class ChainCheck:
 
     @property
     def sound_prefix(self) -> tuple[bytes, ...]:
-        """The records before the first fault, of a walk that has the bodies."""
+        """The records before the first fault. Requires `with_bodies`."""
         assert self.bodies is not None
         sound: list[bytes] = []
         for body in self.bodies:
@@ -138,7 +137,7 @@ class ChainCheck:
 
     @property
     def sound(self) -> int:
-        """How far the places are without a fault."""
+        """The number of records before the first fault."""
         return self.faults[0].place - 1 if self.faults else self.last
 
     def enter(self, body: bytes | None) -> None:
@@ -196,9 +195,9 @@ def check_chain(
     witness: tuple[int, bytes] | None = None,
     with_bodies: bool = True,
 ) -> ChainCheck:
-    """Prove every place in order, the first of them being `after` + 1, where the chain value before it is `start`.
+    """Verify the records from place `after` + 1 on; `start` is the chain value at `after`.
 
-    `witness` is a place and the chain value that it must have. Without `with_bodies` memory needs no room for them.
+    `witness` is a place and its expected chain value. Without `with_bodies` the records are not kept in memory.
     """
     walked = ChainCheck(head=start, last=after, bodies=[] if with_bodies else None, stations={after: start})
     witnessed, witnessed_chain = witness or (-1, b"")
@@ -242,7 +241,7 @@ def _sound(here: Entry, before: bytes) -> bytes | None:
 
 
 def _anchors(here: Entry, following: Entry | None, witnessed: bytes | None) -> list[bytes]:
-    """What else says which chain value this place has; the one that later records were built on comes first."""
+    """The other copies of this place's chain value; the one that later records depend on comes first."""
     said = [] if following is None or following.written is None else [following.written.before]
     if here.kept is not None:
         said.append(here.kept.chain)
@@ -252,7 +251,7 @@ def _anchors(here: Entry, following: Entry | None, witnessed: bytes | None) -> l
 
 
 def _examine(here: Entry, anchors: list[bytes], walked: ChainCheck) -> bytes:
-    """Enter a place that is not sound as mend or fault; returns the chain value to go on with."""
+    """Record an inconsistent place as a hash repair or a fault. Returns the chain value to continue with."""
     before = walked.head
     proven = _proven(here, before, anchors)
     if proven is None:

@@ -1,12 +1,10 @@
-"""Which records are promises of the node that wrote them, and the bytes of each.
+"""Which records are safety records, and their stored bytes.
 
-A promise is what a later word rests on and what nobody else can give back: a vote, an accepted proposal, a log that
-was said to be held, an entry with a number of its own. Of such a record a node may never know less than it has spoken
-of. A block that was decided is no promise: every colleague has it.
+A safety record is a promise that later messages depend on and that peers cannot restore: a vote, an accepted proposal,
+an acknowledged log entry, a numbered entry of this office. A decided block is not one, because every peer has it. Each
+`Model` lists the safety records of its protocol.
 
-Which records of a protocol are promises, its `Model` says.
-
-Not here: when a record is written (`consensus`, `office`), how its bytes are read again (`runtime.storage.restoring`).
+Not here: when a record is written (`consensus`, `office`), and decoding (`node.storage.record_codec`).
 """
 
 from collections.abc import Mapping
@@ -24,7 +22,7 @@ KINDS: Final[Mapping[type[Record], Kind]] = MappingProxyType(
     {
         **{record: "safety" for model in MODELS.values() for record in model.safety_records},
         SubmissionRecord: "safety",  # signed, and its number used, by this office alone
-        BlockRecord: "log",  # decided: every colleague can give it again
+        BlockRecord: "log",  # every peer has it too
     }
 )
 """Every kind of record that an office persists."""
@@ -39,5 +37,5 @@ class StoredRecord:
 
 
 def stored(record: Record) -> StoredRecord:
-    """The canonical bytes of a record, with its kind. Raises KeyError for a record that is in no table: our bug."""
+    """The canonical bytes and the kind of a record. Raises KeyError for a type missing from `KINDS`."""
     return StoredRecord(KINDS[type(record)], encode(record))

@@ -1,10 +1,7 @@
-"""What an office that stopped had on its disk and did not live to tell.
+"""Events of blocks that an office stored but did not report before it crashed.
 
-A record is durable a moment before the office says what follows from it. Stopped in between, it has entered a block
-that nobody heard of; after its start it goes on from there and never mentions it. Its disk tells the rest: the same
-office, put before the same decisions, says the same of them.
-
-Not here: when the disk is asked (each host).
+A block is durable shortly before its events are emitted, and a restart does not emit them again. Execution is
+deterministic, so executing the stored blocks again yields the missing events.
 """
 
 from collections.abc import Sequence
@@ -19,14 +16,14 @@ from ipchain.trace import Event
 
 
 def replayed_events(config: OfficeConfig, blocks: Sequence[BlockRecord], height: Height) -> tuple[Event, ...]:
-    """What the office says of its blocks from this height on, it included."""
+    """The events of the blocks from `height` on."""
     known, decided = blocks[: max(0, height - 1)], blocks[max(0, height - 1) :]
     office = Office(replace(config, records=known, make_core=lambda _: _Decided(decided)))
     return tuple(effect.event for effect in office.start(0) if isinstance(effect, Observe))
 
 
 class _Decided:
-    """A core for which everything is decided already."""
+    """A core that commits the given blocks at its start."""
 
     def __init__(self, blocks: Sequence[BlockRecord]) -> None:
         self._blocks = blocks

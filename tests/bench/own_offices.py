@@ -117,7 +117,7 @@ class Forgetful:
     def __init__(self, *_store):
         pass
 
-    def keep(self, _records, kept):
+    def write(self, _records, kept):
         kept(None)
 
 
@@ -316,10 +316,10 @@ def in_one_process(model, size, *, bare=False, durable=False, signed=False):
             clock = RunClock.starting_now()
             for code in furnished:
                 office = BareOffice(code, scenario) if bare else Office(config_at_start(furnished[code], 1, 1, ()))
-                keeper = ends.enter_context(_store(folder / code, code)) if durable else Forgetful()
+                writer = ends.enter_context(_store(folder / code, code)) if durable else Forgetful()
                 port = DirectPort(code, hosts)
                 says = leave if code == first else _unheard
-                hosts[code] = AsyncOfficeHost(office, port, keeper, clock, leave=says, failed=failed), port
+                hosts[code] = AsyncOfficeHost(office, port, writer, clock, leave=says, failed=failed), port
 
         runner.run(begin())
         system = InOneProcess(runner, hosts, first, bare=bare)

@@ -36,7 +36,7 @@ import msgpack
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "runtime"))
 
-from wire_room import EPOCH, INSTANCE, KIND_OF, LIAR, ME, OFFICES, PEER, Room, signers
+from wire_harness import EPOCH, INSTANCE, KIND_OF, LIAR, ME, OFFICES, PEER, WireHarness, signers
 from wire_samples import SAMPLES, frame_of, plain
 
 from ipchain.consensus.catalogue import MODELS, core_factory
@@ -203,7 +203,7 @@ class Target:
     """A listening office of one protocol, and a replica that takes what it lets through."""
 
     def __init__(self, protocol):
-        self.room = Room(protocol)
+        self.wire = WireHarness(protocol)
         self.protocol = protocol
         self.kinds = kinds_of(protocol)
         self.samples = [name for name, message in SAMPLES.items() if KIND_OF[type(message)] in self.kinds]
@@ -215,15 +215,15 @@ class Target:
 
         The ear stays the same for the whole run: what it remembers must not grow without end.
         """
-        room = self.room
-        verifier = room.circle.verifier.inner
+        wire = self.wire
+        verifier = wire.epoch_members.verifier.inner
         self.mempool = Mempool(ME, verifier)
         seat = Seat(
             me=ME,
-            roster=Roster(room.circle.membership),
+            roster=Roster(wire.epoch_members.membership),
             pending=self.mempool,
             history=DecidedBlocks(None),
-            signer=room.keys[ME],
+            signer=wire.keys[ME],
             verifier=verifier,
             dice=RandomStream(1, "fuzz"),
             recovered=(),
@@ -242,7 +242,7 @@ class Target:
 
 def frame_for(target, dice, number):
     """The input with this number: where it came from, the topic, and the bytes."""
-    room = target.room
+    wire = target.wire
     # Every input is of a life of the peer of its own, so that no earlier input makes it a repetition.
     header = {"instance": INSTANCE + number, "sequence": dice.choice((1, 2**64 - 1, dice.randrange(1, 10_000)))}
     match dice.choices(("structure", "golden", "resealed", "raw", "elsewhere"), (40, 20, 20, 15, 5))[0]:
@@ -252,24 +252,24 @@ def frame_for(target, dice, number):
             for _ in range(dice.randint(0, 3)):
                 value = altered(value, dice) if isinstance(value, list) and value else value
             payload = packed(value, dice) or b"\xc0"
-            return "structure", PEER, room.frame(payload=payload, kind=kind, **header)
+            return "structure", PEER, wire.frame(payload=payload, kind=kind, **header)
         case "golden":
             frame = target.frames[dice.choice(target.samples)]
             if dice.random() < 0.5:
-                frame = room.frame(payload=frame[HEADER_BYTES:-64], kind=dice.choice(target.kinds), **header)
+                frame = wire.frame(payload=frame[HEADER_BYTES:-64], kind=dice.choice(target.kinds), **header)
             return "golden", dice.choice((PEER, PEER, PEER, LIAR, "XX")), mutilated(frame, dice)
         case "resealed":
             name = dice.choice(target.samples)
             payload = mutilated(target.frames[name][HEADER_BYTES:-64], dice) or b"\xc0"
-            return "resealed", PEER, room.frame(payload=payload, kind=KIND_OF[type(SAMPLES[name])], **header)
+            return "resealed", PEER, wire.frame(payload=payload, kind=KIND_OF[type(SAMPLES[name])], **header)
         case "elsewhere":
             message = SAMPLES[dice.choice(target.samples)]
             if dice.random() < 0.5:
-                return "elsewhere", LIAR, room.frame(message, **header)
-            return "elsewhere", PEER, room.frame(message, signer=signers("elsewhere")[PEER], **header)
+                return "elsewhere", LIAR, wire.frame(message, **header)
+            return "elsewhere", PEER, wire.frame(message, signer=signers("elsewhere")[PEER], **header)
         case _:
             raw = dice.randbytes(dice.choice((0, 1, 43, 107, 108, 200, 400, dice.randrange(3_000))))
-            front = dice.choice((b"", MAGIC, room.frame(SAMPLES["relay"], **header)[:HEADER_BYTES]))
+            front = dice.choice((b"", MAGIC, wire.frame(SAMPLES["relay"], **header)[:HEADER_BYTES]))
             return "raw", PEER, front + raw
 
 
@@ -305,8 +305,8 @@ def is_harmless(payload):
 
 def judged(target, topic, frame, now):
     """Open one frame and hold the answer against what was promised. Returns it and the microseconds it took."""
-    opener = target.room.opener
-    standing = opener._standing
+    opener = target.wire.opener
+    standing = opener._receiver
     held = (standing.consortium, standing.current_view, opener._peers.keys() == set(OFFICES), target.core.status)
     begun = time.thread_time_ns()
     answer = opener.open(topic, frame, now)
@@ -329,7 +329,7 @@ def judged(target, topic, frame, now):
     else:
         raise Finding(f"neither an envelope nor an error: {answer!r}")
     after = (standing.consortium, standing.current_view, opener._peers.keys() == set(OFFICES), target.core.status)
-    if after != held or opener._standing is not standing:
+    if after != held or opener._receiver is not standing:
         raise Finding("opening changed what the office is")
     return answer, took_us
 

@@ -3,7 +3,7 @@
 import asyncio
 
 import pytest
-from wire_room import INSTANCE, Room
+from wire_harness import INSTANCE, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote
 from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, beyond
@@ -33,8 +33,8 @@ def broker(tmp_path_factory):
 
 
 def frame(to=None):
-    room = Room("raft")
-    return Sealer(room.consortium, room.keys["AU"], INSTANCE).seal(PreVote(1, 0, 0), to)
+    wire = WireHarness("raft")
+    return Sealer(wire.consortium, wire.keys["AU"], INSTANCE).seal(PreVote(1, 0, 0), to)
 
 
 def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_other_end(broker):

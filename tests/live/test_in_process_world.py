@@ -131,7 +131,7 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(settings, monkey
 
 def test_the_check_above_sees_a_host_that_speaks_too_early(monkeypatch):
     """The planted fault: a host that does not wait for its disk."""
-    monkeypatch.setattr(AsyncOfficeHost, "_utter", AsyncOfficeHost._let_go)
+    monkeypatch.setattr(AsyncOfficeHost, "_output", AsyncOfficeHost._emit)
     with pytest.raises(AssertionError, match=r"AppendAccepted|AppendEntries|Relay"):
         test_nothing_leaves_before_the_records_above_it_are_durable(RaftSettings(), monkeypatch)
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 from heapq import heappop, heappush
 
 import pytest
-from wire_room import INSTANCE, OFFICES, Room
+from wire_harness import INSTANCE, OFFICES, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote
 from ipchain.live.processes.link_emulator import BROKER_PATIENCE_US, LinkEmulator
@@ -49,8 +49,8 @@ class Hall:
         )
         self.ears = {office: Ear(self) for office in OFFICES}
         self.crossing.ears.update(self.ears)
-        room = Room("raft")
-        self.sealers = {office: Sealer(room.consortium, room.keys[office], INSTANCE) for office in OFFICES}
+        wire = WireHarness("raft")
+        self.sealers = {office: Sealer(wire.consortium, wire.keys[office], INSTANCE) for office in OFFICES}
 
     def say(self, sender, to=None, broker=True):
         """An office says something; the broker passes it on at once, to all at the other end."""

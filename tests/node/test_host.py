@@ -31,7 +31,7 @@ def test_an_office_goes_on_while_its_disk_works_and_the_next_records_share_a_syn
         await wait_us(100)
         room.hear("c")
         await wait_us(5000)
-        assert room.keeper.durable == ["record-a", "record-b", "record-c"]
+        assert room.writer.durable == ["record-a", "record-b", "record-c"]
         return room.office.took, room.outside
 
     took, outside = played(scene)
@@ -114,9 +114,9 @@ def test_a_timer_that_rang_while_the_office_was_frozen_can_still_be_cancelled_by
         room = Room(office)
         room.host.start()
         await wait_us(500)
-        room.host.freeze()
+        room.host.pause()
         await wait_us(5000)
-        room.host.thaw()
+        room.host.resume()
         await wait_us(5000)
         return office.took
 
@@ -128,14 +128,14 @@ def test_a_frozen_office_hears_and_says_nothing_and_goes_on_with_what_waited():
         room = Room(Puppet(a=kept_then_said("a"), b=(Broadcast("b"),)))
         room.hear("a")
         await wait_us(500)
-        room.host.freeze()
-        room.keeper.freeze()
+        room.host.pause()
+        room.writer.pause()
         room.hear("b")
         await wait_us(5000)
         assert room.outside == []
-        assert room.keeper.durable == [], "a crash now loses it, and nobody has heard of it"
-        room.host.thaw()
-        room.keeper.thaw()
+        assert room.writer.durable == [], "a crash now loses it, and nobody has heard of it"
+        room.host.resume()
+        room.writer.resume()
         await wait_us(5000)
         return room.outside
 
@@ -146,12 +146,12 @@ def test_a_failed_sync_silences_an_office_for_good():
     """After it nobody knows what the disk holds."""
 
     class BadDisk:
-        def keep(self, _records, kept):
+        def write(self, _records, kept):
             asyncio.get_running_loop().call_later(0.001, kept, OSError("no"))
 
     async def scene():
         office = Puppet(start=(SetTimer("later", 5000), *kept_then_said("a")), b=(Broadcast("b"),))
-        room = Room(office, keeper=BadDisk())
+        room = Room(office, writer=BadDisk())
         room.host.start()
         await wait_us(3000)
         room.hear("b")
@@ -187,10 +187,10 @@ def test_a_crash_at_any_moment_takes_no_word_back_and_leaves_no_durable_record_u
         await wait_us(at_us)
         wanted = room.host.unsynced
         room.host.stop()
-        room.keeper.crash()
-        durable, said = list(room.keeper.durable), list(room.said)
+        room.writer.crash()
+        durable, said = list(room.writer.durable), list(room.said)
         await wait_us(9000)
-        assert (room.keeper.durable, room.said) == (durable, said), "a dead office neither writes nor speaks"
+        assert (room.writer.durable, room.said) == (durable, said), "a dead office neither writes nor speaks"
         return durable, said, wanted, len(room.office.took)
 
     durable, said, unsynced, took = played(scene)

@@ -4,74 +4,74 @@ import asyncio
 
 import pytest
 from nodes_room import until
-from wire_room import INSTANCE, ME, PEER, THIRD, Room
+from wire_harness import INSTANCE, ME, PEER, THIRD, WireHarness
 from wire_samples import SAMPLES
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.node import peer_recovery as recollection
 from ipchain.node.peer_recovery import Restart, StoreRolledBack
-from ipchain.node.wire.last_heard import Recall, Recalled, SignedHeader, counted, word_in
+from ipchain.node.wire.last_heard import Recall, Recalled, SignedHeader, counted, header_in
 
 LIFE = INSTANCE + 5
 
 
-def heard(room, records, life=INSTANCE, by=PEER):
+def heard(wire, records, life=INSTANCE, by=PEER):
     """What ME remembers after it has heard a word of a peer that had so many records; None: in quarantine."""
     said = 0 if records is None else counted(records)
-    room.open(room.frame(SAMPLES["prepare"], by=by, records=said, instance=life), by)
-    return room.opener.latest_of(by)
+    wire.open(wire.frame(SAMPLES["prepare"], by=by, records=said, instance=life), by)
+    return wire.opener.latest_of(by)
 
 
 class Asking:
     """The peer's next life, with a store of so many records."""
 
-    def __init__(self, room, held, *, has_witness=True):
+    def __init__(self, wire, held, *, has_witness=True):
         self.asked = []
         self.told = []
         self.one = Restart(
-            room.consortium, PEER, LIFE, held, ask=self.asked.append, sure=lambda: self.told.append("sure"),
+            wire.consortium, PEER, LIFE, held, ask=self.asked.append, sure=lambda: self.told.append("sure"),
             unwitnessed=None if has_witness else self.told.append,
         )  # fmt: skip
 
 
 def test_the_word_with_the_most_records_is_remembered_and_proves_itself():
-    room = Room()
-    assert room.opener.latest_of(PEER) == b""
+    wire = WireHarness()
+    assert wire.opener.latest_of(PEER) == b""
     for records in (3, 7, 5):
-        shown = heard(room, records)
-    assert word_in(shown, room.consortium, PEER) == SignedHeader(INSTANCE, counted(7))
+        shown = heard(wire, records)
+    assert header_in(shown, wire.consortium, PEER) == SignedHeader(INSTANCE, counted(7))
 
 
 def test_a_frame_that_was_refused_is_not_remembered():
-    room = Room()
-    forged = room.frame(SAMPLES["prepare"], signer=room.keys[THIRD], records=9)
-    assert room.reason(forged) is not None
-    assert room.opener.latest_of(PEER) == b""
+    wire = WireHarness()
+    forged = wire.frame(SAMPLES["prepare"], signer=wire.keys[THIRD], records=9)
+    assert wire.reason(forged) is not None
+    assert wire.opener.latest_of(PEER) == b""
 
 
 @pytest.mark.parametrize("place", [0, 42, 60, -1])
 def test_nobody_can_make_up_a_word_of_another(place):
-    room = Room()
-    shown = bytearray(heard(room, 7))
+    wire = WireHarness()
+    shown = bytearray(heard(wire, 7))
     shown[place] ^= 1
-    assert word_in(bytes(shown), room.consortium, PEER) is None
-    assert word_in(heard(room, 7, by=THIRD), room.consortium, PEER) is None
+    assert header_in(bytes(shown), wire.consortium, PEER) is None
+    assert header_in(heard(wire, 7, by=THIRD), wire.consortium, PEER) is None
 
 
 def test_a_word_that_rests_on_more_than_the_store_has_proves_that_it_was_set_back():
-    room = Room()
+    wire = WireHarness()
     with pytest.raises(StoreRolledBack, match="7 records, and 6 are left"):
-        Asking(room, held=6).one.take(ME, Recalled(LIFE, heard(room, 7)))
-    Asking(room, held=7).one.take(ME, Recalled(LIFE, heard(room, 7)))
+        Asking(wire, held=6).one.take(ME, Recalled(LIFE, heard(wire, 7)))
+    Asking(wire, held=7).one.take(ME, Recalled(LIFE, heard(wire, 7)))
 
 
 def test_what_this_life_has_said_itself_is_no_proof():
-    room = Room()
-    Asking(room, held=6).one.take(ME, Recalled(LIFE, heard(room, 7, life=LIFE)))
+    wire = WireHarness()
+    Asking(wire, held=6).one.take(ME, Recalled(LIFE, heard(wire, 7, life=LIFE)))
 
 
 def test_an_office_speaks_at_once_when_everybody_has_answered():
-    asking = Asking(Room(), held=6)
+    asking = Asking(WireHarness(), held=6)
     for peer in ("EM", "QM"):
         asking.one.take(peer, Recalled(LIFE, b""))
         assert not asking.told
@@ -83,11 +83,11 @@ def test_an_office_speaks_at_once_when_everybody_has_answered():
 
 
 def test_an_answer_that_comes_late_still_counts():
-    room = Room()
-    asking = Asking(room, held=6)
+    wire = WireHarness()
+    asking = Asking(wire, held=6)
     asking.one._be_sure()
     with pytest.raises(StoreRolledBack):
-        asking.one.take(ME, Recalled(LIFE, heard(room, 7)))
+        asking.one.take(ME, Recalled(LIFE, heard(wire, 7)))
 
 
 def test_enough_answers_are_enough_after_a_while_and_fewer_never(monkeypatch):
@@ -111,7 +111,7 @@ def test_enough_answers_are_enough_after_a_while_and_fewer_never(monkeypatch):
         await running
         assert asking.told == ["sure"]
 
-    asyncio.run(play(Asking(Room(), held=6)))
+    asyncio.run(play(Asking(WireHarness(), held=6)))
 
 
 def test_without_a_witness_only_those_count_who_remember_an_earlier_life(monkeypatch):
@@ -131,18 +131,22 @@ def test_without_a_witness_only_those_count_who_remember_an_earlier_life(monkeyp
         running.cancel()
         return asking.told
 
-    room = Room()
-    of_before, of_now, in_quarantine = heard(Room(), 7), heard(Room(), 7, life=LIFE), heard(Room(), None)
-    assert asyncio.run(play(Asking(room, 7, has_witness=False), [(ME, of_before), ("QM", of_before)])) == ["sure"]
+    wire = WireHarness()
+    of_before, of_now, in_quarantine = (
+        heard(WireHarness(), 7),
+        heard(WireHarness(), 7, life=LIFE),
+        heard(WireHarness(), None),
+    )
+    assert asyncio.run(play(Asking(wire, 7, has_witness=False), [(ME, of_before), ("QM", of_before)])) == ["sure"]
     for useless in (b"", of_now, in_quarantine):
         answers = [(ME, of_before), ("QM", useless), ("QM", useless)]
-        assert asyncio.run(play(Asking(room, 7, has_witness=False), answers)) == ["QM"]
+        assert asyncio.run(play(Asking(wire, 7, has_witness=False), answers)) == ["QM"]
     with pytest.raises(StoreRolledBack):
-        Asking(room, 6, has_witness=False).one.take(ME, Recalled(LIFE, of_before))
+        Asking(wire, 6, has_witness=False).one.take(ME, Recalled(LIFE, of_before))
 
 
 def test_who_has_just_started_is_asked_at_once():
-    asking = Asking(Room(), held=6)
+    asking = Asking(WireHarness(), held=6)
     asking.one.take("EM", Recall())
     asking.one.take("EM", Recalled(LIFE, b""))
     asking.one.take("EM", Recall())

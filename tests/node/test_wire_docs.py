@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 import pytest
-from wire_room import Room
+from wire_harness import WireHarness
 from wire_samples import signature
 
 from ipchain.consensus.pbft import message_sizes
@@ -84,7 +84,7 @@ CODES = [one + two for one in "ABCD" for two in "ABCDEFGHIJKLMNOPQRSTUVWXYZ"]
 
 def is_sent(message):
     try:
-        Room().sealer().seal(message)
+        WireHarness().sealer().seal(message)
     except Unsendable:
         return False
     return True

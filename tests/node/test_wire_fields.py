@@ -5,7 +5,7 @@ import msgspec
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from wire_room import KIND_OF, PROTOCOL_OF, Room
+from wire_harness import KIND_OF, PROTOCOL_OF, WireHarness
 from wire_samples import SAMPLES, plain
 from wire_strategies import ANY_MESSAGE
 
@@ -54,9 +54,9 @@ def with_value(raw, path, value):
 
 def reason_for(name, payload):
     message = SAMPLES[name]
-    room = Room(PROTOCOL_OF[type(message)])
-    room.opener.current_view = pbft.LARGEST
-    return room.reason(room.frame(payload=payload, kind=KIND_OF[type(message)]))
+    wire = WireHarness(PROTOCOL_OF[type(message)])
+    wire.opener.current_view = pbft.LARGEST
+    return wire.reason(wire.frame(payload=payload, kind=KIND_OF[type(message)]))
 
 
 REFUSED_FOR = {
@@ -178,9 +178,9 @@ CERTIFICATES = {
 def test_signers_stand_in_rising_order_each_once_with_one_signature(certificate, signers, signatures, admitted):
     """Whether they sit in the epoch and are a quorum is for the core, which counts them."""
     message = CERTIFICATES[certificate](signers, (bytes(64),) * signatures)
-    room = Room()
+    wire = WireHarness()
 
-    assert room.reason(room.frame(message)) is (None if admitted else Reason.RANGE)
+    assert wire.reason(wire.frame(message)) is (None if admitted else Reason.RANGE)
 
 
 @pytest.mark.parametrize(("count", "reason"), [(676, None), (MOST_MEMBERS + 1, Reason.SHAPE)])
@@ -189,9 +189,9 @@ def test_no_more_signers_than_members_can_be(count, reason):
     codes = [one + two for one in letters for two in letters]
     signers = tuple(codes[:count]) if count <= len(codes) else ("AU",) * count
     message = pbft.CheckpointCertificate(128, bytes(32), signers, (bytes(64),) * count)
-    room = Room()
+    wire = WireHarness()
 
-    assert room.reason(room.frame(message)) is reason
+    assert wire.reason(wire.frame(message)) is reason
 
 
 # ---- views --------------------------------------------------------------------------------------
@@ -201,23 +201,23 @@ def test_no_more_signers_than_members_can_be(count, reason):
 @pytest.mark.parametrize("current", [0, 3, 1_000])
 @pytest.mark.parametrize(("ahead", "reason"), [(0, None), (63, None), (64, None), (65, Reason.VIEW_AHEAD)])
 def test_a_vote_is_at_most_64_views_ahead(name, current, ahead, reason):
-    room = Room()
-    room.opener.current_view = current
+    wire = WireHarness()
+    wire.opener.current_view = current
     message = msgspec.structs.replace(SAMPLES[name], view=current + ahead)
 
-    assert room.reason(room.frame(message)) is reason
-    assert room.opener.current_view == current
+    assert wire.reason(wire.frame(message)) is reason
+    assert wire.opener.current_view == current
 
 
 @pytest.mark.parametrize("name", ["status", "catch-up", "view-change", "new-view", "decided"])
 def test_what_leads_a_laggard_back_may_be_of_any_view(name):
     message = SAMPLES[name]
-    room = Room()
+    wire = WireHarness()
     fields = plain(message)
     if name != "decided":
         fields[1] = pbft.LARGEST
 
-    assert room.reason(room.frame(payload=msgpack.packb(fields), kind=KIND_OF[type(message)])) is None
+    assert wire.reason(wire.frame(payload=msgpack.packb(fields), kind=KIND_OF[type(message)])) is None
 
 
 # ---- the ranges themselves ----------------------------------------------------------------------
@@ -258,14 +258,14 @@ def test_a_struct_with_a_field_that_has_no_range_is_our_own_mistake():
 
 @pytest.mark.parametrize(("length", "reason"), [(-1, None), (0, None), (1, Reason.STRING_LENGTH)])
 def test_a_body_is_at_most_192_kib(length, reason):
-    room = Room()
+    wire = WireHarness()
     message = Relay((SignedTransaction(LONG[: MOST_STRING_BYTES + length], bytes(64)),))
 
-    assert room.reason(room.frame(message)) is reason
+    assert wire.reason(wire.frame(message)) is reason
 
 
 def test_an_empty_relay_says_nothing_and_is_refused():
-    room = Room()
+    wire = WireHarness()
 
-    assert room.reason(room.frame(Relay(()))) is Reason.RANGE
-    assert isinstance(room.open(room.frame(SAMPLES["relay"])), Envelope)
+    assert wire.reason(wire.frame(Relay(()))) is Reason.RANGE
+    assert isinstance(wire.open(wire.frame(SAMPLES["relay"])), Envelope)

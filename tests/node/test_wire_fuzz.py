@@ -13,7 +13,7 @@ import msgpack
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from wire_room import INSTANCE, KIND_OF, PEER, Room
+from wire_harness import INSTANCE, KIND_OF, PEER, WireHarness
 from wire_samples import SAMPLES, plain
 from wire_strategies import ANY_MESSAGE
 
@@ -141,22 +141,22 @@ BOMBS = {
 }
 
 
-def timed(room, frame):
+def timed(wire, frame):
     """The answer, and the microseconds of processor time it took."""
     with wire_fuzz.settled_heap():
         begun = time.thread_time_ns()
-        answer = room.open(frame)
+        answer = wire.open(frame)
         return answer, (time.thread_time_ns() - begun) // 1_000
 
 
 @pytest.mark.parametrize("name", BOMBS)
 def test_a_members_bomb_is_refused_within_its_limits(name):
     """These attacks cost 0.08 to 5.7 s and up to 76 MB where nothing scans first. Here: under 50 ms and 2 MB."""
-    room = Room()
-    frame = room.frame(payload=BOMBS[name], kind=KIND_OF[type(SAMPLES["relay"])])
-    answer, took_us = timed(room, frame)
+    wire = WireHarness()
+    frame = wire.frame(payload=BOMBS[name], kind=KIND_OF[type(SAMPLES["relay"])])
+    answer, took_us = timed(wire, frame)
     tracemalloc.start()
-    Room(keys=room.keys).open(frame)
+    WireHarness(keys=wire.keys).open(frame)
     _, peak = tracemalloc.get_traced_memory()
     tracemalloc.stop()
 
@@ -167,18 +167,18 @@ def test_a_members_bomb_is_refused_within_its_limits(name):
 
 def test_the_attacks_at_their_full_size_do_not_pass_the_first_check():
     """A mebibyte of nested arrays, as measured against the reference decoder: no frame is that long."""
-    room = Room()
+    wire = WireHarness()
     for attack in (b"\xdd\x00\x00\xff\xff" * 209_715, b"\xdd\x00\x0f\xff\xfb" + b"\x80" * (1 << 20)):
-        assert room.reason(room.frame(payload=attack, kind=KIND_OF[type(SAMPLES["relay"])])) is Reason.LENGTH
-        assert room.verified == 0
+        assert wire.reason(wire.frame(payload=attack, kind=KIND_OF[type(SAMPLES["relay"])])) is Reason.LENGTH
+        assert wire.verified == 0
 
 
 @pytest.mark.parametrize("protocol", ["raft", "pbft"])
 def test_the_dearest_honest_frame_stays_below_the_limit(protocol):
-    room = Room(protocol)
+    wire = WireHarness(protocol)
     entries = [[2, b"e" * 20, bytes(64)]] * 2_000
-    frame = room.frame(payload=msgpack.packb([10, entries]), kind=KIND_OF[type(SAMPLES["relay"])])
-    answer, took_us = timed(room, frame)
+    frame = wire.frame(payload=msgpack.packb([10, entries]), kind=KIND_OF[type(SAMPLES["relay"])])
+    answer, took_us = timed(wire, frame)
 
     assert isinstance(answer, Envelope)
     assert not wire_fuzz.too_slow(took_us)
@@ -199,9 +199,9 @@ def test_any_message_with_any_place_made_hostile_is_refused_or_is_a_right_one(me
         inside = inside[place]
     inside[path[-1]] = data.draw(HOSTILE)
     kind = KIND_OF[type(message)]
-    room = Room(kind.protocol or "pbft")
-    room.opener.current_view = 2**53
-    answer = room.open(room.frame(payload=msgpack.packb(fields), kind=kind), PEER)
+    wire = WireHarness(kind.protocol or "pbft")
+    wire.opener.current_view = 2**53
+    answer = wire.open(wire.frame(payload=msgpack.packb(fields), kind=kind), PEER)
 
     if isinstance(answer, Envelope):
         assert plain(answer.message) == fields

@@ -8,7 +8,7 @@ import msgpack
 import pytest
 from hypothesis import given, settings
 from nacl.signing import VerifyKey
-from wire_room import EPOCH, INSTANCE, KIND_OF, ME, NETWORK, OFFICES, PEER, PROTOCOL_OF, Room, signers
+from wire_harness import EPOCH, INSTANCE, KIND_OF, ME, NETWORK, OFFICES, PEER, PROTOCOL_OF, WireHarness, signers
 from wire_samples import GOLDEN, RECORDS, SAMPLES, TO_ONE, golden_frame, golden_text, plain
 from wire_strategies import ANY_MESSAGE
 
@@ -43,9 +43,9 @@ def test_opening_a_golden_frame_gives_the_sample(name):
     message = SAMPLES[name]
     kind = KIND_OF[type(message)]
     frame = golden_frame(name)
-    room = Room(PROTOCOL_OF[type(message)])
+    wire = WireHarness(PROTOCOL_OF[type(message)])
 
-    assert room.open(frame) == Envelope(
+    assert wire.open(frame) == Envelope(
         PEER, name not in TO_ONE, kind.name, kind.traffic, message, INSTANCE, 1, len(frame)
     )
 
@@ -76,22 +76,22 @@ def test_a_changed_field_order_would_not_go_unnoticed():
     """Planted: a struct whose fields stand in another order has other bytes than its golden file."""
     message = SAMPLES["heartbeat"]
     swapped = type(message)(message.term, message.commit, message.beat, message.expected)
-    room = Room("raft")
+    wire = WireHarness("raft")
 
     def payload(frame):
         return frame[HEADER.size : -64]
 
-    assert payload(room.sealer().seal(message)) == payload(golden_frame("heartbeat"))
-    assert payload(room.sealer().seal(swapped)) != payload(golden_frame("heartbeat"))
+    assert payload(wire.sealer().seal(message)) == payload(golden_frame("heartbeat"))
+    assert payload(wire.sealer().seal(swapped)) != payload(golden_frame("heartbeat"))
 
 
 @settings(max_examples=150, deadline=None)
 @given(ANY_MESSAGE)
 def test_any_message_is_plain_messagepack_and_comes_back_equal(message):
     payload = encode(message)
-    room = Room(PROTOCOL_OF[type(message)])
-    room.opener.current_view = 2**53
-    answer = room.open(room.sealer().seal(message))
+    wire = WireHarness(PROTOCOL_OF[type(message)])
+    wire.opener.current_view = 2**53
+    answer = wire.open(wire.sealer().seal(message))
 
     assert msgpack.unpackb(payload) == plain(message)
     assert msgpack.packb(plain(message)) == payload

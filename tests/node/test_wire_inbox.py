@@ -3,7 +3,7 @@
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from wire_room import LIAR, OFFICES, PEER, THIRD
+from wire_harness import LIAR, OFFICES, PEER, THIRD
 from wire_samples import SAMPLES
 
 from ipchain.node.wire.inbox import Envelope, Inbox

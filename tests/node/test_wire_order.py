@@ -4,7 +4,7 @@ from itertools import combinations
 
 import pytest
 from wire_faults import FAULTS, OLDER, ORDER, VOTE, broken
-from wire_room import INSTANCE, LIAR, ME, PEER, Room
+from wire_harness import INSTANCE, LIAR, ME, PEER, WireHarness
 from wire_samples import SAMPLES, frame_of
 
 from ipchain.names import OfficeId
@@ -17,19 +17,19 @@ from ipchain.node.wire.reasons import MEANING, Reason, WireError
 
 
 @pytest.fixture
-def room():
+def wire():
     """The peer has been heard before, so its instance is known; the epoch before is still remembered."""
-    room = Room(known=(OLDER,))
-    assert isinstance(room.open(room.frame(SAMPLES["status"])), Envelope)
-    return room
+    wire = WireHarness(known=(OLDER,))
+    assert isinstance(wire.open(wire.frame(SAMPLES["status"])), Envelope)
+    return wire
 
 
 @pytest.mark.parametrize("reason", ORDER)
-def test_a_frame_with_one_fault_is_refused_for_it(room, reason):
-    frame, topic = broken(room, reason)
+def test_a_frame_with_one_fault_is_refused_for_it(wire, reason):
+    frame, topic = broken(wire, reason)
 
-    assert room.open(frame, topic) == WireError(reason, topic)
-    assert room.opener.refused == {(reason, topic): 1}
+    assert wire.open(frame, topic) == WireError(reason, topic)
+    assert wire.opener.refused == {(reason, topic): 1}
 
 
 # One field cannot be wrong in two ways at once.
@@ -37,68 +37,68 @@ PAIRS = [(one, two) for one, two in combinations(ORDER, 2) if not FAULTS[one].ke
 
 
 @pytest.mark.parametrize(("earlier", "later"), PAIRS)
-def test_of_two_faults_the_earlier_one_is_named(room, earlier, later):
-    frame, topic = broken(room, earlier, later)
+def test_of_two_faults_the_earlier_one_is_named(wire, earlier, later):
+    frame, topic = broken(wire, earlier, later)
 
-    assert room.reason(frame, topic) is earlier
-
-
-def test_length_comes_before_everything(room):
-    assert room.reason(b"") is Reason.LENGTH
-    assert room.reason(bytes(LEAST_FRAME_BYTES - 1)) is Reason.LENGTH
-    assert room.reason(bytes(LEAST_FRAME_BYTES)) is Reason.MAGIC
-    assert room.reason(bytes(MOST_FRAME_BYTES)) is Reason.MAGIC
-    assert room.reason(bytes(MOST_FRAME_BYTES + 1)) is Reason.LENGTH
-    assert room.reason(bytes(10_000_000)) is Reason.LENGTH
+    assert wire.reason(frame, topic) is earlier
 
 
-def test_a_topic_of_nobody_names_no_peer(room):
-    assert room.open(b"", "XX") == WireError(Reason.LENGTH, None)
-    assert room.open(room.frame(VOTE), "XX") == WireError(Reason.TOPIC, None)
-    assert room.opener.refused == {(Reason.LENGTH, None): 1, (Reason.TOPIC, None): 1}
+def test_length_comes_before_everything(wire):
+    assert wire.reason(b"") is Reason.LENGTH
+    assert wire.reason(bytes(LEAST_FRAME_BYTES - 1)) is Reason.LENGTH
+    assert wire.reason(bytes(LEAST_FRAME_BYTES)) is Reason.MAGIC
+    assert wire.reason(bytes(MOST_FRAME_BYTES)) is Reason.MAGIC
+    assert wire.reason(bytes(MOST_FRAME_BYTES + 1)) is Reason.LENGTH
+    assert wire.reason(bytes(10_000_000)) is Reason.LENGTH
+
+
+def test_a_topic_of_nobody_names_no_peer(wire):
+    assert wire.open(b"", "XX") == WireError(Reason.LENGTH, None)
+    assert wire.open(wire.frame(VOTE), "XX") == WireError(Reason.TOPIC, None)
+    assert wire.opener.refused == {(Reason.LENGTH, None): 1, (Reason.TOPIC, None): 1}
 
 
 # ---- reasons that need a past -------------------------------------------------------------------
 
 
-def test_a_copy_is_a_duplicate_even_when_nobody_signed_it(room):
-    forged, _ = broken(room, Reason.SIGNATURE)
+def test_a_copy_is_a_duplicate_even_when_nobody_signed_it(wire):
+    forged, _ = broken(wire, Reason.SIGNATURE)
 
-    assert room.reason(forged) is Reason.SIGNATURE
-    assert room.reason(forged) is Reason.DUPLICATE
+    assert wire.reason(forged) is Reason.SIGNATURE
+    assert wire.reason(forged) is Reason.DUPLICATE
 
 
-def test_a_number_behind_the_window_is_old(room):
-    assert room.reason(room.frame(VOTE, sequence=50_000)) is None
-    assert room.reason(room.frame(VOTE, sequence=50_000 - REMEMBERED_FRAMES)) is Reason.OLD_SEQUENCE
-    assert room.reason(room.frame(VOTE, sequence=50_001 - REMEMBERED_FRAMES)) is None
+def test_a_number_behind_the_window_is_old(wire):
+    assert wire.reason(wire.frame(VOTE, sequence=50_000)) is None
+    assert wire.reason(wire.frame(VOTE, sequence=50_000 - REMEMBERED_FRAMES)) is Reason.OLD_SEQUENCE
+    assert wire.reason(wire.frame(VOTE, sequence=50_001 - REMEMBERED_FRAMES)) is None
 
 
 def test_budget_comes_after_the_topic_and_before_the_signature():
-    room = Room(budgets=Budgets(consensus=Rate(1, 1)))
-    assert room.reason(room.frame(VOTE)) is None
-    asked = room.verified
+    wire = WireHarness(budgets=Budgets(consensus=Rate(1, 1)))
+    assert wire.reason(wire.frame(VOTE)) is None
+    asked = wire.verified
 
-    assert room.reason(room.frame(VOTE, recipient=0), PEER) is Reason.RECIPIENT
-    assert room.reason(room.frame(VOTE, signer=room.keys[LIAR])) is Reason.BUDGET
-    assert room.verified == asked
+    assert wire.reason(wire.frame(VOTE, recipient=0), PEER) is Reason.RECIPIENT
+    assert wire.reason(wire.frame(VOTE, signer=wire.keys[LIAR])) is Reason.BUDGET
+    assert wire.verified == asked
 
 
-def test_a_muted_peer_is_refused_before_its_budget_is_touched(room):
+def test_a_muted_peer_is_refused_before_its_budget_is_touched(wire):
     for _ in range(BAD_SIGNATURES):
-        assert room.reason(room.frame(VOTE, signer=room.keys[LIAR]), after_us=3_000) is Reason.SIGNATURE
-    assert room.reason(room.frame(VOTE)) is Reason.MUTED
+        assert wire.reason(wire.frame(VOTE, signer=wire.keys[LIAR]), after_us=3_000) is Reason.SIGNATURE
+    assert wire.reason(wire.frame(VOTE)) is Reason.MUTED
 
 
-def test_an_offices_own_frame_is_known_as_such(room):
-    assert room.reason(room.frame(VOTE, by=ME), ME) is Reason.OWN_FRAME
-    assert room.reason(room.frame(VOTE, by=ME, signer=room.keys[LIAR]), ME) is Reason.SIGNATURE
+def test_an_offices_own_frame_is_known_as_such(wire):
+    assert wire.reason(wire.frame(VOTE, by=ME), ME) is Reason.OWN_FRAME
+    assert wire.reason(wire.frame(VOTE, by=ME, signer=wire.keys[LIAR]), ME) is Reason.SIGNATURE
 
 
-def test_a_later_process_with_this_offices_key_is_an_alarm_and_an_earlier_one_is_not(room):
+def test_a_later_process_with_this_offices_key_is_an_alarm_and_an_earlier_one_is_not(wire):
     """Two processes of one office: the later goes on, the earlier stops. A replay of an earlier life stops nobody."""
-    assert room.reason(room.frame(VOTE, by=ME, instance=INSTANCE - 1), ME) is Reason.OLD_SESSION
-    assert room.reason(room.frame(VOTE, by=ME, instance=INSTANCE + 1), ME) is Reason.OWN_KEY_ELSEWHERE
+    assert wire.reason(wire.frame(VOTE, by=ME, instance=INSTANCE - 1), ME) is Reason.OLD_SESSION
+    assert wire.reason(wire.frame(VOTE, by=ME, instance=INSTANCE + 1), ME) is Reason.OWN_KEY_ELSEWHERE
 
 
 def test_every_reason_has_a_test_and_a_meaning():
@@ -115,12 +115,12 @@ def test_every_reason_has_a_test_and_a_meaning():
 # ---- nothing dear too early ---------------------------------------------------------------------
 
 
-def spy(monkeypatch, room):
+def spy(monkeypatch, wire):
     """Notes which of the dear steps are taken."""
     taken = []
     scan = prescan.values_in
-    decoders = {kind: Noting(decoder, taken) for kind, decoder in room.opener._standing.decoders.items()}
-    monkeypatch.setattr(room.opener._standing, "decoders", decoders)
+    decoders = {kind: Noting(decoder, taken) for kind, decoder in wire.opener._receiver.decoders.items()}
+    monkeypatch.setattr(wire.opener._receiver, "decoders", decoders)
     monkeypatch.setattr(prescan, "values_in", lambda payload: taken.append("scan") or scan(payload))
     return taken
 
@@ -135,16 +135,16 @@ class Noting:
 
 
 @pytest.mark.parametrize("reason", ORDER)
-def test_work_is_done_only_once_everything_before_it_has_passed(room, monkeypatch, reason):
-    taken = spy(monkeypatch, room)
-    asked = room.verified
-    frame, topic = broken(room, reason)
-    room.open(frame, topic)
+def test_work_is_done_only_once_everything_before_it_has_passed(wire, monkeypatch, reason):
+    taken = spy(monkeypatch, wire)
+    asked = wire.verified
+    frame, topic = broken(wire, reason)
+    wire.open(frame, topic)
     place = list(Reason).index(reason)
     scanned = place > list(Reason).index(Reason.SIGNATURE)
     decoded = place >= list(Reason).index(Reason.SHAPE)
 
-    assert room.verified - asked == (place >= list(Reason).index(Reason.SIGNATURE))
+    assert wire.verified - asked == (place >= list(Reason).index(Reason.SIGNATURE))
     assert taken == ["scan"] * scanned + ["decode"] * decoded
 
 
@@ -169,28 +169,28 @@ def test_a_bit_turned_in_any_field_is_refused(field, start, end):
     stretch = range(len(frame))[start:end]
     for place in stretch:
         for bit in range(8):
-            room = Room()
+            wire = WireHarness()
             turned = frame[:place] + bytes([frame[place] ^ 1 << bit]) + frame[place + 1 :]
-            assert isinstance(room.open(turned), WireError), (field, place, bit)
-            assert room.reason(frame) is None, "and the right one still comes through"
+            assert isinstance(wire.open(turned), WireError), (field, place, bit)
+            assert wire.reason(frame) is None, "and the right one still comes through"
 
 
 @pytest.mark.parametrize("cut", [1, 2, 43, 64, 107, 150])
 def test_a_frame_cut_short_or_drawn_out_is_refused(cut):
-    frame, room = frame_of("prepare"), Room()
+    frame, wire = frame_of("prepare"), WireHarness()
 
-    assert room.reason(frame[:-cut]) is not None
-    assert room.reason(frame[cut:]) is not None
-    assert room.reason(frame + bytes(cut)) is Reason.PAYLOAD_LENGTH
+    assert wire.reason(frame[:-cut]) is not None
+    assert wire.reason(frame[cut:]) is not None
+    assert wire.reason(frame + bytes(cut)) is Reason.PAYLOAD_LENGTH
 
 
-def test_refusing_changes_nothing_but_counters_and_what_is_remembered_of_the_peer(room):
-    standing = room.opener._standing
+def test_refusing_changes_nothing_but_counters_and_what_is_remembered_of_the_peer(wire):
+    standing = wire.opener._receiver
     before = (standing.consortium, standing.current_view, standing.kinds)
     for reason in ORDER:
-        frame, topic = broken(room, reason)
-        room.open(frame, OfficeId(topic))
+        frame, topic = broken(wire, reason)
+        wire.open(frame, OfficeId(topic))
 
     assert (standing.consortium, standing.current_view, standing.kinds) == before
-    assert room.opener._standing is standing
-    assert sum(room.opener.refused.values()) == len(ORDER)
+    assert wire.opener._receiver is standing
+    assert sum(wire.opener.refused.values()) == len(ORDER)

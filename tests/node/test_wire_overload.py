@@ -40,13 +40,13 @@ def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, m
             slow = network.running["RU"]
             await em.hand_in(DAY, "first", mark(0))
             await until(lambda: has(ru, 0))
-            slow.host.freeze()
+            slow.host.pause()
             number = 0
             while "let-go" not in reasons(network):
                 number += 1
                 await em.hand_in(DAY, f"request-{number}", mark(number))
                 assert number < 1000
-            slow.host.thaw()
+            slow.host.resume()
             await until(lambda: has(ru, number))
             await until(takes_work)
             slow.port._overload.relief = Relief.LESS_WORK

@@ -9,13 +9,13 @@ from itertools import pairwise
 import msgpack
 import pytest
 from wire_faults import FAULTS, OLDER, ORDER, VOTE, broken
-from wire_room import KIND_OF, LIAR, PEER, SECOND, Room
+from wire_harness import KIND_OF, LIAR, PEER, SECOND, WireHarness
 
 from ipchain.node.wire import checks, prescan
 from ipchain.node.wire.checks import SignatureFailures
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.limits import BAD_SIGNATURES
-from ipchain.node.wire.rate_limit import Budgets, Purse, Rate
+from ipchain.node.wire.rate_limit import Budgets, PeerBuckets, Rate
 from ipchain.node.wire.reasons import Reason
 from ipchain.node.wire.replay_window import ReplayWindow
 
@@ -36,81 +36,81 @@ SMALL = Budgets(consensus=Rate(500, 20))
 
 
 def listening(**chosen):
-    room = Room(known=(OLDER,), **chosen)
-    room.open(room.frame(VOTE))
-    return room
+    wire = WireHarness(known=(OLDER,), **chosen)
+    wire.open(wire.frame(VOTE))
+    return wire
 
 
 def named_reasons():
     for reason in ORDER:
-        room = listening()
-        frame, topic = broken(room, reason)
-        answer = room.reason(frame, topic)
+        wire = listening()
+        frame, topic = broken(wire, reason)
+        answer = wire.reason(frame, topic)
         if answer is not reason:
             yield f"{reason}: answered {answer}"
 
 
 def length_limits():
-    room = listening()
+    wire = listening()
     for data in (b"", bytes(50), b"ipch" + bytes(262_141)):
-        if room.reason(data) is not Reason.LENGTH:
+        if wire.reason(data) is not Reason.LENGTH:
             yield f"{len(data)} bytes: not refused for their length"
 
 
 def forgeries():
-    room = listening()
+    wire = listening()
     for turn in range(20):
-        forged = room.frame(VOTE, signer=room.keys[LIAR])
-        if isinstance(room.open(forged), Envelope):
+        forged = wire.frame(VOTE, signer=wire.keys[LIAR])
+        if isinstance(wire.open(forged), Envelope):
             yield f"forgery {turn} was let through"
 
 
 def copies():
-    room = listening()
-    forged = room.frame(VOTE, signer=room.keys[LIAR])
-    right = room.frame(VOTE)
-    room.open(forged)
-    room.open(right)
-    asked = room.verified
+    wire = listening()
+    forged = wire.frame(VOTE, signer=wire.keys[LIAR])
+    right = wire.frame(VOTE)
+    wire.open(forged)
+    wire.open(right)
+    asked = wire.verified
     for frame in (forged, right) * 5:
-        if room.reason(frame) is not Reason.DUPLICATE:
+        if wire.reason(frame) is not Reason.DUPLICATE:
             yield "a copy was not known"
-    if room.verified != asked:
-        yield f"copies cost {room.verified - asked} signature checks"
+    if wire.verified != asked:
+        yield f"copies cost {wire.verified - asked} signature checks"
 
 
 def replays():
     """After enough other frames the cache has forgotten; the numbers have not."""
-    room = listening()
-    frame = room.frame(VOTE)
-    room.open(frame)
-    room.opener._peers[PEER].repeats._frames.clear()
-    if isinstance(room.open(frame), Envelope):
+    wire = listening()
+    frame = wire.frame(VOTE)
+    wire.open(frame)
+    wire.opener._peers[PEER].repeats._frames.clear()
+    if isinstance(wire.open(frame), Envelope):
         yield "a replay was let through after the cache forgot it"
 
 
 def flood():
-    room = listening(budgets=SMALL)
-    frames = [room.frame(VOTE) for _ in range(60)]
-    through = sum(isinstance(room.open(frame, after_us=100), Envelope) for frame in frames)
+    wire = listening(budgets=SMALL)
+    frames = [wire.frame(VOTE) for _ in range(60)]
+    through = sum(isinstance(wire.open(frame, after_us=100), Envelope) for frame in frames)
     most = 20 + 500 * 60 * 100 // SECOND
     if through > most:
         yield f"{through} frames of a flood were let through, at most {most} may be"
 
 
 def bad_signers():
-    room = listening()
-    asked = room.verified
+    wire = listening()
+    asked = wire.verified
     for _ in range(BAD_SIGNATURES + 10):
-        room.open(room.frame(VOTE, signer=room.keys[LIAR]), after_us=5_000)
-    if room.verified - asked > BAD_SIGNATURES:
-        yield f"{room.verified - asked} wrong signatures were checked"
+        wire.open(wire.frame(VOTE, signer=wire.keys[LIAR]), after_us=5_000)
+    if wire.verified - asked > BAD_SIGNATURES:
+        yield f"{wire.verified - asked} wrong signatures were checked"
 
 
 def honest():
-    room = listening()
+    wire = listening()
     for _ in range(40):
-        answer = room.open(room.frame(VOTE), after_us=2_000)
+        answer = wire.open(wire.frame(VOTE), after_us=2_000)
         if not isinstance(answer, Envelope):
             yield f"an honest frame was refused: {answer}"
 
@@ -118,32 +118,32 @@ def honest():
 def two_faults():
     """The earlier check is the one that answers."""
     for earlier, later in [*pairwise(REPRESENTATIVES), (Reason.RANGE, Reason.EPOCH)]:
-        room = listening()
-        frame, topic = broken(room, earlier, later)
-        if room.reason(frame, topic) is not earlier:
+        wire = listening()
+        frame, topic = broken(wire, earlier, later)
+        if wire.reason(frame, topic) is not earlier:
             yield f"{later} was named before {earlier}"
-    room = listening()
-    frame = room.frame(payload=msgpack.packb([41, 3, 0, bytes(32), bytes(64), 0]), kind=KIND_OF[type(VOTE)])
-    if room.reason(frame) is not Reason.NOT_CANONICAL:
+    wire = listening()
+    frame = wire.frame(payload=msgpack.packb([41, 3, 0, bytes(32), bytes(64), 0]), kind=KIND_OF[type(VOTE)])
+    if wire.reason(frame) is not Reason.NOT_CANONICAL:
         yield "a range was judged in a message that is not canonical"
 
 
 def another_offices_topic():
     """The liar floods under its own topic in its victim's name: the victim pays nothing."""
-    room = listening(budgets=SMALL)
+    wire = listening(budgets=SMALL)
     for _ in range(30):
-        room.open(room.frame(VOTE), LIAR)
-    if not isinstance(room.open(room.frame(VOTE)), Envelope):
+        wire.open(wire.frame(VOTE), LIAR)
+    if not isinstance(wire.open(wire.frame(VOTE)), Envelope):
         yield "a peer pays for what came under another's topic"
 
 
 def over_budget():
     """What is refused for its budget is not remembered, so that it may come again."""
-    room = listening(budgets=SMALL)
-    frames = [room.frame(VOTE) for _ in range(30)]
+    wire = listening(budgets=SMALL)
+    frames = [wire.frame(VOTE) for _ in range(30)]
     for frame in frames:
-        room.open(frame)
-    if not isinstance(room.open(frames[-1], after_us=SECOND), Envelope):
+        wire.open(frame)
+    if not isinstance(wire.open(frames[-1], after_us=SECOND), Envelope):
         yield "a frame over budget was taken for a copy when it came again"
 
 
@@ -194,8 +194,8 @@ def always(answer):
     ("where", "name", "instead"),
     [
         (prescan, "values_in", always(1)),
-        (Purse, "pay", always(True)),
-        (Purse, "pay", always(False)),
+        (PeerBuckets, "pay", always(True)),
+        (PeerBuckets, "pay", always(False)),
         (ReplayWindow, "seen", always(None)),
         (ReplayWindow, "_number_used", always(None)),
         (ReplayWindow, "use_up", always(None)),

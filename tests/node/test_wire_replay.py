@@ -7,7 +7,7 @@ Each dimension is tried twice: with the bytes as they were, and with the header 
 import msgpack
 import msgspec
 import pytest
-from wire_room import (
+from wire_harness import (
     EPOCH,
     INSTANCE,
     KIND_OF,
@@ -18,8 +18,8 @@ from wire_room import (
     PEER,
     PROTOCOL_OF,
     THIRD,
-    Room,
-    circle,
+    WireHarness,
+    epoch_members,
     signers,
 )
 from wire_samples import SAMPLES, plain
@@ -46,17 +46,17 @@ def altered(frame, **header):
 def heard(name):
     """A room of the kind's protocol, the message, and a frame that its office opened once."""
     message = BY_KIND[name]
-    room = Room(PROTOCOL_OF[type(message)])
-    frame = room.frame(message)
-    assert isinstance(room.open(frame), Envelope)
-    return room, message, frame
+    wire = WireHarness(PROTOCOL_OF[type(message)])
+    frame = wire.frame(message)
+    assert isinstance(wire.open(frame), Envelope)
+    return wire, message, frame
 
 
 @EVERY_KIND
 def test_across_networks(heard):
     """The same offices with the same keys run two networks."""
-    room, _, frame = heard
-    other = Room(room.protocol, network="lagoon")
+    wire, _, frame = heard
+    other = WireHarness(wire.protocol, network="lagoon")
 
     assert other.reason(frame) is Reason.NETWORK
     assert other.reason(altered(frame, network_tag=network_tag("lagoon"))) is Reason.SIGNATURE
@@ -65,22 +65,24 @@ def test_across_networks(heard):
 @EVERY_KIND
 def test_across_protocols(heard):
     """A consortium that once ran one protocol and now runs another, under the same name and keys."""
-    room, message, frame = heard
+    wire, message, frame = heard
     for protocol in MODELS:
-        if protocol != room.protocol:
-            other = Room(protocol)
+        if protocol != wire.protocol:
+            other = WireHarness(protocol)
             expected = Reason.SIGNATURE if KIND_OF[type(message)].protocol is None else Reason.KIND
             assert other.reason(frame) is expected
 
 
 @EVERY_KIND
 def test_across_epochs(heard):
-    room, _, frame = heard
-    past = room.circle
-    room.opener.move_to(Consortium(NETWORK, room.protocol, EPOCH + 1, {EPOCH: past, EPOCH + 1: circle(room.keys)}))
-    fresh = Opener(room.opener._standing.consortium, ME, INSTANCE)
+    wire, _, frame = heard
+    past = wire.epoch_members
+    wire.opener.move_to(
+        Consortium(NETWORK, wire.protocol, EPOCH + 1, {EPOCH: past, EPOCH + 1: epoch_members(wire.keys)})
+    )
+    fresh = Opener(wire.opener._receiver.consortium, ME, INSTANCE)
 
-    assert room.reason(frame) is Reason.DUPLICATE
+    assert wire.reason(frame) is Reason.DUPLICATE
     assert fresh.open(PEER, frame, 0).reason is Reason.EPOCH
     assert fresh.open(PEER, altered(frame, epoch=EPOCH + 1, sequence=99), 0).reason is Reason.SIGNATURE
 
@@ -92,7 +94,7 @@ def test_across_views_and_heights(heard, change):
 
     Kinds without a view or height are altered in whatever they hold.
     """
-    room, message, frame = heard
+    wire, message, frame = heard
     names = ("view", "term") if change == "view" else ("sequence", "last_index", "match", "commit", "hint_index", "low")
     later = next((place for place, name in enumerate(message.__struct_fields__, 1) if name in names), None)
     fields = plain(message)
@@ -103,8 +105,8 @@ def test_across_views_and_heights(heard, change):
         payload = frame[HEADER_BYTES:-65] + bytes([frame[-65] ^ 1])
     moved = altered(frame, sequence=99, payload_bytes=len(payload))[:HEADER_BYTES] + payload + frame[-64:]
 
-    assert room.reason(frame) is Reason.DUPLICATE
-    assert room.reason(moved) is Reason.SIGNATURE
+    assert wire.reason(frame) is Reason.DUPLICATE
+    assert wire.reason(moved) is Reason.SIGNATURE
 
 
 @EVERY_KIND
@@ -113,69 +115,69 @@ def test_across_directions(heard):
 
     Votes of Raft do not name the candidate: delivered to two, one vote would elect two leaders.
     """
-    room, message, _ = heard
-    answer = room.frame(message, recipient=OFFICES.index(THIRD))
+    wire, message, _ = heard
+    answer = wire.frame(message, recipient=OFFICES.index(THIRD))
     seats = {office: seat for seat, office in enumerate(OFFICES)}
-    third = Opener(room.consortium, THIRD, INSTANCE)
-    back = Opener(room.consortium, PEER, INSTANCE)
+    third = Opener(wire.consortium, THIRD, INSTANCE)
+    back = Opener(wire.consortium, PEER, INSTANCE)
 
     assert isinstance(third.open(PEER, answer, 0), Envelope)
-    assert room.reason(answer) is Reason.RECIPIENT
-    assert room.reason(altered(answer, recipient=seats[ME])) is Reason.SIGNATURE
-    assert room.reason(altered(answer, recipient=0xFFFF)) is Reason.SIGNATURE
-    assert back.open(PEER, room.frame(message), 0).reason is Reason.OWN_FRAME
-    assert room.reason(altered(answer, recipient=0xFFFF, sender=seats[LIAR]), LIAR) is Reason.SIGNATURE
-    assert room.reason(room.frame(message), LIAR) is Reason.TOPIC
+    assert wire.reason(answer) is Reason.RECIPIENT
+    assert wire.reason(altered(answer, recipient=seats[ME])) is Reason.SIGNATURE
+    assert wire.reason(altered(answer, recipient=0xFFFF)) is Reason.SIGNATURE
+    assert back.open(PEER, wire.frame(message), 0).reason is Reason.OWN_FRAME
+    assert wire.reason(altered(answer, recipient=0xFFFF, sender=seats[LIAR]), LIAR) is Reason.SIGNATURE
+    assert wire.reason(wire.frame(message), LIAR) is Reason.TOPIC
 
 
 @EVERY_KIND
 def test_across_sessions(heard):
     """The peer starts anew: what its earlier life said is over, also where nobody heard it at the time."""
-    room, message, frame = heard
-    unheard = room.frame(message)
-    assert isinstance(room.open(room.frame(message, instance=INSTANCE + 1, sequence=1)), Envelope)
+    wire, message, frame = heard
+    unheard = wire.frame(message)
+    assert isinstance(wire.open(wire.frame(message, instance=INSTANCE + 1, sequence=1)), Envelope)
 
-    assert room.reason(frame) is Reason.OLD_SESSION
-    assert room.reason(unheard) is Reason.OLD_SESSION
-    assert room.reason(altered(unheard, instance=INSTANCE + 1, sequence=2)) is Reason.SIGNATURE
-    assert room.reason(altered(unheard, instance=INSTANCE + 2)) is Reason.SIGNATURE
-    assert isinstance(room.open(room.frame(message, instance=INSTANCE + 1)), Envelope)
+    assert wire.reason(frame) is Reason.OLD_SESSION
+    assert wire.reason(unheard) is Reason.OLD_SESSION
+    assert wire.reason(altered(unheard, instance=INSTANCE + 1, sequence=2)) is Reason.SIGNATURE
+    assert wire.reason(altered(unheard, instance=INSTANCE + 2)) is Reason.SIGNATURE
+    assert isinstance(wire.open(wire.frame(message, instance=INSTANCE + 1)), Envelope)
 
 
 @EVERY_KIND
 def test_of_a_revoked_key(heard):
     """From the epoch on in which an office has another key, the old one says nothing new and nothing old."""
-    room, message, frame = heard
+    wire, message, frame = heard
     renewed = signers(seed=2)
-    now = {office: (renewed if office == PEER else room.keys)[office] for office in OFFICES}
-    later = Consortium(NETWORK, room.protocol, EPOCH + 1, {EPOCH: room.circle, EPOCH + 1: circle(now)})
+    now = {office: (renewed if office == PEER else wire.keys)[office] for office in OFFICES}
+    later = Consortium(NETWORK, wire.protocol, EPOCH + 1, {EPOCH: wire.epoch_members, EPOCH + 1: epoch_members(now)})
     opener = Opener(later, ME, INSTANCE)
-    stolen = room.frame(message, epoch=EPOCH + 1)
+    stolen = wire.frame(message, epoch=EPOCH + 1)
 
     assert opener.open(PEER, stolen, 0).reason is Reason.SIGNATURE
     assert opener.open(PEER, frame, 0).reason is Reason.EPOCH
-    fresh = room.frame(message, epoch=EPOCH + 1, signer=renewed[PEER])
+    fresh = wire.frame(message, epoch=EPOCH + 1, signer=renewed[PEER])
     assert isinstance(opener.open(PEER, fresh, 0), Envelope)
 
 
 @EVERY_KIND
 def test_across_kinds(heard):
     """A payload says its kind itself, and the header's kind is signed: neither can stand for another."""
-    room, message, frame = heard
+    wire, message, frame = heard
     mine = KIND_OF[type(message)]
     for kind in KINDS:
-        if kind.code == mine.code or kind.protocol not in {None, room.protocol}:
+        if kind.code == mine.code or kind.protocol not in {None, wire.protocol}:
             continue
-        assert room.reason(altered(frame, kind=kind.code, sequence=9_000 + kind.code)) is Reason.SIGNATURE
-        assert room.reason(room.frame(message, kind=kind)) is Reason.SHAPE, "not even its own signer can"
+        assert wire.reason(altered(frame, kind=kind.code, sequence=9_000 + kind.code)) is Reason.SIGNATURE
+        assert wire.reason(wire.frame(message, kind=kind)) is Reason.SHAPE, "not even its own signer can"
 
 
 @EVERY_KIND
 def test_across_purposes(heard):
     """A frame's signature is none of a vote or a transaction over the same bytes."""
-    room, _, frame = heard
-    said = statement(room.protocol, unpack(frame), frame[:HEADER_BYTES], frame[HEADER_BYTES:-64])
-    verifier = room.circle.verifier
+    wire, _, frame = heard
+    said = statement(wire.protocol, unpack(frame), frame[:HEADER_BYTES], frame[HEADER_BYTES:-64])
+    verifier = wire.epoch_members.verifier
 
     assert verifier.verify(PEER, PURPOSE, said, frame[-64:])
     for purpose in ("pbft", "transaction", "certificate", ""):
@@ -190,8 +192,8 @@ def test_the_table_is_as_large_as_it_should_be():
 
 def test_a_header_field_that_the_signature_did_not_cover_would_show_here():
     """Planted: leave any one field of the header out of what is signed, and altering it goes unnoticed."""
-    room = Room()
-    frame = room.frame(SAMPLES["prepare"])
+    wire = WireHarness()
+    frame = wire.frame(SAMPLES["prepare"])
     header = unpack(frame)
     others = {
         "magic": b"ipcx", "version": 2, "kind": 42, "kind_version": 2, "network_tag": bytes(8), "epoch": 0,
@@ -202,22 +204,22 @@ def test_a_header_field_that_the_signature_did_not_cover_would_show_here():
         assert value != getattr(header, field)
         changed = header._replace(**{field: value})
         said = statement("pbft", changed, pack(changed), frame[HEADER_BYTES:-64])
-        assert not room.circle.verifier.verify(PEER, PURPOSE, said, frame[-64:]), field
+        assert not wire.epoch_members.verifier.verify(PEER, PURPOSE, said, frame[-64:]), field
 
 
 def test_an_altered_signature_of_the_same_strength_is_refused():
     """RFC 8032: S below the order of the group, no points of small order; libsodium refuses the rest (K-08)."""
-    room = Room()
-    frame = room.frame(SAMPLES["prepare"])
+    wire = WireHarness()
+    frame = wire.frame(SAMPLES["prepare"])
     order = 2**252 + 27742317777372353535851937790883648493
     stretched = int.from_bytes(frame[-32:], "little") + order
     malleable = frame[:-32] + stretched.to_bytes(32, "little")
-    assert room.reason(malleable) is Reason.SIGNATURE
+    assert wire.reason(malleable) is Reason.SIGNATURE
 
     small = (bytes(32), b"\x01" + bytes(31), b"\xec" + b"\xff" * 30 + b"\x7f")
     for point in small:
-        keys = {office: signer.public_key for office, signer in room.keys.items()} | {PEER: point}
-        weak = EpochMembers(room.circle.membership, Ed25519Verifier(NETWORK, keys))
+        keys = {office: signer.public_key for office, signer in wire.keys.items()} | {PEER: point}
+        weak = EpochMembers(wire.epoch_members.membership, Ed25519Verifier(NETWORK, keys))
         for forged in (bytes(64), point + bytes(32), b"\x01" + bytes(63)):
             opener = Opener(Consortium(NETWORK, "pbft", EPOCH, {EPOCH: weak}), ME, INSTANCE)
             assert opener.open(PEER, frame[:-64] + forged, 0).reason is Reason.SIGNATURE

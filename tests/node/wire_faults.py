@@ -1,7 +1,7 @@
 """One frame for each reason to refuse: a vote in which exactly that is wrong."""
 
 import msgpack
-from wire_room import EPOCH, INSTANCE, KIND_OF, LIAR, OFFICES, PEER, THIRD
+from wire_harness import EPOCH, INSTANCE, KIND_OF, LIAR, OFFICES, PEER, THIRD
 from wire_samples import SAMPLES, plain
 
 from ipchain.encoding import encode
@@ -43,13 +43,13 @@ FAULTS = {
 ORDER = [reason for reason in Reason if reason in FAULTS]
 
 
-def broken(room, *reasons):
+def broken(wire, *reasons):
     """A vote with all of these faults, and the topic it comes under."""
     how = {}
     for reason in reversed(reasons):
         how |= FAULTS[reason]
     topic = how.pop("topic", PEER)
-    signer = room.keys[how.pop("signer_of", PEER)]
+    signer = wire.keys[how.pop("signer_of", PEER)]
     kind = how.pop("kind", KIND_OF[type(VOTE)])
     payload = how.pop("payload", encode(VOTE))
-    return room.frame(payload=payload, kind=kind, signer=signer, **how), topic
+    return wire.frame(payload=payload, kind=kind, signer=signer, **how), topic

@@ -7,7 +7,7 @@ what an office of another version reads is at stake, so the version of the kind 
 from pathlib import Path
 
 from msgspec import Struct
-from wire_room import EPOCH, INSTANCE, KIND_OF, ME, PEER, PROTOCOL_OF, Room
+from wire_harness import EPOCH, INSTANCE, KIND_OF, ME, PEER, PROTOCOL_OF, WireHarness
 
 from ipchain.consensus.authority import messages as authority
 from ipchain.consensus.hotstuff import messages as hotstuff
@@ -164,8 +164,8 @@ def plain(value):
 def frame_of(name):
     """The sample as the peer's first frame."""
     message = SAMPLES[name]
-    room = Room(PROTOCOL_OF[type(message)])
-    return Sealer(room.consortium, room.keys[PEER], INSTANCE, lambda: RECORDS).seal(message, TO_ONE.get(name))
+    wire = WireHarness(PROTOCOL_OF[type(message)])
+    return Sealer(wire.consortium, wire.keys[PEER], INSTANCE, lambda: RECORDS).seal(message, TO_ONE.get(name))
 
 
 def golden_text(name):

@@ -95,7 +95,7 @@ class LiveOffice:
         if self._errors:
             self._host.wrong_clock = OfficeClock(self._clock.now(), self._errors)
         if self.is_paused:
-            self._host.freeze()
+            self._host.pause()
         return office
 
     def start(self) -> None:
@@ -123,16 +123,16 @@ class LiveOffice:
     def freeze(self) -> None:
         """Everything of the office stands still, its disk as well."""
         self.is_paused = True
-        self.keeper.freeze()
+        self.keeper.pause()
         if self._host is not None:
-            self._host.freeze()
+            self._host.pause()
 
     def thaw(self, now: Micros) -> None:
         """It goes on with what waited."""
         self.is_paused = False
         if self._host is not None:
-            self._host.thaw()
-        self.keeper.thaw()
+            self._host.resume()
+        self.keeper.resume()
         while self._filed:
             self.file(now, self._filed.popleft())
 

@@ -1,6 +1,5 @@
-"""Frames: what one office's process sends to another's, and how hostile bytes are kept out.
+"""Signed frames between nodes, and the defence against hostile input.
 
-`sealing` makes frames, `opener` takes them apart again, one small decision after the other; `inbox` is where
-opened messages wait. No module here has a clock, a socket or a task: moments come in as whole microseconds.
-The frame, the order of checks, the limits and all reasons: docs/wire.md.
+`sealing` creates frames, `opener` checks and decodes them, and `inbox` queues the messages. No module here has a clock,
+socket or task. docs/wire.md describes the format, the checks and the limits.
 """

@@ -1,10 +1,9 @@
-"""Whether to believe a frame: small decisions in a fixed order, the cheap ones before the dear ones.
+"""The checks of an incoming frame, in a fixed order with the cheap ones first.
 
-`CHECKS` is the whole of it. Until the signature is found right, nothing has been decoded and nothing is believed;
-until the payload was scanned, no decoder has seen it. Each decision answers with a reason to refuse, or None, and
-may leave in `Look` what the later ones need.
+Nothing is decoded or trusted before the signature is verified, and no decoder sees a payload before it is scanned. Each
+check returns a reason to reject the frame, or None, and may store results in `Incoming` for later checks.
 
-Not here: who asks, and what becomes of the answer (`opener`).
+Not here: running the checks (`opener`).
 """
 
 from collections import deque
@@ -42,21 +41,18 @@ from ipchain.node.wire.limits import (
 )
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.node_messages import Gone
-from ipchain.node.wire.rate_limit import Budgets, Purse
+from ipchain.node.wire.rate_limit import Budgets, PeerBuckets
 from ipchain.node.wire.reasons import Reason
 from ipchain.node.wire.replay_window import ReplayWindow
 
-# A peer that signs wrongly again and again is not listened to for a while.
-#
-# A wrong signature costs as much to find out as a right one, and an honest process makes none. Frames that came
-# under another office's topic never get as far as the signature, so nobody is muted for what was sent in its name
-# past the broker's access rules.
-#
-# Not here: evidence. Who may write under a topic is the broker's word, so a muted peer is not an accused one.
-
 
 class SignatureFailures:
-    """How much of it is left with one peer."""
+    """Mutes a peer for a while after too many invalid signatures.
+
+    An invalid signature costs as much to check as a valid one, and an honest process makes none. Frames under another
+    office's topic are rejected earlier, so they cannot mute that office. Muting is no evidence against a peer, because
+    only the broker ties it to its topic.
+    """
 
     __slots__ = ("_bad_at", "muted_until")
 
@@ -66,7 +62,7 @@ class SignatureFailures:
         """The first moment at which the peer is heard again; None when it is not muted."""
 
     def is_muted(self, now_us: Micros) -> bool:
-        """True while the peer is not listened to."""
+        """True while the peer is ignored."""
         if self.muted_until is not None and now_us >= self.muted_until:
             self.muted_until = None
         return self.muted_until is not None
@@ -80,31 +76,31 @@ class SignatureFailures:
 
 
 class Peer:
-    """What is remembered of one member."""
+    """The receiver's state for one peer."""
 
-    __slots__ = ("latest", "newest", "patience", "purse", "repeats", "richest")
+    __slots__ = ("buckets", "failures", "latest", "longest", "newest", "repeats")
 
     def __init__(self, budgets: Budgets) -> None:
-        self.purse = Purse(budgets)
+        self.buckets = PeerBuckets(budgets)
         self.repeats = ReplayWindow()
-        self.patience = SignatureFailures()
-        self.richest = (0, -1)
-        """The latest epoch it spoke in, and the most records it had then."""
+        self.failures = SignatureFailures()
+        self.longest = (0, -1)
+        """The latest epoch of its frames, and their highest record count in it."""
         self.latest = b""
-        """The first frame that said so."""
+        """The first frame with those values."""
         self.newest = (-1, b"")
-        """The number of the last life in which it spoke, and the first frame of that."""
+        """Its highest instance number, and the first frame with it."""
 
     def keep(self, header: Header, frame: bytes) -> None:
-        """Remember a frame that passed every check, if it may rest on more than those before."""
-        if (header.epoch, header.records) > self.richest:
-            self.richest, self.latest = (header.epoch, header.records), frame
+        """Keep a valid frame if it has a higher record count or instance number than all before."""
+        if (header.epoch, header.records) > self.longest:
+            self.longest, self.latest = (header.epoch, header.records), frame
         if header.instance > self.newest[0]:
             self.newest = header.instance, frame
 
 
-class Standing:
-    """What a listening office knows before a frame comes; `peers` is all that frames may change."""
+class Receiver:
+    """The state of the receiving office. Frames can change only `peers`."""
 
     __slots__ = ("consortium", "current_view", "decoders", "instance", "kinds", "me", "network_tag", "peers")
 
@@ -123,11 +119,11 @@ class Standing:
         }
 
 
-class Look:
-    """One frame on its way through the checks. What is below the line is there once its check has passed."""
+class Incoming:
+    """One frame during the checks. Each field below the line is set by its check."""
 
     __slots__ = (
-        "circle", "data", "header", "kind", "message", "now_us", "packed_header", "payload", "peer", "sender", "topic"
+        "data", "epoch_members", "header", "kind", "message", "now_us", "payload", "peer", "sender", "topic"
     )  # fmt: skip
 
     def __init__(self, topic: str, data: bytes, now_us: Micros) -> None:
@@ -137,7 +133,7 @@ class Look:
         # ----
         self.header: Header
         self.kind: Kind
-        self.circle: EpochMembers
+        self.epoch_members: EpochMembers
         self.sender: OfficeId
         self.peer: Peer
         self.payload: bytes
@@ -147,141 +143,140 @@ class Look:
 # ---- before anything is believed ----------------------------------------------------------------
 
 
-def length(_: Standing, look: Look) -> Reason | None:
-    """Neither shorter than any frame nor longer than any is allowed to be."""
-    return None if LEAST_FRAME_BYTES <= len(look.data) <= MOST_FRAME_BYTES else Reason.LENGTH
+def length(_: Receiver, frame: Incoming) -> Reason | None:
+    """The length is within the limits."""
+    return None if LEAST_FRAME_BYTES <= len(frame.data) <= MOST_FRAME_BYTES else Reason.LENGTH
 
 
-def magic(_: Standing, look: Look) -> Reason | None:
-    """One of our frames, as far as its first bytes say."""
-    return None if look.data.startswith(MAGIC) else Reason.MAGIC
+def magic(_: Receiver, frame: Incoming) -> Reason | None:
+    """The frame starts with `MAGIC`."""
+    return None if frame.data.startswith(MAGIC) else Reason.MAGIC
 
 
-def version(standing: Standing, look: Look) -> Reason | None:
-    """A layout, a kind and a version of that kind which this program can read, and all of the frame there."""
-    look.header = header = unpack(look.data)
+def version(receiver: Receiver, frame: Incoming) -> Reason | None:
+    """Layout, kind and kind version are known, and the frame is complete."""
+    frame.header = header = unpack(frame.data)
     if header.version != VERSION:
         return Reason.VERSION
-    if header.payload_bytes != len(look.data) - HEADER_BYTES - SIGNATURE_BYTES:
+    if header.payload_bytes != len(frame.data) - HEADER_BYTES - SIGNATURE_BYTES:
         return Reason.PAYLOAD_LENGTH
-    versions = standing.kinds.get(header.kind)
+    versions = receiver.kinds.get(header.kind)
     if versions is None:
         return Reason.KIND
     kind = versions.get(header.kind_version)
     if kind is None:
         return Reason.KIND_VERSION
-    look.kind = kind
+    frame.kind = kind
     return None
 
 
-def network(standing: Standing, look: Look) -> Reason | None:
-    """Of this network, as far as the tag says; the signature says it for certain."""
-    return None if look.header.network_tag == standing.network_tag else Reason.NETWORK
+def network(receiver: Receiver, frame: Incoming) -> Reason | None:
+    """The tag is that of this network; the signature confirms it later."""
+    return None if frame.header.network_tag == receiver.network_tag else Reason.NETWORK
 
 
-def sender_known(standing: Standing, look: Look) -> Reason | None:
-    """From a seat that somebody holds in the frame's own epoch."""
-    circle = standing.consortium.epochs.get(look.header.epoch)
-    if circle is None:
+def sender_known(receiver: Receiver, frame: Incoming) -> Reason | None:
+    """The sender's seat exists in the frame's epoch."""
+    epoch_members = receiver.consortium.epochs.get(frame.header.epoch)
+    if epoch_members is None:
         return Reason.EPOCH_UNKNOWN
-    offices = circle.membership.offices
-    if look.header.sender >= len(offices):
+    offices = epoch_members.membership.offices
+    if frame.header.sender >= len(offices):
         return Reason.SENDER
-    look.circle = circle
-    look.sender = offices[look.header.sender]
-    look.peer = standing.peers[look.sender]
+    frame.epoch_members = epoch_members
+    frame.sender = offices[frame.header.sender]
+    frame.peer = receiver.peers[frame.sender]
     return None
 
 
-def topic_matches_sender(standing: Standing, look: Look) -> Reason | None:
+def topic_matches_sender(receiver: Receiver, frame: Incoming) -> Reason | None:
     """Under the topic of the office it names, and for this office or for everyone."""
-    if look.topic != look.sender:
+    if frame.topic != frame.sender:
         return Reason.TOPIC
-    recipient = look.header.recipient
-    if recipient not in {EVERYONE, look.circle.membership.seat_of.get(standing.me)}:
+    recipient = frame.header.recipient
+    if recipient not in {EVERYONE, frame.epoch_members.membership.seat_of.get(receiver.me)}:
         return Reason.RECIPIENT
     return None
 
 
-def budget(_: Standing, look: Look) -> Reason | None:
-    """From a peer that is listened to, and within what it is granted."""
-    if look.peer.patience.is_muted(look.now_us):
+def budget(_: Receiver, frame: Incoming) -> Reason | None:
+    """The sender is not muted and within its rate limits."""
+    if frame.peer.failures.is_muted(frame.now_us):
         return Reason.MUTED
-    return None if look.peer.purse.pay(look.kind.traffic, len(look.data), look.now_us) else Reason.BUDGET
+    return None if frame.peer.buckets.pay(frame.kind.traffic, len(frame.data), frame.now_us) else Reason.BUDGET
 
 
-def duplicate_cache(_: Standing, look: Look) -> Reason | None:
+def duplicate_cache(_: Receiver, frame: Incoming) -> Reason | None:
     """Not seen before."""
-    return look.peer.repeats.seen(look.header, look.data, is_farewell=look.kind.message is Gone)
+    return frame.peer.repeats.seen(frame.header, frame.data, is_will=frame.kind.message is Gone)
 
 
-def signature(standing: Standing, look: Look) -> Reason | None:
-    """Signed by the office it names, over the very bytes that came."""
-    data = look.data
-    look.payload = data[HEADER_BYTES:-SIGNATURE_BYTES]
-    said = statement(standing.consortium.protocol, look.header, data[:HEADER_BYTES], look.payload)
-    if not look.circle.verifier.verify(look.sender, PURPOSE, said, data[-SIGNATURE_BYTES:]):
-        look.peer.patience.bad_signature(look.now_us)
+def signature(receiver: Receiver, frame: Incoming) -> Reason | None:
+    """The sender signed exactly these bytes."""
+    data = frame.data
+    frame.payload = data[HEADER_BYTES:-SIGNATURE_BYTES]
+    said = statement(receiver.consortium.protocol, frame.header, data[:HEADER_BYTES], frame.payload)
+    if not frame.epoch_members.verifier.verify(frame.sender, PURPOSE, said, data[-SIGNATURE_BYTES:]):
+        frame.peer.failures.bad_signature(frame.now_us)
         return Reason.SIGNATURE
-    # Only now is the number the sender's own: used up earlier, forgeries could use up those of honest frames.
-    look.peer.repeats.use_up(look.header, is_farewell=look.kind.message is Gone)
-    return _of_another(standing, look)
+    # Only after the signature check: otherwise forgeries could use up the numbers of honest frames.
+    frame.peer.repeats.use_up(frame.header, is_will=frame.kind.message is Gone)
+    return _of_another(receiver, frame)
 
 
-def _of_another(standing: Standing, look: Look) -> Reason | None:
-    """Signed by somebody else than this office; if not, by which of its lives."""
-    if look.sender != standing.me:
+def _of_another(receiver: Receiver, frame: Incoming) -> Reason | None:
+    """Reject frames signed by this office, with a reason that depends on their instance number."""
+    if frame.sender != receiver.me:
         return None
-    if look.header.instance > standing.instance:
+    if frame.header.instance > receiver.instance:
         return Reason.OWN_KEY_ELSEWHERE
-    # A later life of this office may be a copy of its disk: it goes on, this one stops. An earlier one is a
-    # replay, or will see this one's frames and stop.
-    return Reason.OWN_FRAME if look.header.instance == standing.instance else Reason.OLD_SESSION
+    # A lower instance is a replay, or a process that will see our frames and stop.
+    return Reason.OWN_FRAME if frame.header.instance == receiver.instance else Reason.OLD_SESSION
 
 
 # ---- the sender is known, what it says is not ---------------------------------------------------
 
 
-def scan(_: Standing, look: Look) -> Reason | None:
-    """Harmless to decode. What the scan took is put on the sender's account."""
-    values = prescan.values_in(look.payload)
+def scan(_: Receiver, frame: Incoming) -> Reason | None:
+    """The payload is safe to decode. The scan is charged to the sender."""
+    values = prescan.values_in(frame.payload)
     if isinstance(values, Reason):
-        look.peer.purse.scanned(MOST_ITEMS)
+        frame.peer.buckets.scanned(MOST_ITEMS)
         return values
-    look.peer.purse.scanned(values)
+    frame.peer.buckets.scanned(values)
     return None
 
 
-def decode(standing: Standing, look: Look) -> Reason | None:
+def decode(receiver: Receiver, frame: Incoming) -> Reason | None:
     """A message of the kind the header names, with the types of its fields."""
     try:
-        look.message = standing.decoders[look.kind.message].decode(look.payload)
+        frame.message = receiver.decoders[frame.kind.message].decode(frame.payload)
     except Exception:  # noqa: BLE001 - a decoder of another's making, fed by a peer: whatever it raises is the peer's doing
         return Reason.SHAPE
     return None
 
 
-def canonical(_: Standing, look: Look) -> Reason | None:
-    """The one encoding of this message: a decoder skips fields it does not know, a digest does not."""
-    return None if encode(look.message) == look.payload else Reason.NOT_CANONICAL
+def canonical(_: Receiver, frame: Incoming) -> Reason | None:
+    """The payload is the canonical encoding: a decoder skips unknown fields, a digest does not."""
+    return None if encode(frame.message) == frame.payload else Reason.NOT_CANONICAL
 
 
-def ranges(standing: Standing, look: Look) -> Reason | None:
-    """Every field within its range, and no vote for a view that is out of sight."""
-    kind, message = look.kind, look.message
+def ranges(receiver: Receiver, frame: Incoming) -> Reason | None:
+    """Every field is within its range, and no vote is too many views ahead."""
+    kind, message = frame.kind, frame.message
     if not FIELDS[kind.message].admits(message):
         return Reason.RANGE
-    if kind.view_of is not None and kind.view_of(message) > standing.current_view + MOST_VIEWS_AHEAD:
+    if kind.view_of is not None and kind.view_of(message) > receiver.current_view + MOST_VIEWS_AHEAD:
         return Reason.VIEW_AHEAD
     return None
 
 
-def epoch(standing: Standing, look: Look) -> Reason | None:
-    """Of the epoch that is going on."""
-    return None if look.header.epoch == standing.consortium.epoch else Reason.EPOCH
+def epoch(receiver: Receiver, frame: Incoming) -> Reason | None:
+    """The frame belongs to the current epoch."""
+    return None if frame.header.epoch == receiver.consortium.epoch else Reason.EPOCH
 
 
-Check = Callable[[Standing, Look], Reason | None]
+Check = Callable[[Receiver, Incoming], Reason | None]
 
 CHECKS: Final[tuple[Check, ...]] = (
     length,
@@ -299,4 +294,4 @@ CHECKS: Final[tuple[Check, ...]] = (
     ranges,
     epoch,
 )
-"""The order is the defence: docs/wire.md says why each stands where it stands."""
+"""docs/wire.md gives the reason for the position of each check."""

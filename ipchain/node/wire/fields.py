@@ -1,11 +1,9 @@
-"""The range of every field of every message: a table, from the innermost struct outwards.
+"""The permitted range of every field of every message.
 
-Types are checked by the decoder; here are ranges, lengths and orders. The numbers a protocol knows are narrower
-than 63 bits, so a height or view that no run can reach is refused at the border.
-Whence: each protocol's own module of messages; the wire's limits for lengths.
+The decoder checks types; this table checks ranges, lengths and order, so that an impossible height or view never
+reaches a core. No range raises for any value, and the tests generate messages from the same table.
 
-What only a core can know stays with the core: whether signers sit in the epoch and are a quorum, whether one
-sequence follows another, whether a parent exists.
+The cores check what depends on their state, such as membership, quorums and parents.
 """
 
 from collections.abc import Mapping
@@ -28,13 +26,6 @@ from ipchain.node.wire.last_heard import SHOWN_BYTES, Recall, Recalled
 from ipchain.node.wire.limits import MOST_ENTRIES, MOST_ITEMS, MOST_MEMBERS, MOST_STRING_BYTES
 from ipchain.node.wire.node_messages import Gone, RecordGiven, RecordWanted
 from ipchain.office.messages import Relay
-
-# What one field of a message may hold: a number, a code, a binary, an array of these, a struct of these.
-#
-# Values that only answer. None of them raises, whatever it is asked about. The tests generate messages from the
-# same values, so what is generated and what is admitted cannot drift apart.
-#
-# Not here: which field of which message has which range (`fields`).
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,7 +150,7 @@ _RAFT: Final = Number(0, raft.LARGEST_NUMBER)
 _TERM: Final = Number(1, raft.LARGEST_NUMBER)
 _PBFT: Final = Number(0, pbft.LARGEST)
 _SEQUENCE: Final = Number(1, pbft.LARGEST)
-_LATER_VIEW: Final = Number(1, pbft.LARGEST)  # nobody changes to view 0
+_LATER_VIEW: Final = Number(1, pbft.LARGEST)  # no view change leads to view 0
 _HEIGHT: Final = Number(1, tendermint.LARGEST)
 _ROUND: Final = Number(0, tendermint.LARGEST)
 

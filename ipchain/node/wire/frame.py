@@ -1,13 +1,12 @@
-"""The frame: a fixed header, a payload, a signature; and several frames in one publish.
+"""The frame: a fixed header, a payload and a signature. One publish may hold several frames.
 
-All numbers are big-endian and unsigned. The signature stands over a domain that names the product, the purpose,
-the network, the protocol, the epoch and the kind, then the header and the digest of the payload. The canonical
-encoding carries lengths, so no two domains run together.
+Numbers are unsigned and big-endian. The signature covers product, purpose, network, protocol, epoch, kind, header and
+the digest of the payload. The encoding includes lengths, so these cannot be confused.
 
-The recipient is in the header, and so under the signature: some answers of Raft do not name whom they answer
-(a vote says yes, not to whom), and a broker that delivers one to another inbox must not win an election.
+The recipient is signed because some Raft replies do not name their request: a broker must not win an election by
+delivering a vote to another candidate.
 
-Not here: what the payload says (`kinds`), whether to believe any of it (`opener`).
+Not here: payloads (`kinds`), validation (`checks`).
 """
 
 from collections.abc import Iterator
@@ -34,11 +33,11 @@ MOST_PAYLOAD_BYTES: Final = MOST_FRAME_BYTES - HEADER_BYTES - SIGNATURE_BYTES
 
 
 class Header(NamedTuple):
-    """What stands before a payload, in this order.
+    """The fields before the payload, in order.
 
-    `sender` and `recipient` are seats in the membership of `epoch`. `instance` grows with every start of the sender's
-    process, `sequence` with every frame of one process. `records` says how many records the sender's store held when
-    the frame was made, as `recall.counted`: no promise in it rests on a later one.
+    `sender` and `recipient` are seats in the membership of `epoch`. `instance` grows with every start of the sender,
+    `sequence` with every frame. `records` is the size of the sender's store (`last_heard.counted`); the message depends
+    on no later record.
     """
 
     magic: bytes
@@ -60,7 +59,7 @@ FIELD_BYTES: Final = (4, 1, 1, 1, 8, 4, 2, 2, 8, 8, 8, 4)
 
 
 def pack(header: Header) -> bytes:
-    """The header's bytes. Raises struct.error for a number that does not fit its field: our own mistake."""
+    """The bytes of a header. Raises struct.error for a number that does not fit its field."""
     return _LAYOUT.pack(*header)
 
 
@@ -84,15 +83,15 @@ def statement(protocol: str, header: Header, packed: bytes, payload: bytes) -> b
 
 
 def statement_over(protocol: str, header: Header, packed: bytes, payload_digest: bytes) -> bytes:
-    """The same, for whoever has only the digest of the payload."""
+    """`statement`, from the digest of the payload."""
     return encode((protocol, header.epoch, header.kind, packed, payload_digest))
 
 
 def frames_of(publish: bytes) -> Iterator[bytes]:
-    """The frames of one publish, which may hold several, one behind the other.
+    """Split a publish into frames.
 
-    Whatever does not read like a frame comes out as one last piece, for the opener to refuse with its reason.
-    There are at most as many pieces as smallest frames fit; a publish above MOST_FRAME_BYTES is one piece.
+    An invalid remainder is returned as the last piece, for the opener to reject. A publish above MOST_FRAME_BYTES is
+    one piece.
     """
     start, end = 0, len(publish)
     if end > MOST_FRAME_BYTES:

@@ -1,12 +1,11 @@
-"""Which keys count for frames while the ledger changes the keys of votes.
+"""The keys that sign and verify frames while consensus keys change on the ledger.
 
-Frames reach offices whose ledgers end at different blocks, so they keep the key of the consortium file: everybody knows
-it. Votes inside them are signed by themselves, and counted under the key of their block
-(`ipchain.ledger.consensus_signer`). A key that somebody else may have ends for frames too: one that was revoked, or
-that the recovery key replaced. From then on its office speaks under the newer one, which the same ledger names, and
-whoever has not read that far learns it from the others.
+Receivers are at different heights, so frames keep the key of the consortium file, which all know. The votes inside have
+their own signatures, under the key for their block (`ipchain.ledger.consensus_signer`). A key that was revoked, or
+replaced by the recovery key, may be stolen and ends for frames too. The office then signs frames with its new key; a
+peer that lags behind learns that key from the others.
 
-Not here: protocols whose votes have no signature of their own. Between processes their keys stay those of the file.
+Protocols whose votes have no signature always use the keys of the file.
 """
 
 from collections.abc import Callable, Sequence
@@ -22,11 +21,10 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 
 
 class FrameSigner:
-    """A `keys.Signer`: the key of the file until it is distrusted, then the newest that the ledger has.
+    """Signs with the key of the consortium file until it is distrusted, then with the newest key.
 
-    An office that was away may not have read yet which one that is. The others have, so it speaks under the key that
-    waits in its folder. `entered` is one that came by the recovery key before this process began: the others
-    have it, and perhaps no ear for the old one any more.
+    `entered` is a key that the recovery key put on the ledger before this start. It is used at once, because peers may
+    already reject the old key although this office has not read that block yet.
     """
 
     __slots__ = ("_entered", "_first", "_keys", "_ring", "_seat", "office")
@@ -58,7 +56,7 @@ class FrameSigner:
 
 
 class FrameVerifier:
-    """A `keys.Verifier`: believes the key of the file and those that the ledger has brought, unless distrusted."""
+    """Accepts the key of the consortium file and later keys from the ledger, unless they are distrusted."""
 
     __slots__ = ("_first", "_keys")
 
@@ -91,26 +89,26 @@ class FrameVerifier:
         return self
 
 
-def heeding(consortium: Consortium, keys: KeyRegistry) -> Consortium:
-    """The same consortium, whose frames count by this ledger."""
+def with_current_keys(consortium: Consortium, keys: KeyRegistry) -> Consortium:
+    """The consortium, with frames verified by the current keys of this ledger."""
     return _seen_by(consortium, lambda first: FrameVerifier(first, keys))
 
 
-def remembering(consortium: Consortium, keys: KeyRegistry, entered: bytes = b"") -> Consortium:
-    """The same consortium for old frames, which prove what was said under whatever key the office had then.
+def with_past_keys(consortium: Consortium, keys: KeyRegistry, entered: bytes = b"") -> Consortium:
+    """The consortium, with frames verified by any key that the office ever had.
 
-    `entered` is the one under which it may speak before its own ledger has it.
+    `entered` is a key that the office uses before its own ledger contains it.
     """
     return _seen_by(consortium, lambda first: KeysUsed(first, keys, entered))
 
 
-def _seen_by(consortium: Consortium, eye: Callable[[Verifier], Verifier]) -> Consortium:
-    epochs = {number: EpochMembers(one.membership, eye(one.verifier)) for number, one in consortium.epochs.items()}
+def _seen_by(consortium: Consortium, verifier: Callable[[Verifier], Verifier]) -> Consortium:
+    epochs = {number: EpochMembers(one.membership, verifier(one.verifier)) for number, one in consortium.epochs.items()}
     return replace(consortium, epochs=epochs)
 
 
 def _is_distrusted(keys: KeyRegistry, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-    """True when a key made this signature that is revoked, or after which one came without its predecessor's word."""
+    """True if the signing key was revoked, or precedes a change that the old key did not sign."""
     if office not in keys.consensus_key_changed_at:
         return False
     tenures = keys.history.tenures[office, KeyRole.CONSENSUS]

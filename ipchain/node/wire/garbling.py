@@ -1,11 +1,9 @@
-"""A line that changes bytes, for simulations: what a real office makes of a frame that arrives changed.
+"""Bit errors in simulations, judged by the real frame checks.
 
-A simulated message is one object for all receivers and has no bytes. Where a fault changes some, this one message is
-sealed like a real one, one to eight of its bits are flipped, and a real opener looks at it. It must refuse: the
-signature stands over every byte. Some of what is said is a lie that no honest office would seal, so nothing is checked
-before.
+A simulated message has no bytes. When a fault garbles one, it is sealed into a real frame, one to eight bits are
+flipped, and a real opener must reject it. It is sealed without checks, because it may come from a dishonest office.
 
-Not here: which message it is (`staging.broken_lines`); live runs, whose relays change the bytes themselves.
+Not here: which messages are garbled (`scenario_driver`); live runs, whose relays change the bytes themselves.
 """
 
 from collections.abc import Mapping
@@ -33,7 +31,7 @@ from ipchain.scenario_driver.office_setup import signers_and_verifier
 CARRIED_LIKE: Final[Mapping[type[Struct], type[Struct]]] = MappingProxyType(
     {Notes: Relay, Evidence: Relay, Aside: Relay}
 )
-"""What is said only where somebody may lie, which is in simulations: it has no number of its own on the wire."""
+"""Messages that exist only in simulations with dishonest offices, and the kind whose number they borrow."""
 
 
 class Garbling:

@@ -1,11 +1,8 @@
-"""Where opened messages wait for the one task that owns the office: bounded, and fair between peers.
+"""The bounded queues of verified messages.
 
-Consensus is served before sync, sync before clients; within a class the peers take turns, and within a peer
-messages keep their order. A full queue loses messages by rule: a client's oldest, because it asks again and the
-newest says most; of sync and consensus the newest, because what came first must not be overtaken. Every loss is
-counted.
-
-Not here: whether a message should have come at all (`opener`).
+Consensus is served before sync, and sync before clients. Within a class peers take turns, and each peer's messages keep
+their order. A full client queue drops its oldest message, because clients retry; the others drop the newest, to keep
+the order. Every drop is counted.
 """
 
 from collections import Counter, deque
@@ -40,12 +37,12 @@ class Inbox:
     __slots__ = ("_classes", "dropped")
 
     def __init__(self) -> None:
-        self._classes = {traffic: _Turns() for traffic in Traffic}
+        self._classes = {traffic: _RoundRobin() for traffic in Traffic}
         self.dropped: Counter[tuple[OfficeId, Traffic]] = Counter()
         """How many envelopes were lost to full queues, by sender and class."""
 
     def put(self, envelope: Envelope) -> bool:
-        """Let an envelope wait. False when something was lost for it, be it itself or an older one."""
+        """Queue an envelope. False if it or an older one was dropped."""
         lost = self._classes[envelope.traffic].put(envelope)
         if lost:
             self.dropped[envelope.sender, envelope.traffic] += lost
@@ -64,11 +61,11 @@ class Inbox:
 
     @property
     def is_half_full(self) -> bool:
-        """True when of some peer and class more than half of what may wait does (`overload`)."""
+        """True if any queue is more than half full."""
         return any(turns.is_half_full for turns in self._classes.values())
 
     def let_go(self) -> int:
-        """Everything that waits is lost. Returns how much that was."""
+        """Drop all queued envelopes and return their number."""
         lost = 0
         while (envelope := self.take()) is not None:
             self.dropped[envelope.sender, envelope.traffic] += 1
@@ -80,7 +77,7 @@ class Inbox:
         return self._classes[traffic].waiting(peer)
 
 
-class _Turns:
+class _RoundRobin:
     """The queues of one class."""
 
     __slots__ = ("_next", "_queues")
@@ -88,7 +85,7 @@ class _Turns:
     def __init__(self) -> None:
         self._queues: dict[OfficeId, _Queue] = {}
         self._next: deque[OfficeId] = deque()
-        """The peers of whom something waits, in the order of their turns."""
+        """The peers with queued messages, in round-robin order."""
 
     def put(self, envelope: Envelope) -> int:
         queue = self._queues.setdefault(envelope.sender, _Queue())
@@ -124,7 +121,7 @@ class _Turns:
 
 
 class _Queue:
-    """What waits of one peer in one class."""
+    """The queue of one peer in one class."""
 
     __slots__ = ("envelopes", "size_bytes")
 

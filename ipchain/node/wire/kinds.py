@@ -1,10 +1,9 @@
-"""Every kind of message that crosses the wire, with its version and its class of traffic.
+"""Every kind of message on the wire, with its version and traffic class.
 
-A literal table. The number of a kind is the integer tag of its struct, so header and payload name it alike; the
-version goes up when the fields of a struct change, and a program that reads two versions has two rows.
-Golden frames of every row lie in tests/node/golden: whoever changes bytes, changes them knowingly.
+The number of a kind is the tag of its struct. The version increases when the fields change, and a program that reads
+two versions has two rows. tests/node/golden pins the bytes of every row.
 
-Not here: what a field may hold (`fields`).
+Not here: the ranges of fields (`fields`).
 """
 
 from collections.abc import Callable, Mapping
@@ -29,7 +28,7 @@ from ipchain.office.messages import Relay
 
 
 class Traffic(Enum):
-    """What share of an office's attention a message may claim; the first class is served first."""
+    """The priority class of a message; the first is served first."""
 
     CONSENSUS = "consensus"
     SYNC = "sync"
@@ -130,7 +129,7 @@ KINDS: Final[tuple[Kind, ...]] = (
 
 
 def kinds_of(protocol: str) -> tuple[Kind, ...]:
-    """The kinds a consortium under this protocol speaks: its own, and those every office speaks."""
+    """The kinds of this protocol and the common ones."""
     return tuple(kind for kind in KINDS if kind.protocol in {None, protocol})
 
 

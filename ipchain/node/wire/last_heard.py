@@ -1,12 +1,11 @@
-"""What a member remembers of another's words: enough to tell it that it has forgotten some of them.
+"""Proof of the latest frame received from a peer, which shows that peer whether its store was rolled back.
 
-Every frame says on how many records of its sender's store it may rest. Of each peer an opener keeps the frame with the
-highest number. A process that starts asks its peers for theirs (`Recall`), and is shown its own signature (`Recalled`):
-so nobody can make an office believe that it said more than it did.
+Every frame states the size of its sender's store, and the receiver keeps the frame with the highest size. A starting
+process asks for it (`Recall`) and gets its own signature back (`Recalled`), so a peer cannot exaggerate.
 
-A shown frame is its header, the digest of its payload and its signature: 147 bytes, however long it was.
+A proof is the header, the digest of the payload and the signature: 147 bytes.
 
-Not here: who is asked, how many answers are enough, and what follows (`runtime.node.recollection`).
+Not here: what follows from the answers (`ipchain.recovery.restart`).
 """
 
 from typing import Final, NamedTuple
@@ -24,38 +23,38 @@ SHOWN_BYTES: Final = HEADER_BYTES + DIGEST_BYTES + SIGNATURE_BYTES
 
 
 class Recall(Struct, frozen=True, array_like=True, tag=241):
-    """A process has started, and asks what is the latest that was heard from its office."""
+    """Asks for the latest frame that the receiver has from the sender's office."""
 
 
 class Recalled(Struct, frozen=True, array_like=True, tag=242):
-    """The answer to the process of this life. `shown` is empty when nothing was heard."""
+    """The answer to the process with the instance number `life`. `shown` is the proof, or empty."""
 
     life: int
     shown: bytes
 
 
 class SignedHeader(NamedTuple):
-    """A word that an office did say: in which of its lives, and how many records it had then, as `counted`."""
+    """The instance number and record count (`counted`) of a frame that the office provably signed."""
 
     life: int
     records: int
 
 
 def counted(held: int) -> int:
-    """How a frame says that its sender holds so many records: one more, for 0 says that it is in quarantine.
+    """The `records` field for a store of this size: one more, because 0 means quarantine.
 
-    What is said there rests on no record, and must not take the place of what did.
+    A frame from quarantine depends on no record and must not replace one that does.
     """
     return held + 1
 
 
 def shown(frame: bytes) -> bytes:
-    """What proves that this frame was said."""
+    """The proof that this frame was signed."""
     return frame[:HEADER_BYTES] + digest(frame[HEADER_BYTES:-SIGNATURE_BYTES]) + frame[-SIGNATURE_BYTES:]
 
 
-def word_in(proof: bytes, consortium: Consortium, me: OfficeId) -> SignedHeader | None:
-    """What is proven to have been said by `me` in the current epoch; None when nothing is."""
+def header_in(proof: bytes, consortium: Consortium, me: OfficeId) -> SignedHeader | None:
+    """The header in a proof; None unless `me` signed it in the current epoch."""
     if len(proof) != SHOWN_BYTES:
         return None
     packed, payload_digest, signature = (

@@ -1,6 +1,5 @@
-"""Every number of the wire in one place. Sizes are bytes, times whole microseconds.
+"""The limits of the wire; docs/wire.md explains them. Sizes are bytes, times microseconds.
 
-Whence: the project's requirements for the wire (limits, budgets, queues); docs/wire.md gives the reasons.
 Each limit is checked before anything of that size is allocated.
 """
 
@@ -32,7 +31,7 @@ MOST_MEMBERS: Final = 1_024
 """Signers of one certificate."""
 
 MOST_VIEWS_AHEAD: Final = 64
-"""How far the view of a vote may lie before this office's own."""
+"""How far the view of a vote may be ahead of the receiver's."""
 
 # ---- one peer -----------------------------------------------------------------------------------
 
@@ -42,7 +41,7 @@ REMEMBERED_FRAMES: Final = 8_192
 BAD_SIGNATURES: Final = 100
 BAD_SIGNATURES_WITHIN_US: Final[Micros] = 10 * SECOND
 MUTE_US: Final[Micros] = 60 * SECOND
-"""So many wrong signatures within so long, and the peer is not listened to for so long."""
+"""A peer with `BAD_SIGNATURES` invalid signatures in the interval above is ignored for this long."""
 
 MOST_QUEUED: Final = 1_024
 MOST_QUEUED_BYTES: Final = 8 * MIB

@@ -1,9 +1,9 @@
-"""Whom a process talks with: network, protocol, and the members of each epoch it still knows.
+"""The network, the protocol and the members of each known epoch.
 
-A membership holds for one epoch. Keys are checked against the members of the frame's own epoch, so a key that
-was revoked no longer signs for a later one, and what it signed before stays what it was.
+A frame is verified with the keys of its own epoch, so a revoked key cannot sign for a later epoch, and its earlier
+signatures stay valid.
 
-Not here: how members change (`governance`), where keys come from (`identity`).
+Not here: membership changes (`governance`), keys (`identity`).
 """
 
 from collections.abc import Mapping
@@ -43,9 +43,13 @@ class Consortium:
     def __post_init__(self) -> None:
         invariant(self.protocol in MODELS, "wire.protocol-exists", protocol=self.protocol)
         invariant(self.epoch in self.epochs, "wire.members-of-the-epoch-known", epoch=self.epoch)
-        for epoch, circle in self.epochs.items():
+        for epoch, epoch_members in self.epochs.items():
             invariant(0 <= epoch <= LARGEST_EPOCH, "wire.epoch-fits-its-field", epoch=epoch)
-            invariant(len(circle.membership) < EVERYONE, "wire.seats-fit-their-field", members=len(circle.membership))
+            invariant(
+                len(epoch_members.membership) < EVERYONE,
+                "wire.seats-fit-their-field",
+                members=len(epoch_members.membership),
+            )
 
     @property
     def current(self) -> EpochMembers:
@@ -54,5 +58,7 @@ class Consortium:
 
     @property
     def offices(self) -> tuple[OfficeId, ...]:
-        """Everybody who sits in one of the known epochs, in the order of codes."""
-        return tuple(sorted({office for circle in self.epochs.values() for office in circle.membership.offices}))
+        """The members of all known epochs, sorted by code."""
+        return tuple(
+            sorted({office for epoch_members in self.epochs.values() for office in epoch_members.membership.offices})
+        )

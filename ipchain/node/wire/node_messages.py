@@ -1,9 +1,9 @@
-"""Words between two processes that no core hears: what one remembers of the other, records for a damaged disk, an end.
+"""Messages between nodes that no core sees.
 
-A record is asked for by the hash of its bytes alone, because every store has its own places. What comes back may be
-anything: whoever asked takes only bytes with that very hash.
+A record is requested by its hash, because positions differ between stores. The requester accepts only bytes with that
+hash.
 
-Not here: what a process does with them (`runtime.node`).
+Not here: handling them (`node.peer_recovery`).
 """
 
 from typing import Final
@@ -14,7 +14,7 @@ from ipchain.node.wire.last_heard import Recall, Recalled
 
 
 class RecordWanted(Struct, frozen=True, array_like=True, tag=243):
-    """Whether the other's store has a record with this hash, please (`durability.seals.digest_of_body`)."""
+    """Requests the record with this hash (`record_chain.digest_of_body`)."""
 
     digest: bytes
 
@@ -26,10 +26,10 @@ class RecordGiven(Struct, frozen=True, array_like=True, tag=244):
 
 
 class Gone(Struct, frozen=True, array_like=True, tag=245):
-    """Whoever signed this is connected no more.
+    """The sender is no longer connected.
 
-    It leaves this with the broker when it connects, and the broker says it when the connection is lost (MQTT 3.1.1,
-    3.1.2.5). So it may come after any number of later frames (`repeats`).
+    This is its MQTT will (MQTT 3.1.1, 3.1.2.5): signed when it connects and published when the connection ends, so it
+    arrives after frames with higher sequence numbers.
     """
 
 

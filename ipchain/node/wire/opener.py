@@ -1,9 +1,9 @@
-"""From bytes under a topic to an envelope, or to the reason why not.
+"""Turns received bytes into an `Envelope` or a `WireError`.
 
-One opener is one process's ear. It asks the checks in their order; the first that refuses ends the matter, and
-costs the sender no answer. `open` raises nothing on account of what a peer sent.
+The checks run in order. The first failure rejects the frame, and the sender gets no answer. No input from a peer makes
+`open` raise.
 
-Not here: the checks themselves (`checks`), topics and brokers (`transport`), what a message leads to (`office`).
+Not here: the checks (`checks`), topics and brokers (`node.mqtt`).
 """
 
 from collections import Counter
@@ -25,31 +25,31 @@ class Opener:
     `instance` is the number this process puts into its own frames (`sealing.next_instance`).
     """
 
-    __slots__ = ("_budgets", "_peers", "_standing", "refused")
+    __slots__ = ("_budgets", "_peers", "_receiver", "refused")
 
     def __init__(self, consortium: Consortium, me: OfficeId, instance: int, *, budgets: Budgets = STANDARD) -> None:
         self.refused: Counter[tuple[Reason, OfficeId | None]] = Counter()
         """How often each reason was given, by the member under whose topic the frame came."""
         self._budgets = budgets
         self._peers: dict[OfficeId, checks.Peer] = {}
-        self._standing = self._stand(consortium, me, instance, 0)
+        self._receiver = self._receiver_for(consortium, me, instance, 0)
 
     def open(self, topic_sender: str, data: bytes, now_us: Micros) -> Envelope | WireError:
         """What one frame holds. `topic_sender` is the office whose topic it came under, `now_us` a monotonic moment."""
-        look = checks.Look(topic_sender, data, now_us)
-        standing = self._standing
+        frame = checks.Incoming(topic_sender, data, now_us)
+        receiver = self._receiver
         for check in checks.CHECKS:
-            reason = check(standing, look)
+            reason = check(receiver, frame)
             if reason is not None:
                 return self._refuse(reason, topic_sender)
-        header, kind = look.header, look.kind
-        look.peer.keep(header, data)
+        header, kind = frame.header, frame.kind
+        frame.peer.keep(header, data)
         return Envelope(
-            sender=look.sender,
+            sender=frame.sender,
             to_everyone=header.recipient == EVERYONE,
             kind=kind.name,
             traffic=kind.traffic,
-            message=look.message,
+            message=frame.message,
             instance=header.instance,
             sequence=header.sequence,
             size_bytes=len(data),
@@ -65,35 +65,35 @@ class Opener:
     @property
     def current_view(self) -> int:
         """The core's view, which the host sets when it changes; votes too far beyond it are refused."""
-        return self._standing.current_view
+        return self._receiver.current_view
 
     @current_view.setter
     def current_view(self, view: int) -> None:
-        self._standing.current_view = view
+        self._receiver.current_view = view
 
     def move_to(self, consortium: Consortium) -> None:
-        """Another epoch, or other members. Who stays is remembered with everything; who leaves is forgotten."""
-        standing = self._standing
-        self._standing = self._stand(consortium, standing.me, standing.instance, standing.current_view)
+        """Switch to another epoch. The state of remaining members is kept."""
+        receiver = self._receiver
+        self._receiver = self._receiver_for(consortium, receiver.me, receiver.instance, receiver.current_view)
 
-    def _stand(self, consortium: Consortium, me: OfficeId, instance: int, view: int) -> checks.Standing:
+    def _receiver_for(self, consortium: Consortium, me: OfficeId, instance: int, view: int) -> checks.Receiver:
         invariant(me in consortium.current.membership, "wire.office-sits-in-its-consortium", me=me)
         self._peers = {office: self._peers.get(office) or checks.Peer(self._budgets) for office in consortium.offices}
-        return checks.Standing(consortium, me, instance, view, self._peers)
+        return checks.Receiver(consortium, me, instance, view, self._peers)
 
     # ---- what the host may ask -------------------------------------------------------------------
 
     def muted_until(self, peer: OfficeId) -> Micros | None:
         """When this member will be heard again; None when it is not muted."""
-        return self._peers[peer].patience.muted_until
+        return self._peers[peer].failures.muted_until
 
     def latest_of(self, peer: OfficeId) -> bytes:
-        """The proof of the latest that this member said, as far as this process heard; empty for nothing."""
+        """The proof of this peer's frame with the highest record count; empty if none was received."""
         latest = self._peers[peer].latest
         return shown(latest) if latest else b""
 
     def later_than(self, peer: OfficeId, life: int) -> bytes:
-        """The proof that this member spoke in a later life than this one, its latest if that does; empty for none."""
+        """The proof of a frame from a higher instance of this peer, preferably that of `latest_of`; empty if none."""
         known = self._peers[peer]
         later = (frame for frame in (known.latest, known.newest[1]) if frame and unpack(frame).instance > life)
         return next(map(shown, later), b"")

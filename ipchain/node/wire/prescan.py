@@ -1,14 +1,13 @@
-"""Is a payload harmless to decode? One pass over its bytes, before any decoder builds anything.
+"""Checks in one pass that a payload is safe to decode.
 
-A decoder believes the counts it reads: a few bytes can ask it for billions of elements, or for thousands of
-nested arrays. This scan keeps an account instead: every array that opens adds its elements to what is owed, and
-more may never be owed than bytes are left. It neither recurses nor allocates by what it reads.
+A decoder trusts the counts it reads, so a few bytes can demand billions of elements or thousands of nested arrays. This
+scan counts the announced values that are still missing, which may never exceed the remaining bytes. It neither recurses
+nor allocates by what it reads.
 
-Whence: the MessagePack specification for the formats. Refused on purpose: floats, extensions, maps (messages
-are arrays with fixed places, so there are no keys to be nil or repeated), and every number and length in more
-bytes than it needs.
+The formats are those of the MessagePack specification. Floats, extensions, maps and non-minimal encodings are rejected;
+messages are arrays with fixed positions.
 
-Not here: whether texts are UTF-8 and values fit a message; the decoder says that.
+Not here: UTF-8 and the types of a message, which the decoder checks.
 """
 
 from typing import Final
@@ -80,7 +79,7 @@ _REFUSALS: Final = (Reason.MAP, Reason.RESERVED, Reason.EXTENSION, Reason.FLOAT)
 
 
 def _formats() -> tuple[_Format, ...]:
-    """One entry for each first byte: small numbers, nil and truths unless said otherwise."""
+    """One entry for each first byte; the default covers small numbers, nil and booleans."""
     table: list[_Format] = [(_NUMBER, 0, 0, 0, 0)] * 256
     for first in range(0x90, 0xA0):
         table[first] = (_ARRAY, first & 0x0F, 0, 0, 0)

@@ -1,10 +1,9 @@
-"""What one peer may send, and what it may cost: token buckets in whole numbers, with the moment handed in.
+"""Rate limits per peer: token buckets with integer arithmetic.
 
-A bucket fills at a steady rate up to its burst; what finds too little in it is refused. Each class of traffic has
-one, and a further one counts the time that checking the peer's frames takes, so that no mixture of frames takes
-more than its share of a core.
+Each traffic class has a bucket. Another one counts the time spent checking the peer's frames, so that no mix of frames
+takes more than its share of a processor.
 
-Not here: what happens to a peer that signs wrongly (`muting`), queues (`inbox`).
+Not here: muting after invalid signatures (`checks`), queues (`inbox`).
 """
 
 from dataclasses import dataclass
@@ -60,7 +59,7 @@ def checking_us(size_bytes: int) -> Micros:
     return SIGNATURE_CHECK_US + size_bytes // BYTES_DIGESTED_PER_US
 
 
-class Purse:
+class PeerBuckets:
     """All buckets of one peer."""
 
     __slots__ = ("_checking", "_of_class")
@@ -85,7 +84,7 @@ class Purse:
         return True
 
     def scanned(self, values: int) -> None:
-        """A payload of so many values was looked at. Known only afterwards, so the account may go below nothing."""
+        """Charge for scanning this many values. The count is known only afterwards, so the bucket may go negative."""
         self._checking.take(values * VALUE_CHECK_US)
 
 
@@ -109,9 +108,9 @@ class Bucket:
         return self._level >= tokens * SECOND
 
     def take(self, tokens: int) -> None:
-        """Take so many, whether they are there or not; what is missing must be earned before `holds` is True again."""
+        """Remove tokens, even if the bucket goes negative."""
         self._level -= tokens * SECOND
 
 
 STANDARD: Final = Budgets()
-"""What a peer is granted where nobody says otherwise."""
+"""The default limits."""

@@ -1,7 +1,6 @@
-"""Why a frame was refused: a closed list, and the value that says so.
+"""The reasons for rejecting a frame.
 
-The text of a reason is for logs, counters and people. It is never sent to anybody: an answer to garbage would
-make this office an amplifier.
+They appear in logs and metrics. They are never sent back, so that invalid frames cannot cause traffic.
 """
 
 from collections.abc import Mapping
@@ -92,9 +91,9 @@ MEANING: Final[Mapping[Reason, str]] = {
 
 @dataclass(frozen=True, slots=True)
 class WireError:
-    """A frame was refused. `peer` is the member under whose topic it came, None when no member has that topic.
+    """A rejected frame. `peer` is the member whose topic it came under, or None.
 
-    Before the signature is checked, `peer` is what the broker says and no more: count it, do not accuse it.
+    Before the signature check, `peer` rests on the broker alone: it is fit for counting, not as evidence.
     """
 
     reason: Reason

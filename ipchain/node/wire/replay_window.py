@@ -1,18 +1,13 @@
-"""Was this frame seen before? Two memories for each peer, both bounded.
+"""Replay protection: accepts each frame of a peer once, with bounded memory.
 
-The duplicate cache knows the digests of the last frames that nobody has signed rightly, whoever made them, so that a
-copy costs no signature check. It can be washed out by garbage. What cannot are the numbers of frames whose signature
-was right: the peer's newest instance, its highest sequence, and which of those below it were used. Together they let
-each frame of a peer's process through once.
+A cache holds the digests of recent frames without a valid signature, so that a copy costs no signature check; garbage
+can flush it. Valid frames are tracked by number, which garbage cannot affect: the newest instance, its highest
+sequence, and a bitmap of the sequences below it. Frames of a lower instance are always rejected.
 
-One word is older than it looks: that a peer is gone was signed when it connected, and is said when it is silent. So it
-is let through however many frames came after it, once.
+`Gone` is signed at connection time and published much later, so it is accepted once however old its sequence is.
 
-An instance grows with every start of a process. So a frame of an earlier life is known as such for good, and a
-replayed one can never push aside the life that is going on.
-
-Not here: memory across restarts of this office; to a process that has just started, an old frame is a late one,
-which every core must bear.
+The state does not survive a restart of the receiver. An old frame then looks like a late one, which every core
+tolerates.
 """
 
 import hashlib
@@ -29,20 +24,20 @@ _ALL: Final = (1 << REMEMBERED_FRAMES) - 1
 class ReplayWindow:
     """What is remembered of one peer's frames."""
 
-    __slots__ = ("_farewell", "_frames", "_highest", "_used", "newest_instance")
+    __slots__ = ("_frames", "_highest", "_used", "_will", "newest_instance")
 
     def __init__(self) -> None:
         self._frames: dict[bytes, None] = {}
         """Digests, the oldest first."""
         self.newest_instance = -1
-        """Of its frames that were rightly signed; -1 before the first."""
+        """The highest instance of a validly signed frame; -1 before the first."""
         self._highest = -1
-        self._farewell = -1
-        """The number of the last word that it was gone, in its newest instance; -1 for none."""
+        self._will = -1
+        """The sequence of the last `Gone` of the newest instance; -1 for none."""
         self._used = 0
         """Bit i is set when the number i below the highest was used."""
 
-    def seen(self, header: Header, frame: bytes, *, is_farewell: bool = False) -> Reason | None:
+    def seen(self, header: Header, frame: bytes, *, is_will: bool = False) -> Reason | None:
         """Why this frame is a repetition, or None. From now on its digest is known."""
         digest = hashlib.blake2b(frame, digest_size=_DIGEST_BYTES).digest()
         if digest in self._frames:
@@ -50,13 +45,13 @@ class ReplayWindow:
         self._frames[digest] = None
         if len(self._frames) > REMEMBERED_FRAMES:
             del self._frames[next(iter(self._frames))]
-        return self._number_used(header, is_farewell=is_farewell)
+        return self._number_used(header, is_will=is_will)
 
-    def _number_used(self, header: Header, *, is_farewell: bool) -> Reason | None:
+    def _number_used(self, header: Header, *, is_will: bool) -> Reason | None:
         if header.instance != self.newest_instance:
             return Reason.OLD_SESSION if header.instance < self.newest_instance else None
-        if is_farewell:
-            return None if header.sequence > self._farewell else Reason.DUPLICATE
+        if is_will:
+            return None if header.sequence > self._will else Reason.DUPLICATE
         below = self._highest - header.sequence
         if below < 0:
             return None
@@ -64,12 +59,12 @@ class ReplayWindow:
             return Reason.OLD_SEQUENCE
         return Reason.DUPLICATE if self._used >> below & 1 else None
 
-    def use_up(self, header: Header, *, is_farewell: bool = False) -> None:
-        """The signature of the frame seen last was right: this number of this instance never counts again."""
-        self._frames.popitem()  # its number tells as much, and takes a bit
+    def use_up(self, header: Header, *, is_will: bool = False) -> None:
+        """Mark the number of the last frame as used, after its signature was verified."""
+        self._frames.popitem()  # the bitmap replaces the digest
         instance, sequence = header.instance, header.sequence
         if instance > self.newest_instance:
-            self.newest_instance, self._highest, self._used, self._farewell = instance, sequence, 1, -1
+            self.newest_instance, self._highest, self._used, self._will = instance, sequence, 1, -1
         elif sequence > self._highest:
             step = sequence - self._highest
             # A step may be as large as a frame says; shifted by that much, a number would not fit in memory.
@@ -77,5 +72,5 @@ class ReplayWindow:
             self._highest = sequence
         elif self._highest - sequence < REMEMBERED_FRAMES:
             self._used |= 1 << self._highest - sequence
-        if is_farewell:
-            self._farewell = sequence
+        if is_will:
+            self._will = sequence

@@ -1,9 +1,7 @@
-"""From a message to a signed frame.
+"""Turns a message into a signed frame.
 
-A frame is sealed once, however many members it goes to. What every honest receiver would refuse is not sealed:
-better a clear stop here than silence there.
-
-Not here: keys (`identity`), topics and brokers (`transport`).
+A frame is signed once for all receivers. A message that every honest receiver would reject raises an error here, where
+it can be reported.
 """
 
 from collections.abc import Callable, Mapping
@@ -49,10 +47,10 @@ class Unsendable(IpchainError):
 
 
 class Sealer:
-    """One process's voice: seals what its office says, and numbers the frames from 1.
+    """Signs the frames of one process and numbers them from 1.
 
-    `instance` must be above that of every earlier process of this office, see `next_instance`. `records` says how many
-    records are durable now: every frame names them, so that peers know what the office must never forget (`recall`).
+    `instance` must exceed that of every earlier process of this office (`next_instance`). `records` returns the current
+    size of the store, which every frame states (`last_heard`).
     """
 
     __slots__ = ("_consortium", "_instance", "_kinds", "_records", "_sequence", "_signer", "_tag")
@@ -85,13 +83,13 @@ class Sealer:
         return self._numbered(kind, payload, EVERYONE if to is None else seat_of[to])
 
     def seal_anything(self, message: Message, to: OfficeId, like: type[Struct]) -> bytes:
-        """The next frame, as a liar may make it too: under the number of `like`, with nothing checked."""
+        """The next frame, with the kind of `like` and without checks, as a dishonest office could make it."""
         return self._numbered(self._kinds[like], encode(message), self._consortium.current.membership.seat_of[to])
 
     def seal_to_self(self) -> bytes:
-        """The next frame, with nothing in it: only this office opens it, to see that the broker passes on what it says.
+        """An empty frame to this office, to test that the broker forwards its messages.
 
-        Another process with the same key sees by it which of both is older.
+        It also shows another process with the same key which of them has the higher instance.
         """
         me = self._consortium.current.membership.seat_of[self._signer.office]
         return self._numbered(self._kinds[Relay], encode(Relay(())), me)
@@ -133,13 +131,11 @@ def _refusal(kind: Kind, message: Message, payload: bytes) -> Reason | None:
 
 
 def next_instance(last: int, clock_us: Micros, step: int) -> int:
-    """The number of a process that starts now; 0 <= result < 2**64. The host writes it down before its first frame.
+    """The instance number for a new start, below 2**64. The caller stores it before sending a frame.
 
-    `last` is the one written down by the process before (0 for none), `clock_us` the wall clock since 1970. The
-    clock alone fails when it is set back, the record alone when a disk is restored; a member would refuse
-    every frame of a number that it has seen surpassed. `step` is drawn by chance, 1 at least: where the clock is
-    behind, two lives that begin with the same disk must not get the same number: each would take the other's words for
-    its own.
+    `last` is the stored number (0 for none), `clock_us` the Unix time. Either alone can go back, and peers reject a
+    number below one they have seen. `step` is random and at least 1, so that two starts from copies of one disk get
+    different numbers.
     """
     instance = max(last + step, clock_us)
     invariant(0 <= instance <= LARGEST_INSTANCE, "wire.instance-fits-its-field", instance=instance)

@@ -47,19 +47,19 @@ def signers(network=NETWORK, seed=1, offices=OFFICES):
     return {office: Ed25519Signer(office, network, simulated_seed(seed, office)) for office in offices}
 
 
-def circle(keys, network=NETWORK):
+def epoch_members(keys, network=NETWORK):
     verifier = Ed25519Verifier(network, {office: signer.public_key for office, signer in keys.items()})
     return EpochMembers(Membership(tuple(Member(office) for office in keys)), CountingVerifier(verifier))
 
 
-class Room:
+class WireHarness:
     """One listening office, `ME`, and every other office's key."""
 
     def __init__(self, protocol="pbft", network=NETWORK, epoch=EPOCH, known=(), keys=None, **chosen):
         self.keys = keys or signers(network)
         self.network, self.protocol, self.epoch = network, protocol, epoch
-        self.circle = circle(self.keys, network)
-        self.consortium = Consortium(network, protocol, epoch, dict.fromkeys((epoch, *known), self.circle))
+        self.epoch_members = epoch_members(self.keys, network)
+        self.consortium = Consortium(network, protocol, epoch, dict.fromkeys((epoch, *known), self.epoch_members))
         self.opener = Opener(self.consortium, ME, INSTANCE, **chosen)
         self.now = 0
         self._sequence = 0
@@ -67,7 +67,7 @@ class Room:
     @property
     def verified(self):
         """How many signatures were checked."""
-        return self.circle.verifier.asked
+        return self.epoch_members.verifier.asked
 
     def sealer(self, office=PEER, instance=INSTANCE):
         return Sealer(self.consortium, self.keys[office], instance)

@@ -42,12 +42,12 @@ def test_what_is_said_in_one_turn_leaves_together():
     async def play():
         wire = Wire()
         outgoing = FrameWriter(wire)
-        outgoing.say(b"a")
-        outgoing.say(b"b")
+        outgoing.write(b"a")
+        outgoing.write(b"b")
         assert wire.writes == []
         await asyncio.sleep(0)
-        outgoing.say(b"c")
-        outgoing.hand_over()
+        outgoing.write(b"c")
+        outgoing.flush()
         await asyncio.sleep(0)
         return wire.writes
 

@@ -3,7 +3,7 @@
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from wire_room import LIAR, OFFICES, PEER, SECOND, THIRD, Room
+from wire_harness import LIAR, OFFICES, PEER, SECOND, THIRD, WireHarness
 from wire_samples import SAMPLES, signature
 
 from ipchain.errors import InvariantViolation
@@ -13,7 +13,7 @@ from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import KINDS, Traffic
 from ipchain.node.wire.limits import BAD_SIGNATURES, KIB, MIB, MOST_FRAME_BYTES, MOST_ITEMS, MUTE_US
-from ipchain.node.wire.rate_limit import STANDARD, Bucket, Budgets, Purse, Rate, checking_us
+from ipchain.node.wire.rate_limit import STANDARD, Bucket, Budgets, PeerBuckets, Rate, checking_us
 from ipchain.node.wire.reasons import Reason
 from ipchain.office.messages import Relay
 
@@ -94,48 +94,48 @@ def test_a_budget_that_no_frame_fits_is_our_own_mistake():
 
 @pytest.mark.parametrize(("traffic", "burst"), [(Traffic.CONSENSUS, 1_000), (Traffic.CLIENT, 500)])
 def test_frames_are_counted_in_their_class(traffic, burst):
-    purse = Purse(STANDARD)
+    buckets = PeerBuckets(STANDARD)
     others = [other for other in Traffic if other is not traffic]
 
-    assert [purse.pay(traffic, 200, 0) for _ in range(burst + 1)].count(True) == burst
-    assert all(purse.pay(other, 200, 0) for other in others), "and in no other"
+    assert [buckets.pay(traffic, 200, 0) for _ in range(burst + 1)].count(True) == burst
+    assert all(buckets.pay(other, 200, 0) for other in others), "and in no other"
 
 
 @pytest.mark.parametrize(("bytes_over", "paid"), [(-1, True), (0, True), (1, False)])
 def test_sync_is_counted_in_bytes(bytes_over, paid):
-    purse = Purse(Budgets(sync=Rate(2 * MIB, 8 * MIB), checking=GENEROUS))
+    buckets = PeerBuckets(Budgets(sync=Rate(2 * MIB, 8 * MIB), checking=GENEROUS))
     full = 8 * MIB // (128 * KIB) - 1
-    assert all(purse.pay(Traffic.SYNC, 128 * KIB, 0) for _ in range(full))
+    assert all(buckets.pay(Traffic.SYNC, 128 * KIB, 0) for _ in range(full))
 
-    assert purse.pay(Traffic.SYNC, 128 * KIB + bytes_over, 0) is paid
+    assert buckets.pay(Traffic.SYNC, 128 * KIB + bytes_over, 0) is paid
 
 
 def test_what_is_refused_costs_nothing():
-    purse = Purse(Budgets(client=Rate(1, 1)))
-    assert purse.pay(Traffic.CLIENT, 200, 0)
-    refused = [purse.pay(Traffic.CLIENT, MOST_FRAME_BYTES, 0) for _ in range(100_000)]
+    buckets = PeerBuckets(Budgets(client=Rate(1, 1)))
+    assert buckets.pay(Traffic.CLIENT, 200, 0)
+    refused = [buckets.pay(Traffic.CLIENT, MOST_FRAME_BYTES, 0) for _ in range(100_000)]
 
     assert not any(refused)
-    assert purse.pay(Traffic.CONSENSUS, 200, 0), "checking was not charged for them"
+    assert buckets.pay(Traffic.CONSENSUS, 200, 0), "checking was not charged for them"
 
 
 def test_checking_takes_at_most_its_share_whatever_the_mixture():
     """More votes and small requests for state than two fifths of a core can check: what is over is refused."""
-    purse = Purse(Budgets(consensus=GENEROUS, client=GENEROUS, sync=GENEROUS))
+    buckets = PeerBuckets(Budgets(consensus=GENEROUS, client=GENEROUS, sync=GENEROUS))
     spent = 0
     for now in range(0, 10 * SECOND, 100):
         for traffic in Traffic:
-            if purse.pay(traffic, 200, now):
+            if buckets.pay(traffic, 200, now):
                 spent += checking_us(200)
     assert 3_900_000 < spent <= 400_000 + 4_000_000
 
 
 def test_many_small_values_are_paid_for_after_the_scan():
     """A frame full of tiny values is cheap to receive and dear to scan; the next ones wait until it is earned."""
-    room = Room(budgets=Budgets(consensus=GENEROUS))
+    wire = WireHarness(budgets=Budgets(consensus=GENEROUS))
     dense = b"\xdc\x1f\xff" + bytes(MOST_ITEMS - 1)
     kind = next(kind for kind in KINDS if kind.name == "prepare")
-    reasons = [room.reason(room.frame(payload=dense, kind=kind)) for _ in range(100)]
+    reasons = [wire.reason(wire.frame(payload=dense, kind=kind)) for _ in range(100)]
     scanned = reasons.count(Reason.SHAPE)
 
     assert set(reasons) == {Reason.SHAPE, Reason.BUDGET}
@@ -144,38 +144,38 @@ def test_many_small_values_are_paid_for_after_the_scan():
 
 def test_one_peers_flood_leaves_the_others_alone():
     """Ten times its budget from one office for 20 s; every frame of the others comes through."""
-    room = Room()
+    wire = WireHarness()
     vote = SAMPLES["prepare"]
     flood, honest, lost = 0, 0, 0
-    template = room.frame(vote)
-    assert isinstance(room.open(template), Envelope)
+    template = wire.frame(vote)
+    assert isinstance(wire.open(template), Envelope)
     # Only the number is altered, so the signatures are wrong: a flood costs its sender nothing.
     for tick in range(20 * 50):
-        room.now = tick * 20_000
+        wire.now = tick * 20_000
         for _ in range(100):
             flood += 1
             forged = template[:31] + (flood + 9).to_bytes(8) + template[39:]
-            room.open(forged, PEER)
+            wire.open(forged, PEER)
         for office in (THIRD, LIAR):
-            answer = room.open(room.frame(vote, by=office), office)
+            answer = wire.open(wire.frame(vote, by=office), office)
             honest += 1
             lost += not isinstance(answer, Envelope)
 
     assert (honest, lost) == (2_000, 0)
-    checked = room.opener.refused[Reason.SIGNATURE, PEER]
-    muted = room.opener.refused[Reason.MUTED, PEER]
+    checked = wire.opener.refused[Reason.SIGNATURE, PEER]
+    muted = wire.opener.refused[Reason.MUTED, PEER]
     assert checked == BAD_SIGNATURES, "muted after so many within ten seconds, for all the rest"
     assert checked + muted == flood
 
 
 def test_a_flood_of_rightly_signed_frames_is_held_to_rate_and_burst():
-    room = Room()
+    wire = WireHarness()
     vote = SAMPLES["prepare"]
-    frames = [room.frame(vote) for _ in range(2_500)]
-    through = sum(isinstance(room.open(frame, after_us=200), Envelope) for frame in frames)
+    frames = [wire.frame(vote) for _ in range(2_500)]
+    through = sum(isinstance(wire.open(frame, after_us=200), Envelope) for frame in frames)
 
     assert through <= 1_000 + 500 * 2_500 * 200 // SECOND
-    assert through + room.opener.refused[Reason.BUDGET, PEER] == 2_500
+    assert through + wire.opener.refused[Reason.BUDGET, PEER] == 2_500
 
 
 def test_the_largest_honest_page_of_decisions_fits_the_burst_of_sync():
@@ -188,73 +188,73 @@ def test_the_largest_honest_page_of_decisions_fits_the_burst_of_sync():
 
 @pytest.mark.parametrize(("bad", "mutes"), [(BAD_SIGNATURES - 1, False), (BAD_SIGNATURES, True)])
 def test_the_hundredth_wrong_signature_mutes(bad, mutes):
-    patience = SignatureFailures()
+    failures = SignatureFailures()
     for moment in range(bad):
-        patience.bad_signature(moment)
+        failures.bad_signature(moment)
 
-    assert patience.is_muted(bad) is mutes
+    assert failures.is_muted(bad) is mutes
 
 
 @pytest.mark.parametrize(("last_at", "mutes"), [(9_999_999, True), (10_000_000, False), (10_000_001, False)])
 def test_a_hundred_count_only_within_ten_seconds(last_at, mutes):
-    patience = SignatureFailures()
+    failures = SignatureFailures()
     for moment in [*range(BAD_SIGNATURES - 1), last_at]:
-        patience.bad_signature(moment)
+        failures.bad_signature(moment)
 
-    assert patience.is_muted(last_at) is mutes
+    assert failures.is_muted(last_at) is mutes
 
 
 def test_a_slow_trickle_never_mutes():
-    patience = SignatureFailures()
+    failures = SignatureFailures()
     for moment in range(0, 100 * 10 * SECOND, 101_011):
-        patience.bad_signature(moment)
-        assert not patience.is_muted(moment)
+        failures.bad_signature(moment)
+        assert not failures.is_muted(moment)
 
 
 def test_muting_ends_after_a_minute_and_counting_begins_anew():
-    patience = SignatureFailures()
+    failures = SignatureFailures()
     for _ in range(BAD_SIGNATURES):
-        patience.bad_signature(5)
+        failures.bad_signature(5)
 
-    assert patience.is_muted(5 + MUTE_US - 1)
-    assert not patience.is_muted(5 + MUTE_US)
-    patience.bad_signature(5 + MUTE_US)
-    assert not patience.is_muted(5 + MUTE_US)
+    assert failures.is_muted(5 + MUTE_US - 1)
+    assert not failures.is_muted(5 + MUTE_US)
+    failures.bad_signature(5 + MUTE_US)
+    assert not failures.is_muted(5 + MUTE_US)
 
 
 def test_wrong_signatures_under_another_offices_topic_mute_nobody():
     """The liar may write under its own topic only, whatever its frames say: neither it nor the victim is muted."""
-    room = Room()
+    wire = WireHarness()
     for _ in range(3 * BAD_SIGNATURES):
-        forged = room.frame(SAMPLES["prepare"], by=PEER, signer=room.keys[LIAR])
-        assert room.reason(forged, LIAR) is Reason.TOPIC
+        forged = wire.frame(SAMPLES["prepare"], by=PEER, signer=wire.keys[LIAR])
+        assert wire.reason(forged, LIAR) is Reason.TOPIC
 
-    assert [room.opener.muted_until(office) for office in OFFICES] == [None] * 4
-    assert room.verified == 0
+    assert [wire.opener.muted_until(office) for office in OFFICES] == [None] * 4
+    assert wire.verified == 0
 
 
 def test_a_muted_peer_is_heard_again_after_a_minute():
-    room = Room()
+    wire = WireHarness()
     for _ in range(BAD_SIGNATURES):
-        room.open(room.frame(SAMPLES["prepare"], signer=room.keys[LIAR]))
-    assert room.opener.muted_until(PEER) == MUTE_US
-    asked = room.verified
+        wire.open(wire.frame(SAMPLES["prepare"], signer=wire.keys[LIAR]))
+    assert wire.opener.muted_until(PEER) == MUTE_US
+    asked = wire.verified
 
-    assert room.reason(room.frame(SAMPLES["prepare"]), after_us=MUTE_US - 1) is Reason.MUTED
-    assert room.verified == asked, "and costs no signature meanwhile"
-    assert room.reason(room.frame(SAMPLES["prepare"]), after_us=1) is None
+    assert wire.reason(wire.frame(SAMPLES["prepare"]), after_us=MUTE_US - 1) is Reason.MUTED
+    assert wire.verified == asked, "and costs no signature meanwhile"
+    assert wire.reason(wire.frame(SAMPLES["prepare"]), after_us=1) is None
 
 
 # ---- the rate of clients ------------------------------------------------------------------------
 
 
 def test_a_client_that_hands_in_too_much_is_refused_and_consensus_goes_on():
-    room = Room()
+    wire = WireHarness()
     relay = Relay((SignedTransaction(b"x" * 300, signature("x")),))
-    through = sum(isinstance(room.open(room.frame(relay)), Envelope) for _ in range(700))
+    through = sum(isinstance(wire.open(wire.frame(relay)), Envelope) for _ in range(700))
 
     assert through == STANDARD.client.burst
-    assert room.reason(room.frame(SAMPLES["prepare"])) is None
+    assert wire.reason(wire.frame(SAMPLES["prepare"])) is None
 
 
 def test_every_kind_has_a_class_and_the_heavy_ones_are_sync():

@@ -3,7 +3,7 @@
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from wire_room import INSTANCE, LIAR, PEER, THIRD, Room
+from wire_harness import INSTANCE, LIAR, PEER, THIRD, WireHarness
 from wire_samples import SAMPLES
 
 from ipchain.node.wire.frame import EVERYONE, MAGIC, Header
@@ -56,15 +56,15 @@ def test_the_word_that_a_peer_is_gone_comes_through_once_however_late():
         assert accept(repeats, sequence) is None
     farewell, earlier = header(5), header(4)
 
-    assert repeats.seen(farewell, b"gone", is_farewell=True) is None
-    repeats.use_up(farewell, is_farewell=True)
+    assert repeats.seen(farewell, b"gone", is_will=True) is None
+    repeats.use_up(farewell, is_will=True)
 
-    assert repeats.seen(farewell, b"gone", is_farewell=True) is Reason.DUPLICATE
-    assert repeats.seen(earlier, b"gone before", is_farewell=True) is Reason.DUPLICATE
+    assert repeats.seen(farewell, b"gone", is_will=True) is Reason.DUPLICATE
+    assert repeats.seen(earlier, b"gone before", is_will=True) is Reason.DUPLICATE
     assert accept(repeats, 89_999) is None
     assert accept(repeats, 6) is Reason.OLD_SEQUENCE
     assert accept(repeats, 1, instance=2) is None
-    assert repeats.seen(farewell, b"of an earlier life", is_farewell=True) is Reason.OLD_SESSION
+    assert repeats.seen(farewell, b"of an earlier life", is_will=True) is Reason.OLD_SESSION
 
 
 def test_frames_that_overtook_each_other_all_come_through_once():
@@ -113,66 +113,66 @@ def test_no_number_of_one_instance_ever_counts_twice(frames):
 
 
 def test_a_copy_is_refused_before_its_signature_is_checked():
-    room = Room()
-    frame = room.frame(VOTE)
-    assert room.reason(frame) is None
-    asked = room.verified
+    wire = WireHarness()
+    frame = wire.frame(VOTE)
+    assert wire.reason(frame) is None
+    asked = wire.verified
 
-    assert {room.reason(frame) for _ in range(50)} == {Reason.DUPLICATE}
-    assert room.verified == asked
+    assert {wire.reason(frame) for _ in range(50)} == {Reason.DUPLICATE}
+    assert wire.verified == asked
 
 
 def test_a_replay_is_refused_even_after_garbage_washed_out_the_cache():
     """Forgeries can fill the cache, not the numbers: those count only under a right signature."""
-    room = Room()
-    frame = room.frame(VOTE)
-    assert room.reason(frame) is None
-    repeats = room.opener._peers[PEER].repeats
+    wire = WireHarness()
+    frame = wire.frame(VOTE)
+    assert wire.reason(frame) is None
+    repeats = wire.opener._peers[PEER].repeats
     for other in range(REMEMBERED_FRAMES):
         repeats.seen(header(other, INSTANCE + 1), b"garbage %d" % other)
 
-    assert room.reason(frame) is Reason.DUPLICATE
+    assert wire.reason(frame) is Reason.DUPLICATE
     assert len(repeats._frames) == REMEMBERED_FRAMES
 
 
 def test_a_forgery_does_not_use_up_the_number_of_an_honest_frame():
-    room = Room()
-    forged = room.frame(VOTE, sequence=5, signer=room.keys[LIAR])
-    honest = room.frame(VOTE, sequence=5)
+    wire = WireHarness()
+    forged = wire.frame(VOTE, sequence=5, signer=wire.keys[LIAR])
+    honest = wire.frame(VOTE, sequence=5)
 
-    assert room.reason(forged) is Reason.SIGNATURE
-    assert room.reason(honest) is None
+    assert wire.reason(forged) is Reason.SIGNATURE
+    assert wire.reason(honest) is None
 
 
 def test_a_forgery_does_not_end_the_life_that_is_going_on():
-    room = Room()
-    assert room.reason(room.frame(VOTE)) is None
-    assert room.reason(room.frame(VOTE, instance=2**64 - 1, sequence=2**64 - 1, signer=room.keys[LIAR])) is (
+    wire = WireHarness()
+    assert wire.reason(wire.frame(VOTE)) is None
+    assert wire.reason(wire.frame(VOTE, instance=2**64 - 1, sequence=2**64 - 1, signer=wire.keys[LIAR])) is (
         Reason.SIGNATURE
     )
 
-    assert room.reason(room.frame(VOTE)) is None
+    assert wire.reason(wire.frame(VOTE)) is None
 
 
 def test_every_peer_has_its_own_memory():
-    room = Room()
-    assert room.reason(room.frame(VOTE, sequence=5)) is None
-    assert room.reason(room.frame(VOTE, sequence=5, by=THIRD), THIRD) is None
+    wire = WireHarness()
+    assert wire.reason(wire.frame(VOTE, sequence=5)) is None
+    assert wire.reason(wire.frame(VOTE, sequence=5, by=THIRD), THIRD) is None
 
 
 def test_two_frames_of_one_number_are_never_both_let_through():
-    room = Room()
-    assert room.reason(room.frame(VOTE, sequence=5)) is None
-    assert room.reason(room.frame(SAMPLES["commit"], sequence=5)) is Reason.DUPLICATE
+    wire = WireHarness()
+    assert wire.reason(wire.frame(VOTE, sequence=5)) is None
+    assert wire.reason(wire.frame(SAMPLES["commit"], sequence=5)) is Reason.DUPLICATE
 
 
 def test_an_over_budget_frame_may_come_again_later():
     """What was not looked at is not remembered."""
     from ipchain.node.wire.rate_limit import Budgets, Rate
 
-    room = Room(budgets=Budgets(consensus=Rate(1, 1)))
-    assert room.reason(room.frame(VOTE)) is None
-    late = room.frame(VOTE)
+    wire = WireHarness(budgets=Budgets(consensus=Rate(1, 1)))
+    assert wire.reason(wire.frame(VOTE)) is None
+    late = wire.frame(VOTE)
 
-    assert room.reason(late) is Reason.BUDGET
-    assert room.reason(late, after_us=1_000_000) is None
+    assert wire.reason(late) is Reason.BUDGET
+    assert wire.reason(late, after_us=1_000_000) is None

@@ -61,7 +61,7 @@ def test_an_office_that_was_set_back_does_not_help_to_forget_what_it_had_acknowl
             async with network.living("RU", is_remembered=False):
                 await enter(network, 2, "EM")
                 await until(lambda: has(network, 2, "EM", "RU"))
-                em.host.freeze()
+                em.host.pause()
             shutil.rmtree(network.data("RU"))
             shutil.copytree(tmp_path / "backup", network.data("RU"))
 
@@ -72,7 +72,7 @@ def test_an_office_that_was_set_back_does_not_help_to_forget_what_it_had_acknowl
                 await until(lambda: has(network, 3, "AU", "RU"))
                 return await has(network, 2, "AU")
             await until(lambda: is_quarantined(network))
-            em.host.thaw()
+            em.host.resume()
             await enter(network, 3, "AU")
             await until(lambda: has(network, 3, "AU", "EM"))
             return await has(network, 2, "AU", "EM")
