@@ -99,6 +99,13 @@ CONSENSUS: Final = Group(
             default="yes",
         ),
         Key(
+            "commit_notice",
+            Scalar("yes-no"),
+            "the leader tells followers of a commit at once, not with the next entry or heartbeat",
+            models=_RAFT_consensus,
+            default="yes",
+        ),
+        Key(
             "leader_returns",
             Scalar("yes-no"),
             "the first leader gets the lead back when it can take it again",
@@ -345,6 +352,7 @@ def _raft(block: Block, report: ProblemReport) -> RaftSettings:
         block_size=_above_zero(block, "block_size", report) or _RAFT.block_size,
         first_leader=_first_leader(block),
         leader_returns=returns,
+        commit_notice=block.get("commit_notice", bool) is not False,
         max_append_bytes=_above_zero(block, "append_size", report) or _RAFT.max_append_bytes,
         max_in_flight_entries=_above_zero(block, "in_flight", report) or _RAFT.max_in_flight_entries,
         kept_entries=_RAFT.kept_entries if kept is None else kept,

@@ -72,6 +72,8 @@ def consensus_lines(consensus: Consensus, offices: int) -> Iterator[Line]:
         values["election_timeout"] = f"[{span_text(low)}, {span_text(high)}]"
         values["pre_vote"] = yes_no(value=settings.pre_vote)
         values["check_quorum"] = yes_no(value=settings.check_quorum)
+        if not settings.commit_notice:
+            values["commit_notice"] = yes_no(value=False)
         if settings.leader_returns:
             values["leader_returns"] = yes_no(value=True)
         if settings.max_append_bytes != _RAFT.max_append_bytes:

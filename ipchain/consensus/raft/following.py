@@ -44,7 +44,10 @@ def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: Append
         if r.early:
             _accept_early(r, effects, sender)
     elif 0 < r.verified < message.previous_index and len(r.early) < r.settings.max_early_appends:
-        r.early[message.previous_index] = message
+        held = r.early.get(message.previous_index)
+        # A late commit notice must not replace a newer message with the same previous index.
+        if held is None or message.entries or message.commit > held.commit:
+            r.early[message.previous_index] = message
     else:
         index, term = rules.refusal_hint(r.log, message.previous_index, message.previous_term)
         effects.append(Send(sender, AppendRefused(r.term, message.previous_index, index, term)))
@@ -93,9 +96,11 @@ def _accept(r: Replica, effects: list[Effect], leader: OfficeId, message: Append
         r.keep(effects, previous + held, entries[held:])
     shown = previous + len(entries)
     match = rules.acknowledged_index(previous, len(entries), r.commit)
-    r.verified = max(r.verified, match)
-    # Only durable entries are acknowledged: the record stands above (8.1).
-    effects.append(Send(leader, AppendAccepted(r.term, match)))
+    # A commit notice needs no reply unless it verifies more of the log.
+    if entries or match > r.verified:
+        r.verified = max(r.verified, match)
+        # The reply follows the Persist above, so it acknowledges durable entries only.
+        effects.append(Send(leader, AppendAccepted(r.term, match)))
     r.commit_up_to(effects, rules.follower_commit(r.commit, message.commit, shown))
     if r.awaited:
         reading.confirm_reached(r, effects)

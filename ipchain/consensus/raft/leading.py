@@ -145,11 +145,11 @@ def check_quorum(r: Replica, leads: Leadership, now: Micros, effects: list[Effec
 
 def _acknowledged(r: Replica, leads: Leadership, now: Micros, follower: Progress, match: int) -> Sequence[Effect]:
     """Note the match; a new one may commit something, and makes room for what waits to be sent."""
+    was_behind, before = follower.next <= r.log.last, r.commit
     if not replication.acknowledge(r, leads, follower, match):
         return NOTHING
     effects: list[Effect] = []
     if match > r.commit:
-        before = r.commit
         replication.count(r, leads, now, effects)
         if r.commit > before:
             changing.advance_membership_change(r, leads, now, effects)
@@ -159,6 +159,9 @@ def _acknowledged(r: Replica, leads: Leadership, now: Micros, follower: Progress
         handover.go_on(r, leads, effects)
     if follower.next <= r.log.last:
         replication.replicate(r, leads, follower, effects)
+    elif was_behind and r.commit == before >= leads.first:
+        # The follower has just caught up, and got no commit notice while it was behind.
+        replication.announce_commit(r, r.commit, (follower,), effects)
     return effects or NOTHING
 
 

@@ -11,6 +11,7 @@ entries: a page at a time, and so many followers at once as the settings allow (
 Not here: the answers to messages (`leading`); reads by a quorum round; changes of members (`changing`).
 """
 
+from collections.abc import Iterable
 from typing import Final
 
 from ipchain.consensus.block_timing import BATCH, pause_us
@@ -114,6 +115,9 @@ def repeat(r: Replica, leads: Leadership, follower: Progress, effects: list[Effe
     if match > 0 or follower.replicating:
         follower.replicating = True
         follower.next = match + 1
+    else:
+        # A probe needs an entry, and a former learner may have been sent the whole log before.
+        follower.next = min(follower.next, r.log.last)
     replicate(r, leads, follower, effects)
 
 
@@ -148,11 +152,29 @@ def count(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> 
         members = tuple([office for office, seat in r.voters.seats if leads.matches[seat] >= height])
         batch = r.log.batch_at(height)
         effects.append(Observe(QuorumReached(r.me, r.term, height, batch.digest.hex(), members, counted)))
+    # The notice leaves first: the followers need not wait until the leader has written the block.
+    announce_commit(r, index, leads.progress.values(), effects)
     r.commit_up_to(effects, index)
     if r.awaited:
         reading.confirm_reached(r, effects)
     if was_full:
         propose(r, leads, now, effects)
+
+
+def announce_commit(r: Replica, commit: int, followers: Iterable[Progress], effects: list[Effect]) -> None:
+    """Send a commit notice, an AppendEntries without entries, to those followers that were sent the whole log.
+
+    The others get the commit index with their next entries. The next heartbeat makes up for a lost notice.
+    """
+    if not r.settings.commit_notice:
+        return
+    last = r.log.last
+    notice = AppendEntries(r.term, last, r.log.last_term, (), commit)
+    offices = [follower.office for follower in followers if follower.replicating and follower.next > last]
+    if offices and len(offices) == len(r.peers):
+        effects.append(Broadcast(notice))
+    else:
+        effects.extend(Send(office, notice) for office in offices)
 
 
 def _draw_batches(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:

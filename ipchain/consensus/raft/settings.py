@@ -43,6 +43,7 @@ class RaftSettings:
     max_early_appends: int = 256
     kept_entries: int = 1000
     max_ledger_readers: int = 2
+    commit_notice: bool = True
 
     def __post_init__(self) -> None:
         lowest, highest = self.election_timeout_us

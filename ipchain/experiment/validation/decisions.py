@@ -23,6 +23,7 @@ _FAR_US: Final[Micros] = 10_000_000 * SECOND
 
 
 VARIANTS: Final[Mapping[str, tuple[str, Mapping[str, object]]]] = {
+    "raft, no commit notice": ("raft", {"commit_notice": False}),
     "hotstuff, two chains": ("hotstuff", {"variant": "two-chain"}),
     "hotstuff, busy": ("hotstuff", {}),
 }

@@ -16,7 +16,8 @@ from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND
 
 PUBLISHED: Final[Mapping[str, Mapping[int, int]]] = {
-    "raft": {4: 6, 7: 12, 10: 18, 13: 24, 16: 30, 31: 60},
+    "raft, no commit notice": {4: 6, 7: 12, 10: 18, 13: 24, 16: 30, 31: 60},
+    "raft": {4: 9, 7: 18, 10: 27, 13: 36, 16: 45, 31: 90},  # the paper's count plus one notice per follower
     "pbft": {4: 24, 7: 84, 10: 180, 13: 312, 16: 480, 31: 1860},
     "tendermint": {4: 27, 7: 90, 10: 189, 13: 324, 16: 495, 31: 1890},
     "hotstuff": {4: 21, 7: 42, 10: 63, 13: 84, 16: 105, 31: 210},

@@ -18,6 +18,7 @@ Who = Literal["leader", "everybody"]
 
 PUBLISHED: Final[Mapping[tuple[str, Who], int]] = {
     ("raft", "leader"): 2,
+    ("raft", "everybody"): 3,
     ("pbft", "leader"): 3,
     ("pbft", "everybody"): 3,
     ("tendermint", "leader"): 3,
@@ -26,7 +27,7 @@ PUBLISHED: Final[Mapping[tuple[str, Who], int]] = {
     ("hotstuff", "everybody"): 7,
     ("hotstuff, two chains", "everybody"): 5,
 }
-"""Delays until the leader, or the last replica, has the decision. Raft's followers hear of it with the next message."""
+"""Delays until the leader, or the last replica, has the decision. Raft's followers have it with the commit notice."""
 
 _DELAY: Final = Lines(40 * MILLISECOND)
 
