@@ -55,7 +55,7 @@ def run_schedule(seed: int, n: int, only: frozenset[str] | None = None, *, chang
     itself, when something does not hold.
     """
     dice = RandomStream(seed, f"schedule/{n}")
-    settings, members = drawn_settings(dice), None
+    settings, members = replace(drawn_settings(dice), commit_notice=seed % 4 != 0), None
     comings = RandomStream(seed, f"members/{n}")
     if changes:
         members = comings.between(1, n)

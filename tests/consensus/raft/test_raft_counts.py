@@ -1,4 +1,4 @@
-"""Messages and delays per decision, equal to the closed forms: 2(n-1) messages, 2 delays for the leader."""
+"""Messages and delays per decision: the paper's 2(n-1) messages and 2 delays, plus one commit notice per follower."""
 
 from dataclasses import replace
 
@@ -9,30 +9,43 @@ from ipchain.random_streams import RandomStream
 
 DELAY_US = 40 * MILLISECOND
 SIZES = range(4, 32)
+COSTS = pytest.mark.parametrize(("notice", "per_follower"), [(False, 2), (True, 3)])
 
 
-def settled(n: int) -> Network:
+def settled(n: int, *, notice: bool) -> Network:
     """A network whose first leader has committed its no-op everywhere."""
-    network = Network(n, replace(AT_ONCE, first_leader=AA), delay_us=DELAY_US)
+    network = Network(n, replace(AT_ONCE, first_leader=AA, commit_notice=notice), delay_us=DELAY_US)
     network.start()
     network.settle(lambda: all(place.ledger.height == 1 for place in network.places.values()))
     return network
 
 
 @pytest.mark.parametrize("n", SIZES)
-def test_one_decision_takes_2_times_n_minus_1_messages(n: int):
-    network = settled(n)
+@COSTS
+def test_one_decision_takes_2_or_3_messages_per_follower(n: int, notice, per_follower):
+    network = settled(n, notice=notice)
     network.counts.clear()
     network.submit(transaction("x"))
     network.run(3 * SECOND)
     assert all(place.ledger.height == 2 for place in network.places.values())
-    assert network.counts["AppendEntries"] + network.counts["AppendAccepted"] == 2 * (n - 1)
+    assert network.counts["AppendEntries"] + network.counts["AppendAccepted"] == per_follower * (n - 1)
     assert set(network.counts) == {"AppendEntries", "AppendAccepted", "Heartbeat", "HeartbeatReply"}
 
 
 @pytest.mark.parametrize("n", SIZES)
-def test_the_leader_knows_the_decision_after_2_delays_and_the_others_with_the_next_heartbeat(n: int):
-    network = settled(n)
+def test_the_leader_commits_after_2_delays_and_the_followers_after_3(n: int):
+    network = settled(n, notice=True)
+    asked = network.now
+    network.submit(transaction("x"))
+    network.run(4 * DELAY_US)
+    assert [network.committed_at[name, 2] - asked for name in network.offices] == [2 * DELAY_US] + [3 * DELAY_US] * (
+        n - 1
+    )
+
+
+@pytest.mark.parametrize("n", SIZES)
+def test_without_commit_notices_the_followers_commit_with_the_next_heartbeat(n: int):
+    network = settled(n, notice=False)
     asked = network.now
     network.submit(transaction("x"))
     network.run(1 * SECOND)
@@ -43,19 +56,21 @@ def test_the_leader_knows_the_decision_after_2_delays_and_the_others_with_the_ne
 
 
 @pytest.mark.parametrize("n", [4, 16])
-def test_a_pipeline_of_decisions_takes_the_same_messages_each(n: int):
-    network = settled(n)
+@COSTS
+def test_a_pipeline_of_decisions_takes_the_same_messages_each(n: int, notice, per_follower):
+    network = settled(n, notice=notice)
     network.counts.clear()
     for number in range(100):
         network.at(network.now + number * MILLISECOND, lambda number=number: network.submit(transaction(f"x{number}")))
     network.run(5 * SECOND)
     assert network.places[AA].ledger.height == 101
-    assert network.counts["AppendEntries"] + network.counts["AppendAccepted"] == 100 * 2 * (n - 1)
+    assert network.counts["AppendEntries"] + network.counts["AppendAccepted"] == 100 * per_follower * (n - 1)
 
 
-def test_overtaking_messages_cost_no_further_messages():
+@pytest.mark.parametrize("notice", [False, True])
+def test_overtaking_messages_cost_no_further_messages(notice):
     """Delays of 10 to 90 ms, a decision every 5 ms: nearly every message overtakes another."""
-    network = settled(7)
+    network = settled(7, notice=notice)
     dice = RandomStream(1, "delays")
     network.fate = lambda *_: (dice.between(10_000, 90_000),)
     network.counts.clear()
@@ -63,5 +78,7 @@ def test_overtaking_messages_cost_no_further_messages():
         network.at(network.now + number * 5_000, lambda number=number: network.submit(transaction(f"x{number}")))
     network.run(6 * SECOND)
     assert all(place.ledger.height == 201 for place in network.places.values())
-    assert network.counts["AppendEntries"] + network.counts["AppendAccepted"] == 200 * 2 * 6
+    commits = len({network.committed_at[AA, height] for height in range(2, 202)})
+    assert network.counts["AppendAccepted"] == 200 * 6
+    assert network.counts["AppendEntries"] == (200 + (commits if notice else 0)) * 6
     assert network.reasons().count("log-mismatch") == 0

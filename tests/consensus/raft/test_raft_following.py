@@ -1,6 +1,7 @@
 """A follower: what it keeps, acknowledges, refuses, sets aside and commits."""
 
 from dataclasses import replace
+from itertools import permutations
 
 import pytest
 from raft_network import (
@@ -201,3 +202,30 @@ def test_the_office_follows_whom_it_heard():
     core.receive(0, AB, Heartbeat(5, 1, 0, 0))
     assert (core.status.leader, core.status.role) == (AB, "follower")
     assert AA != AB
+
+
+def test_a_commit_notice_commits_and_gets_no_reply():
+    core = follower(1, committed=1)
+    core.receive(0, AB, AppendEntries(5, 1, 1, (entry(5, "x"),), 1))
+    assert core.receive(0, AB, AppendEntries(5, 2, 5, (), 2)) == [Commit(2, batch("x"), None)]
+
+
+def test_a_commit_notice_does_not_commit_the_entry_of_another_leader():
+    core = follower(1, 2, committed=1)
+    assert reasons_of(core.receive(0, AB, AppendEntries(5, 2, 5, (), 2))) == [reasons.LOG_MISMATCH]
+    assert core.status.committed == 1
+
+
+def test_entries_and_commit_notices_have_the_same_result_in_any_order():
+    sent = (
+        AppendEntries(5, 1, 5, (entry(5, "x"),), 1),
+        AppendEntries(5, 2, 5, (), 2),
+        AppendEntries(5, 2, 5, (entry(5, "y"), entry(5, "z")), 2),
+        AppendEntries(5, 4, 5, (), 3),
+        AppendEntries(5, 4, 5, (), 4),
+    )
+    for order in permutations(sent):
+        core = follower(5)
+        for message in (AppendEntries(5, 1, 5, (), 1), *order):
+            core.receive(0, AB, message)
+        assert core.status.committed == 4, order

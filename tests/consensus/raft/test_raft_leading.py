@@ -117,7 +117,7 @@ class TestProposing:
         assert len(sends(ask(core, pending, "a", "b"))) == 1
         assert ask(core, pending, "c") == NOTHING
         effects = core.receive(0, AB, AppendAccepted(6, 2))
-        assert [message.previous_index for _, message in sends(effects)] == [2]
+        assert [(message.previous_index, len(message.entries)) for _, message in sends(effects)] == [(2, 0), (2, 1)]
 
     def test_the_no_op_is_never_held_back_by_that_limit(self):
         core, _ = leader(1, 2, 3, settings=replace(AT_ONCE, max_uncommitted_bytes=1), in_step=False)
@@ -161,8 +161,21 @@ class TestCounting:
         effects = core.receive(0, AB, AppendAccepted(6, 3))
         assert [event.height for event in observed(effects, QuorumReached)] == [1, 2, 3]
 
-    def test_no_message_is_sent_merely_because_something_was_committed(self):
+    def test_a_commit_is_announced_once_and_before_the_block_is_written(self):
         core, pending = leader()
+        ask(core, pending, "x")
+        _, notice, commit = core.receive(0, AB, AppendAccepted(6, 2))
+        assert notice == Broadcast(AppendEntries(6, 2, 6, (), 2))
+        assert isinstance(commit, Commit)
+        assert core.receive(0, AC, AppendAccepted(6, 2)) == NOTHING
+
+    def test_a_probed_follower_gets_its_commit_notice_when_it_has_caught_up(self):
+        core, _ = leader(in_step=False)
+        for follower in (AB, AC):
+            assert sends(core.receive(0, follower, AppendAccepted(6, 1))) == [(follower, AppendEntries(6, 1, 6, (), 1))]
+
+    def test_without_commit_notices_a_commit_sends_no_message(self):
+        core, pending = leader(settings=replace(AT_ONCE, commit_notice=False))
         ask(core, pending, "x")
         assert sends(core.receive(0, AB, AppendAccepted(6, 2))) == []
 
