@@ -34,14 +34,13 @@ from ipchain.office.state import SharedExecutions
 from ipchain.report import office_tables, run_tables, tables
 from ipchain.report import run_tables as vote_tables
 from ipchain.report.data.run import RunData, collect_run_data
-from ipchain.report.data.said import Language
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.folder import point_latest, ready
 from ipchain.report.markdown import ENDED, VERDICTS, how_many_hold
 from ipchain.report.page import story
 from ipchain.report.page.render import page
 from ipchain.report.page.scorecard import STREAMS, shows
-from ipchain.report.page.words import Words, language_of
+from ipchain.report.page.words import Words
 from ipchain.report.provenance import Making, Provenance, provenance, reproduce_run
 from ipchain.report.run_files import file_run
 from ipchain.report.run_folder import RunTold
@@ -49,6 +48,7 @@ from ipchain.report.summary import WORDS, CheckWord, Judged, Summary, made_from,
 from ipchain.report.tables import Column, Value
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.writer import resolved
+from ipchain.sentences.catalogue import Language, language_of
 from ipchain.trace import Trace
 
 # The page of a run as a value: shown in a notebook, or written where the caller says.

@@ -8,9 +8,8 @@ Not here: what the copies said before the end.
 
 from typing import Final
 
-from ipchain.checkers.sentences import say
 from ipchain.checkers.timeline import Timeline
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import AtEnd, Expectation

@@ -15,9 +15,8 @@ from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Final
 
-from ipchain.checkers.sentences import Sentence, say
 from ipchain.checkers.title import POSITION_SHIFT, TAKES_EFFECT
-from ipchain.checkers.verdict import CheckCount
+from ipchain.checkers.verdict import CheckCount, say
 from ipchain.errors import EncodingError
 from ipchain.governance.amendment import amended
 from ipchain.governance.constitution import Constitution, electorate_of
@@ -39,6 +38,7 @@ from ipchain.governance.motions import (
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
 from ipchain.ledger.transaction import transaction_of
 from ipchain.names import Height, Micros, OfficeId
+from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     BallotTaken,
     BlockCommitted,

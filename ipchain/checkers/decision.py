@@ -8,9 +8,8 @@ one that was over, and had no result, does not hold.
 from typing import Final
 
 from ipchain.checkers.guarantees import when_of
-from ipchain.checkers.sentences import say
 from ipchain.checkers.timeline import Timeline
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
 from ipchain.names import Micros
 from ipchain.scenario.expectations import Decision, Expectation
 from ipchain.trace import Event, MotionDecided, MotionOpened, StepDecided

@@ -12,8 +12,7 @@ Not here: whether the signature is right (`signatures`), and who may change a ke
 from dataclasses import dataclass, field
 from typing import Final
 
-from ipchain.checkers.sentences import say
-from ipchain.checkers.verdict import CheckCount
+from ipchain.checkers.verdict import CheckCount, say
 from ipchain.errors import EncodingError
 from ipchain.identity.key_changes import VERBS, KeyRotation, decode_key_act
 from ipchain.identity.purposes import KeyRole

@@ -15,13 +15,13 @@ itself hit does not count at all.
 
 from ipchain.checkers.guarantees import when_of
 from ipchain.checkers.ledgers import SameLedger
-from ipchain.checkers.sentences import Sentence, say
 from ipchain.checkers.timeline import Heights, Timeline
 from ipchain.checkers.title import TAKES_EFFECT
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
 from ipchain.metrics.leadership import Leadership
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.expectations import Eventually, Expectation
+from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan
 from ipchain.trace.events import EvidenceHeld
 

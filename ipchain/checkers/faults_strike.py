@@ -8,8 +8,7 @@ Not here: faults that always hit, such as the crash of an office that is named; 
 
 from typing import Final
 
-from ipchain.checkers.sentences import say
-from ipchain.checkers.verdict import CheckCount
+from ipchain.checkers.verdict import CheckCount, say
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event, FaultBegan, FaultHit, OfficeStarted, OfficeStopped
 

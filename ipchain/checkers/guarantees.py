@@ -7,11 +7,11 @@ memory, but only what happens inside the window counts.
 
 from typing import Final, Literal
 
-from ipchain.checkers.sentences import SENTENCES, promise_of, say
 from ipchain.checkers.timeline import Timeline, When
-from ipchain.checkers.verdict import CheckResult, Finding, Guarantee, Verdict, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Guarantee, Verdict, say, verdict_on
 from ipchain.names import Micros
 from ipchain.scenario.expectations import Expectation
+from ipchain.scenario.requirements import promise_of
 from ipchain.trace import Event, RunEnded, Watcher
 
 _WHOLE_RUN: Final = When()
@@ -78,8 +78,7 @@ class GuaranteeChecker:
             observed = tally.missed
         else:
             finding = Finding.DOES_NOT_HOLD if expects_breach else Finding.HOLDS
-            key = f"held:{self._guarantee.name}"
-            observed = tally.held or say(key if key in SENTENCES else "held", checks=tally.checks)
+            observed = tally.held or say("held", checks=tally.checks)
         return self._verdict(finding, observed)
 
     def _verdict(self, finding: Finding, observed: str) -> Verdict:
@@ -92,7 +91,7 @@ class GuaranteeChecker:
                 kind="always",
                 severity=self._severity,
                 finding=finding,
-                required=promise_of(self._guarantee.name),
+                required=str(promise_of(self._guarantee.name)),
                 observed=observed,
                 checks=tally.checks,
                 first_bad_at=breach.at if breach else None,

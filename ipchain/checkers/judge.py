@@ -27,11 +27,10 @@ from ipchain.checkers.pbft_rules import PbftRules
 from ipchain.checkers.power import PowerChecker
 from ipchain.checkers.raft_rules import RaftRules
 from ipchain.checkers.safety import NoFinalWithoutQuorum, OneLeader, VotesOnce
-from ipchain.checkers.sentences import say
 from ipchain.checkers.signatures import CertificatesVerify, SignedByItsOffice
 from ipchain.checkers.tendermint_rules import TendermintRules
 from ipchain.checkers.title import OneOwner
-from ipchain.checkers.verdict import CheckCount, Checker, Finding, Guarantee, Record, Verdict
+from ipchain.checkers.verdict import CheckCount, Checker, Finding, Guarantee, Record, Verdict, say
 from ipchain.checkers.voters import seats_of
 from ipchain.consensus.hotstuff.rules import RULES
 from ipchain.consensus.hotstuff.settings import HotStuffSettings

@@ -12,15 +12,15 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Final
 
-from ipchain.checkers.sentences import Sentence, say
 from ipchain.checkers.timeline import Ending, Timeline
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
 from ipchain.metrics.deals import Deals, DealSeen
 from ipchain.metrics.legal_effect import LegalEffects, ShownEffect
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.expectations import Expectation
 from ipchain.scenario.figures import share_text
 from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Settles
+from ipchain.sentences.sentence import Sentence
 from ipchain.trace import ContentsTried, EffectShown, Event, LifeShown, RunEnded
 
 # `confidential`: at the end of the run every office tries to read a confidential text, and only the named ones can.

@@ -11,13 +11,13 @@ from collections.abc import Sequence
 from fractions import Fraction
 
 from ipchain.checkers.guarantees import when_of
-from ipchain.checkers.sentences import Amount, say
 from ipchain.checkers.timeline import Timeline, When, Window
-from ipchain.checkers.verdict import CheckResult, Finding, Verdict, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Verdict, say, untested, verdict_on
 from ipchain.metrics.metric import MetricFold
 from ipchain.names import Micros
 from ipchain.scenario.expectations import Expectation, Limit
 from ipchain.scenario.metric_words import METRICS
+from ipchain.sentences.amounts import Amount
 from ipchain.trace import Event
 
 

@@ -21,9 +21,8 @@ from bisect import bisect_right
 from fractions import Fraction
 from typing import Final
 
-from ipchain.checkers.sentences import say
 from ipchain.checkers.timeline import Heights, Quarantine
-from ipchain.checkers.verdict import CheckCount, Record
+from ipchain.checkers.verdict import CheckCount, Record, say
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import MINUTE, SECOND, Height, Micros, OfficeId
 from ipchain.trace import (

@@ -13,9 +13,8 @@ from dataclasses import dataclass
 from typing import Final
 
 from ipchain.checkers.linearizability import InOrder, Operation, OutOfOrder, linearize
-from ipchain.checkers.sentences import say
 from ipchain.checkers.title import TAKES_EFFECT
-from ipchain.checkers.verdict import CheckCount, Record
+from ipchain.checkers.verdict import CheckCount, Record, say
 from ipchain.names import Micros
 from ipchain.trace import EntryExecuted, Event, Requested, RightRead
 

@@ -3,9 +3,8 @@
 from typing import Final
 
 from ipchain.checkers.guarantees import when_of
-from ipchain.checkers.sentences import say
 from ipchain.checkers.timeline import Timeline
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
 from ipchain.names import Micros
 from ipchain.scenario.expectations import Expectation, Outcome
 from ipchain.trace import Event, StepDecided

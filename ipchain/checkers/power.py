@@ -9,8 +9,7 @@ Not here: the indices (`ipchain.governance.power`), and whether a motion was ado
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from ipchain.checkers.sentences import Amount, say
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
 from ipchain.governance.amendment import amended
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.errors import GameTooLarge
@@ -20,6 +19,7 @@ from ipchain.scenario.expectations import Expectation, Power
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.steps import Propose
 from ipchain.scenario.vote_forecast import PowerFacts, kinds_by_rule, power_facts
+from ipchain.sentences.amounts import Amount
 from ipchain.trace import DecisionEnacted, Event, RunEnded
 
 

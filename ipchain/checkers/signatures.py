@@ -7,8 +7,7 @@ from collections.abc import Mapping
 from hashlib import sha256
 from typing import Final
 
-from ipchain.checkers.sentences import say
-from ipchain.checkers.verdict import CheckCount
+from ipchain.checkers.verdict import CheckCount, say
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole

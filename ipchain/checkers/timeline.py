@@ -10,8 +10,7 @@ from bisect import bisect_left, bisect_right
 from dataclasses import dataclass
 from typing import Final, Literal
 
-from ipchain.checkers.sentences import say
-from ipchain.checkers.verdict import CheckResult, untested
+from ipchain.checkers.verdict import CheckResult, say, untested
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import (
     BlockCommitted,

@@ -11,13 +11,18 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Protocol
 
-from ipchain.checkers.sentences import say
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.expectations import Expectation
+from ipchain.sentences.sentence import OBSERVED, Sentence, sentence
 from ipchain.trace import Event
 
 Record = tuple[Micros, Event]
 """One event with its moment."""
+
+
+def say(key: str, **facts: object) -> Sentence:
+    """Build a finding from the catalogue's section `observed`."""
+    return sentence(OBSERVED, key, **facts)
 
 
 class Finding(Enum):

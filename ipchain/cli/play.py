@@ -13,13 +13,13 @@ from ipchain.experiment.plan import PlannedRun
 from ipchain.experiment.runner import Progress, Signatures, run
 from ipchain.experiment.transports import Speed, Transport, budget_us
 from ipchain.names import Micros
-from ipchain.report.data.said import Language
 from ipchain.report.provenance import Making, reproduce_run
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import Summary
 from ipchain.report.terminal import Shown
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
+from ipchain.sentences.catalogue import Language
 
 KeepTrace = Literal["all", "failures", "none"]
 

@@ -11,9 +11,9 @@ from ipchain.cli.options import RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.comparison.folder import is_comparison
 from ipchain.report.page.sections import Reader
-from ipchain.report.page.words import language_of
 from ipchain.report.rewrite import USUAL_READER, write_comparison_page_again, write_page_again
 from ipchain.report.visible_text import visible_text
+from ipchain.sentences.catalogue import language_of
 
 _RUNS: Final = Path("runs")
 

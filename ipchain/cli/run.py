@@ -36,13 +36,13 @@ from ipchain.report.github import annotations, append_job_summary, is_github
 from ipchain.report.junit import Suite, junit
 from ipchain.report.markdown import sheets
 from ipchain.report.moments import clock
-from ipchain.report.page.words import language_of
 from ipchain.report.summary import as_json, together
 from ipchain.report.terminal import Voice, conclusion, failures, header, one_of_several, one_run
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.comparison import comparison_told
 from ipchain.scenario.explain import timeline
 from ipchain.scenario.model import Scenario
+from ipchain.sentences.catalogue import language_of
 
 # `ipchain run --dry-run`: the plan of a command, nothing run.
 

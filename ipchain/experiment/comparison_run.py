@@ -19,7 +19,6 @@ from ipchain.errors import ComputerError
 from ipchain.experiment.finished_runs import Finding, FinishedRun, Word, key_of
 from ipchain.experiment.program import code_sha256
 from ipchain.experiment.runner import Progress, Result, Signatures, run
-from ipchain.experiment.told import packed
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics.table import DEFINITIONS, GAUGES, measure
 from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, settling_of
@@ -29,6 +28,7 @@ from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import cell_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
+from ipchain.sentences.sentence import packed
 
 KNOWN_CELLS: Final = 64
 

@@ -14,10 +14,10 @@ from ipchain.report.comparison.data import ComparisonShown
 from ipchain.report.comparison.page import comparison_page
 from ipchain.report.data.file import FILE, read_dossier
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import Language
 from ipchain.report.page.render import page
 from ipchain.report.page.sections import Reader
 from ipchain.report.visible_text import json_visible
+from ipchain.sentences.catalogue import Language
 
 # Write the page of a run again: in another language or for another reader, from the run folder alone.
 #

@@ -17,7 +17,6 @@ from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.report.data import file as dossier_file
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.data.said import Language
 from ipchain.report.folder import VARIES, Contents, PlaceTaken, write_again, write_new
 from ipchain.report.folder_names import Kept, Place, place_for
 from ipchain.report.junit import Suite, junit
@@ -27,6 +26,7 @@ from ipchain.report.provenance import Making, provenance
 from ipchain.report.rewrite import PAGE
 from ipchain.report.summary import Summary, as_json, made_from, summarise
 from ipchain.scenario.writer import kept_source, resolved
+from ipchain.sentences.catalogue import Language
 
 # `ledger/<OFFICE>.jsonl`: each office's own copy of the ledger, readable when this program is gone.
 #

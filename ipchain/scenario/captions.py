@@ -1,9 +1,7 @@
-"""What a step is called in reports where the writer gave no caption: one plain sentence each.
+"""Captions for steps and faults that have no `say`. The words are in the catalogue's section `caption`."""
 
-Not here: faults (`fault_captions`).
-"""
-
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
+from functools import partial
 from typing import Final, assert_never
 
 from ipchain.adversary.catalogue import DECEITS
@@ -22,14 +20,12 @@ from ipchain.governance.tally import CHOICES
 from ipchain.names import OfficeId
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.faults import (
-    Boundary,
     Broker,
     Busy,
     Byzantine,
     Clog,
     Crash,
     DiskFault,
-    DiskTrouble,
     Fault,
     FullDisk,
     Insist,
@@ -42,7 +38,7 @@ from ipchain.scenario.faults import (
     Target,
     TargetRole,
 )
-from ipchain.scenario.figures import decimal_text, joined, share_text, span_text, term_text
+from ipchain.scenario.figures import decimal_text, share_text, span_text, term_text
 from ipchain.scenario.steps import (
     Act,
     Assign,
@@ -60,236 +56,182 @@ from ipchain.scenario.steps import (
     Verify,
     Vote,
 )
+from ipchain.sentences.sentence import Sentence, sentence, translate
 
-_SIMPLE: Mapping[str, str] = {
-    "record": "{office} records the new owner of {right}",
-    "renew": "{right} is renewed at {office}",
-    "surrender": "{right} is given up at {office}",
-    "correct": "An entry on {right} is corrected at {office}",
-    "oppose": "{right} is opposed at {office}",
-    "freeze": "Dealings with {right} are stopped at {office}",
-}
+_say: Final = partial(sentence, "caption")
 
 
 def step_caption(verb: str, act: Act, names: Names, readers: Sequence[OfficeId] = ()) -> str:
-    """One sentence, without a full stop, for a step; `readers` may read the confidential text that comes with it."""
-    said = _done(verb, act, names)
-    return f"{said}; only {joined([names.office(code) for code in readers])} may read its terms" if readers else said
+    """One sentence without a full stop, in the language of `names`. `readers` may read the confidential text."""
+    caption = _step(verb, act, names)
+    if readers:
+        caption = _say("readers", step=caption, offices=names.of_offices(readers))
+    return translate(caption, names.language)
 
 
-def _done(verb: str, act: Act, names: Names) -> str:
+def fault_caption(fault: Fault, names: Names) -> str:
+    """One sentence without a full stop, in the language of `names`."""
+    return translate(_fault(fault, names), names.language)
+
+
+def _step(verb: str, act: Act, names: Names) -> Sentence:
+    office = names.office(getattr(act, "at_office", ""))
     match act:
         case Register():
-            kind = act.kind.value.replace("-", " ").replace("gi", "geographical indication")
-            called = f" {act.words}" if act.words else f" {act.right}"
-            return f"{names.party(act.owner)} files the {kind}{called} at {names.office(act.at_office)}"
+            called = act.words or act.right
+            return _say("files", party=names.party(act.owner), office=office, kind=act.kind.value, called=called)
         case Extend():
-            return f"{act.right} is extended to {joined([names.office(code) for code in act.to])}"
+            return _say("extended", right=act.right, offices=names.of_offices(act.to))
         case Assign():
-            part = f"{share_text(act.share)} of " if act.share != 1 else ""
-            goods = f" for classes {joined([str(one) for one in act.part_of])}" if act.part_of else ""
-            sides = f"{names.party(act.assignor)} assigns {part}{act.right} to {names.party(act.assignee)}"
-            return f"{sides}{goods} through {names.office(act.at_office)}"
+            return _say(
+                "assigns" if act.share == 1 else "assigns-share",
+                assignor=names.party(act.assignor),
+                assignee=names.party(act.assignee),
+                right=act.right,
+                share=share_text(act.share),
+                office=office,
+                goods=_say("for-classes", classes=tuple(act.part_of)) if act.part_of else "",
+            )
         case License():
-            kind = "exclusively " if act.exclusive else ""
-            where = joined([names.office(code) for code in act.territory])
-            goods = f", in classes {joined([str(one) for one in act.part_of])}" if act.part_of else ""
-            sides = f"{names.party(act.licensor)} {kind}licenses {act.right} to {names.party(act.licensee)}"
-            return f"{sides} for {where}{goods}"
+            return _say(
+                "licenses-exclusively" if act.exclusive else "licenses",
+                licensor=names.party(act.licensor),
+                licensee=names.party(act.licensee),
+                right=act.right,
+                offices=names.of_offices(act.territory),
+                goods=_say("in-classes", classes=tuple(act.part_of)) if act.part_of else "",
+            )
         case Decide():
-            side = "against" if act.upheld else "for"
-            return f"{names.office(act.at_office)} decides {side} {act.right}"
+            return _say("decides-against" if act.upheld else "decides-for", office=office, right=act.right)
         case Simple():
-            return _SIMPLE[verb].format(right=act.right, office=names.office(act.at_office))
+            return _say(verb, office=office, right=act.right)
         case Certify():
-            return f"{names.office(act.at_office)} issues a certificate on {act.right}"
+            return _say("certifies", office=office, right=act.right)
         case Verify():
-            return f"{names.office(act.at_office)} checks the certificate of {act.certificate_of}"
+            return _say("verifies", office=office, step=act.certificate_of)
         case Disclose():
-            shown = joined([names.office(code) for code in act.to])
-            return f'{names.office(act.at_office)} shows the confidential text of "{act.contents_of}" to {shown}'
+            return _say("discloses", office=office, step=act.contents_of, offices=names.of_offices(act.to))
         case Query():
-            return f"{names.office(act.at_office)} is asked about {act.right}"
+            return _say("asked", office=office, right=act.right)
         case Jump():
-            return f"The legal calendar moves on by {term_text(act.by)}"
+            return _say("jumps", term=term_text(act.by))
         case RotateKey():
-            return f"{names.office(act.at_office)} gets a new {act.role.value} key"
+            return _say("rotates-key", office=office, which=act.role.value)
         case Propose():
-            return f"{names.office(act.at_office)} proposes to {purpose(act.content, names)}"
+            return _say("proposes", office=office, purpose=_purpose(act.content, names))
         case Vote():
-            return f'The offices vote on "{act.proposal}": {_ballots(act, names)}'
+            sides = {
+                choice: names.of_offices(code for code, cast in act.ballots if cast == choice) for choice in CHOICES
+            }
+            ballots = tuple(_say("side", offices=side, choice=choice) for choice, side in sides.items() if side)
+            return _say("vote", proposal=act.proposal, ballots=ballots)
         case _:
             assert_never(act)
 
 
-def purpose(content: Content, names: Names) -> str:
-    """What a motion would do, after "to": suspend Examplia."""
+def _purpose(content: Content, names: Names) -> Sentence:
     match content:
         case AdmitOffice(office):
-            return f"admit {names.office(office)}"
+            return _say("admit", office=names.office(office))
         case ExpelOffice(office):
-            return f"expel {names.office(office)}"
+            return _say("expel", office=names.office(office))
         case SuspendOffice(office):
-            return f"suspend {names.office(office)}"
+            return _say("suspend", office=names.office(office))
         case ReadmitOffice(office):
-            return f"readmit {names.office(office)}"
+            return _say("readmit", office=names.office(office))
         case ChangeWeight(office, weight):
-            return f"give {names.office(office)} {weight} vote{'' if weight == 1 else 's'}"
+            return _say("weight", office=names.office(office), count=weight)
         case ChangeRules(decision):
-            return f"change the rule for {decision}" if decision else "change the rule for all decisions"
+            return _say("rule", decision=decision) if decision else _say("rule-of-all")
         case Upgrade(version):
-            return f"bring version {version} into use"
+            return _say("version", version=version)
         case RevokeEntry():
-            return "declare an entry without effect"
+            return _say("revoke")
         case _:
             assert_never(content)
 
 
-def _ballots(act: Vote, names: Names) -> str:
-    """`Meridia and Norland yes; Examplia no`."""
-    sides = []
-    for choice in CHOICES:
-        offices = [names.office(office) for office, cast in act.ballots if cast == choice]
-        if offices:
-            sides.append(f"{joined(offices)} {choice}")
-    return "; ".join(sides)
-
-
-# What a fault is called in reports where the writer gave no caption: one plain sentence each.
-#
-# Not here: steps (`captions`).
-
-
-_DISTURBANCE: Final[Mapping[str, str]] = {
-    "lose": "is lost",
-    "duplicate": "arrives twice",
-    "reorder": "is overtaken by later ones",
-    "garble": "arrives changed, and is refused",
-}
-
-_ROLES: Final[Mapping[str, str]] = {
-    "leader": "the leader is",
-    "minority": "a minority of the offices is",
-    "all": "all offices are",
-}
-_POINTS: Final[Mapping[Boundary, str]] = {
-    "before-persist": " before a record is written",
-    "after-persist": " between writing a record and saying so",
-    "half-sent": " when half of the others have been told",
-    "before-apply": " before a decided block is entered",
-    "after-apply": " between entering a block and telling of it",
-}
-_SICK_DISKS: Final[Mapping[DiskTrouble, str]] = {
-    "slow": "The disk of {whom} takes a hundred times as long to write",
-    "failing": "The disk of {whom} fails while it writes",
-    "lying": "The disk of {whom} says that it has written, and has not",
-    "lose-last-writes": "The disk of {whom} loses what it wrote last",
-    "rolled-back": "The disk of {whom} is set back to an earlier copy",
-    "corrupt": "Bits are flipped on the disk of {whom}",
-    "zeroed": "A sector of the disk of {whom} is blank",
-    "stale": "A sector of the disk of {whom} holds what was there before",
-    "misdirected": "The disk of {whom} writes a sector in the wrong place",
-    "unwitnessed": "On the disk of {whom} the file is gone that says how far it has spoken",
-    "unreadable": "The disk of {whom} cannot be read",
-    "lost": "The disk of {whom} is gone",
-}
-
-
-def fault_caption(fault: Fault, names: Names) -> str:
-    """One sentence, without a full stop, for a fault."""
+def _fault(fault: Fault, names: Names) -> Sentence:
     what = fault.what
     match what:
         case Partition():
-            return _partition(what, names)
+            caption = _partition(what, names)
+            return _say("every", fault=caption, time=span_text(what.every_us)) if what.every_us else caption
         case Crash():
-            return f"{_capital(_target(what.target, names))} stopped{_POINTS[what.at] if what.at else ''}"
+            return _about(what.target, names, f"stopped-{what.at}" if what.at else "stopped")
         case Busy():
-            return f"Every message keeps {_whom(what.target, names)} busy for {span_text(what.each_us)}"
+            return _about(what.target, names, "busy", time=span_text(what.each_us))
         case Insist():
-            where = "there and everywhere else" if what.elsewhere else "there"
-            return f"Whoever filed at {_whom(what.target, names)} files again {where}, every {span_text(what.every_us)}"
+            key = "insist-elsewhere" if what.elsewhere else "insist"
+            return _about(what.target, names, key, time=span_text(what.every_us))
         case Clog():
-            where = _where(what.target, what.link, names)
-            return f"Messages {where}stop on their way{' in turns' if what.in_turns else ''}"
+            return _say("clog-in-turns" if what.in_turns else "clog", where=_where(what, names))
         case Pause():
-            return f"{_capital(_target(what.target, names))} frozen"
+            return _about(what.target, names, "frozen")
         case Slow():
-            more = f"{span_text(what.plus_us)} longer" if what.plus_us else f"{decimal_text(what.times)} times as long"
-            more += " on average, and a few very much longer" if what.is_uneven else ""
-            return f"Messages {_where(what.target, what.link, names)}take {more}".replace("  ", " ")
+            if what.plus_us:
+                key = "slow-uneven" if what.is_uneven else "slow-plus"
+                return _say(key, where=_where(what, names), time=span_text(what.plus_us))
+            return _say("slow-times", where=_where(what, names), times=decimal_text(what.times))
         case MessageFault():
-            suffers = _DISTURBANCE[fault.kind]
-            where = _where(what.target, what.link, names)
-            bursts = f", in bursts of {span_text(what.burst_us)}" if what.burst_us else ""
-            return f"{share_text(what.share)} of the messages {where}{suffers}{bursts}".replace("  ", " ")
+            caption = _say(fault.kind, where=_where(what, names), share=share_text(what.share))
+            return _say("bursts", fault=caption, time=span_text(what.burst_us)) if what.burst_us else caption
         case Broker():
-            return "The message broker is down" if what.state == "down" else "Every message waits at the broker"
+            return _say(f"broker-{what.state}")
         case FullDisk():
-            return f"The disk of {_whom(what.target, names)} is full"
+            return _about(what.target, names, "disk-full")
         case DiskFault():
-            return _SICK_DISKS[what.how].format(whom=_whom(what.target, names))
+            return _about(what.target, names, f"disk-{what.how}")
         case Skew():
-            clock = f"The clock of {_whom(what.target, names)}"
-            told = [f"is {span_text(abs(what.by_us))} {'ahead' if what.by_us > 0 else 'behind'}"] if what.by_us else []
-            if what.drift_ppm:
-                told.append(f"runs {abs(what.drift_ppm)} ppm too {'fast' if what.drift_ppm > 0 else 'slow'}")
-            if what.is_frozen:
-                told.append("stands still")
-            if what.coarse_us:
-                told.append(f"shows whole steps of {span_text(what.coarse_us)} only")
-            return f"{clock} {' and '.join(told)}"
+            return _about(what.target, names, "clock", errors=_clock_errors(what))
         case Byzantine():
-            ways = "; ".join(DECEITS[behaviour].meaning for behaviour in what.behaviours)
-            return f"{names.office(what.office)} is dishonest: {ways}"
+            ways = tuple(Sentence(DECEITS[name].meaning, "behaviours", name) for name in what.behaviours)
+            return _say("dishonest", office=names.office(what.office), ways=ways)
         case KeyFault():
-            key = f"{what.role.value} key"
-            return {
-                "stolen": f"A thief has the {key} of {names.office(what.office)}",
-                "lost": f"{names.office(what.office)} has lost its {key}",
-                "revoked": f"The {key} of {names.office(what.office)} is revoked",
-            }[what.event]
+            return _say(f"key-{what.event}", office=names.office(what.office), which=what.role.value)
         case _:
             assert_never(what)
 
 
-def _partition(what: Partition, names: Names) -> str:
-    turns = f", in turns of {span_text(what.every_us)}" if what.every_us else ""
+def _partition(what: Partition, names: Names) -> Sentence:
     if what.isolate is not None:
-        return f"{_capital(_target(what.isolate, names))} cut off from all others{turns}"
+        return _about(what.isolate, names, "cut-off")
     if what.unheard is not None:
-        deaf = joined([names.office(code) for code in what.deaf]) or "anybody"
-        return f"Nothing from {_whom(what.unheard, names)} arrives at {deaf}{turns}"
+        key = "unheard" if what.deaf else "unheard-anywhere"
+        return _about(what.unheard, names, key, offices=names.of_offices(what.deaf))
     if what.bridge is not None:
-        return f"Only {_whom(what.bridge, names)} reaches both halves of the others{turns}"
+        return _about(what.bridge, names, "bridge")
     if what.is_ring:
-        return f"Each office reaches only its two neighbours{turns}"
-    sides = [joined([names.office(code) for code in group]) for group in what.groups]
-    return (f"No message passes between {joined(sides)}" if len(sides) == 2 else _groups(sides)) + turns
+        return _say("ring")
+    sides = tuple(_say("offices", offices=names.of_offices(group)) for group in what.groups)
+    return _say("no-message", sides=sides) if len(sides) == 2 else _say("groups", count=len(sides), groups=sides)
 
 
-def _target(target: Target, names: Names) -> str:
-    if isinstance(target, TargetRole):
-        if target.role == "random":
-            return "an office drawn by lot is" if target.count == 1 else f"{target.count} offices drawn by lot are"
-        return _ROLES[target.role]
-    return f"{joined([names.office(code) for code in target])} {'is' if len(target) == 1 else 'are'}"
+def _clock_errors(what: Skew) -> tuple[Sentence, ...]:
+    errors = []
+    if what.by_us:
+        errors.append(_say("clock-ahead" if what.by_us > 0 else "clock-behind", time=span_text(abs(what.by_us))))
+    if what.drift_ppm:
+        errors.append(_say("clock-fast" if what.drift_ppm > 0 else "clock-slow", drift=abs(what.drift_ppm)))
+    if what.is_frozen:
+        errors.append(_say("clock-frozen"))
+    if what.coarse_us:
+        errors.append(_say("clock-coarse", time=span_text(what.coarse_us)))
+    return tuple(errors)
 
 
-def _where(target: Target | None, link: tuple[OfficeId, OfficeId] | None, names: Names) -> str:
-    if link is not None:
-        return f"between {names.office(link[0])} and {names.office(link[1])} "
-    if target is None:
-        return ""
-    return f"from and to {_whom(target, names)} "
+def _where(what: Clog | Slow | MessageFault, names: Names) -> str:
+    if what.link is not None:
+        return _say("between", first=names.office(what.link[0]), second=names.office(what.link[1]))
+    return "" if what.target is None else _about(what.target, names, "from-and-to")
 
 
-def _whom(target: Target, names: Names) -> str:
-    return _target(target, names).rsplit(" ", 1)[0]
-
-
-def _groups(sides: Sequence[str]) -> str:
-    return f"The offices fall into {len(sides)} groups without contact: {'; '.join(sides)}"
-
-
-def _capital(text: str) -> str:
-    return text[:1].upper() + text[1:]
+def _about(target: Target, names: Names, key: str, **facts: object) -> Sentence:
+    """A sentence about the target of a fault. The fact `number` lets a template choose singular or plural."""
+    if not isinstance(target, TargetRole):
+        subject, number = _say("offices", offices=names.of_offices(target)), len(target)
+    elif target.role == "random":
+        subject, number = _say("drawn-one" if target.count == 1 else "drawn", count=target.count), target.count
+    else:
+        subject, number = _say(target.role), 2 if target.role == "all" else 1
+    return _say(key, target=subject, number=number, **facts)

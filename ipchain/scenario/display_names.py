@@ -1,19 +1,26 @@
-"""What sentences call the offices and parties of a scenario."""
+"""The display names of a scenario's offices and parties."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+
+from ipchain.sentences.catalogue import ENGLISH, Language
 
 
 @dataclass(frozen=True, slots=True)
 class Names:
-    """What offices and parties are called in sentences."""
+    """Names by office code and party id, and the language of the sentences that use them."""
 
     offices: Mapping[str, str] = field(default_factory=dict)
     parties: Mapping[str, str] = field(default_factory=dict)
+    language: Language = ENGLISH
 
     def office(self, code: str) -> str:
         """The name of an office, or its code."""
         return self.offices.get(code, code)
+
+    def of_offices(self, codes: Iterable[str]) -> tuple[str, ...]:
+        """The names of several offices."""
+        return tuple(self.office(code) for code in codes)
 
     def party(self, name: str) -> str:
         """The name of a party, without the remark that it is invented."""

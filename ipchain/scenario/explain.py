@@ -21,7 +21,6 @@ from ipchain.scenario.error_pages import CODES
 from ipchain.scenario.expectations import Always, Expectation
 from ipchain.scenario.faults import Fault
 from ipchain.scenario.figures import clock_text, decimal_text, joined, number_word
-from ipchain.scenario.glossary import Row, glossary, meanings
 from ipchain.scenario.guarantees import built_in_guarantees
 from ipchain.scenario.lexicon import LEXICON, reasons
 from ipchain.scenario.lexicon import Entry as WordEntry
@@ -32,6 +31,7 @@ from ipchain.scenario.times import earliest_moments
 from ipchain.scenario.vote_forecast import ballots_told, constitution_told, is_governed
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean
+from ipchain.sentences.glossary import Row, glossary, meanings
 
 # What is known of the votes of a file before it is run: one telling, or one for each constitution it compares.
 #

@@ -43,14 +43,6 @@ def shipped(kind: Literal["nodes", "scenarios"]) -> Traversable:
     return Path(__file__).parents[2] / kind
 
 
-def shipped_glossary() -> Traversable:
-    """The page of words as installed; in a checkout, the page you are editing."""
-    packed = files("ipchain") / "shipped" / "glossary.md"
-    if packed.is_file():
-        return packed
-    return Path(__file__).parents[2] / "docs" / "glossary.md"
-
-
 def shipped_scenarios() -> tuple[tuple[str, Traversable], ...]:
     """All shipped scenarios as (`group/name`, file), sorted by name. Names are unique across groups."""
     return tuple(sorted(_scenarios_below(shipped("scenarios"), ""), key=lambda found: found[0]))

@@ -1,17 +1,14 @@
-"""What an expectation requires, as a sentence: generated from the check and its modifiers.
+"""States what an expectation requires, unless its author gave a `say`.
 
     While "cable-cut" lasts, IP Australia makes exactly 0 entries final.
 
-The writer's own `say` replaces the sentence. What was seen is told elsewhere (`ipchain.checkers.sentences`).
-
-Not here: languages other than English.
+The words are in the catalogue's section `required`.
 """
 
-from collections.abc import Mapping, Sequence
 from fractions import Fraction
+from functools import partial
 from typing import Final, assert_never
 
-from ipchain.names import OfficeId
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import (
     AGREE_AFTER_FAULTS,
@@ -26,243 +23,199 @@ from ipchain.scenario.expectations import (
     Outcome,
     Power,
 )
-from ipchain.scenario.figures import decimal_text, joined, number_word, rate_text, share_text, span_text
-from ipchain.scenario.law_expectations import DealEnds, LawCheck, LegalEffect, ReadBy, Settles
+from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text
+from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Settles
 from ipchain.scenario.metric_words import METRICS, Unit
+from ipchain.sentences.catalogue import ENGLISH, section
+from ipchain.sentences.sentence import Sentence, sentence, translate
 
-# What a check on the law requires, as a sentence: legal effect, deals, settled statuses, who may read.
-#
-# Not here: every other check (`sentences`), and languages other than English.
-
-
-_ENDINGS = {
-    "completed": "is completed: every step of it is final",
-    "failed": "fails as a whole: no step of it is final",
-    "half-done": "ends half-done: some of its steps are final, others were refused",
-}
-
-
-def law_required(check: LawCheck, names: Names) -> str:
-    """The sentence without its full stop."""
-    match check:
-        case LegalEffect():
-            return _effect(check, names)
-        case DealEnds():
-            return f'the deal "{check.deal}" {_ENDINGS[check.ending]}'
-        case Settles():
-            facts = [_settled(days, office, names) for office, days in check.days]
-            if check.open_at:
-                facts.append(f"is open still at {_at(check.open_at, names)}")
-            return f'the status of "{check.right}" {joined(facts)}'
-        case ReadBy():
-            return f'{_at(check.readers, names)}, and nobody else, can read the confidential text of "{check.step}"'
-        case _:
-            assert_never(check)
-
-
-def _effect(check: LegalEffect, names: Names) -> str:
-    facts = []
-    if check.has:
-        facts.append(f"has effect against third parties at {_at(check.has, names)}")
-    if check.has_not:
-        facts.append(
-            f"has none at {_at(check.has_not, names)}" if check.has else f"has no effect at {_at(check.has_not, names)}"
-        )
-    if check.unknown:
-        facts.append(f"has an unknown effect at {_at(check.unknown, names)}")
-    if check.coverage is not None:
-        facts.append(f"has effect at {share_text(check.coverage)} of the offices it addresses")
-    facts += [_gap(names.office(office), days) for office, days in check.gap_days]
-    return f'"{check.step}" {joined(facts)}'
-
-
-def _gap(office: str, days: int) -> str:
-    since = f"{_days(days)} after the contract" if days else "from the contract on"
-    return f"has effect at {office} {since}"
-
-
-def _settled(days: int, office: OfficeId, names: Names) -> str:
-    if not days:
-        return f"is settled at {names.office(office)} on the day it comes there"
-    return f"is settled at {names.office(office)} {_days(days)} after it came there"
-
-
-def _at(offices: Sequence[OfficeId], names: Names) -> str:
-    return joined([names.office(code) for code in offices])
-
-
-def _days(count: int) -> str:
-    return f"{count} {'day' if count == 1 else 'days'}"
-
-
-_BREAKS: Final[Mapping[str, str]] = dict(NEVER.values())
-_STATS: Final[Mapping[str, str]] = {
-    "mean": "the average",
-    "median": "the median",
-    "p50": "the median",
-    "p90": "the 90th percentile",
-    "p95": "the 95th percentile",
-    "p99": "the 99th percentile",
-    "min": "the smallest value",
-    "max": "the largest value",
-    "total": "the total",
-}
-_FIGURES: Final[Mapping[str, str]] = {
-    "time_to_final": "the time until a request is final",
-    "time_to_everywhere": "the time until a request is final at every office",
-    "throughput": "the number of final entries per second",
-    "availability": "the share of requests decided within 10 s",
-    "office_lag": "the number of entries an office is behind",
-    "final_entries": "the number of final entries",
-    "messages_per_final": "the number of messages for each final entry",
-    "bytes_per_final": "the bytes sent for each final entry",
-    "leader_changes": "the number of changes of the leader",
-    "time_without_leader": "the time without a leader",
-    "recovery_time": "the time from the end of a fault until work goes on",
-    "decision_time": "the time from a proposal to its decision",
-    "participation": "the share of the entitled votes that were cast",
-    "deadlock_rate": "the share of proposals that lapsed without a result",
-    "refused_share": "the share of refused requests",
-}
+_say: Final = partial(sentence, "required")
 
 
 def requirement(one: Expectation, names: Names) -> str:
-    """The sentence that says what must hold, with a full stop."""
+    """What must hold, with a full stop, in the language of `names`."""
+    return translate(_say("sentence", what=_clause(one, names)), names.language)
+
+
+def promise_of(guarantee: str) -> Sentence:
+    """What a built-in guarantee promises, with a full stop."""
+    if f"promise-{guarantee}" in section(ENGLISH, "required"):
+        return _say(f"promise-{guarantee}")
+    return _say("sentence", what=_say("at-every-moment", what=_guarantee(guarantee)))
+
+
+def _clause(one: Expectation, names: Names) -> Sentence:
     check = one.check
-    window = _window(one)
     match check:
         case Always():
-            said = _always(one, check.guarantee, window)
+            return _in_window(one, _always(one, check.guarantee))
         case Outcome():
-            said = f"{window}{_outcome(one, check)}"
+            return _in_window(one, _outcome(one, check))
         case Eventually():
-            said = _eventually(one, check, names)
+            return _eventually(one, _goal(check, names))
         case AtEnd():
-            said = f"At the end, {_at_end(check, names)}"
+            return _say("at-the-end", what=_at_end(check, names))
         case Limit():
-            said = f"{window}{_limit(check, names)}"
+            return _in_window(one, _limit(check, names))
         case Decision():
-            said = f'the proposal "{check.proposal}" is {check.outcome}'
+            return _say(f"decided-{check.outcome}", proposal=check.proposal)
         case Power():
-            said = _power(check, names)
-        case LegalEffect() | DealEnds() | Settles() | ReadBy():
-            said = law_required(check, names)
+            return _power(check, names)
+        case LegalEffect():
+            return _effect(check, names)
+        case DealEnds():
+            return _say(f"deal-{check.ending}", deal=check.deal)
+        case Settles():
+            return _settles(check, names)
+        case ReadBy():
+            return _say("read-by", step=check.step, offices=names.of_offices(check.readers))
         case _:
             assert_never(check)
-    return f"{said[:1].upper()}{said[1:]}."
 
 
-def _window(one: Expectation) -> str:
+def _in_window(one: Expectation, what: Sentence) -> Sentence:
     if one.during is not None:
-        return f'while "{one.during}" lasts, '
+        return _say("while", name=one.during, what=what)
     if one.after is not None:
-        verb = "has begun" if one.after_edge == "starts" else "is over"
-        return f'once "{one.after}" {verb}, '
-    return "while nothing is wrong, " if one.outside_faults else ""
+        return _say("once-begun" if one.after_edge == "starts" else "once-over", name=one.after, what=what)
+    return _say("outside-faults", what=what) if one.outside_faults else what
 
 
-def _always(one: Expectation, guarantee: str, window: str) -> str:
+def _guarantee(name: str) -> Sentence:
+    return Sentence(GUARANTEES[name], "guarantees", name)
+
+
+def _always(one: Expectation, guarantee: str) -> Sentence:
     if one.kind == "violates":
-        return f"{window}this breaks, as theory says: {GUARANTEES[guarantee]}"
+        return _say("breaks", what=_guarantee(guarantee))
     if one.kind == "never":
-        return f"{window}it never happens that {_BREAKS[guarantee]}"
+        breaches = {broken: Sentence(meaning, "breaches", event) for event, (broken, meaning) in NEVER.items()}
+        return _say("never", what=breaches[guarantee])
     if guarantee == AGREE_AFTER_FAULTS and one.within_us is not None:
-        return f"{window}within {span_text(one.within_us)} after the last fault the registers agree"
-    moment = f"{window}at every moment" if window else "at every moment"
-    return f"{moment}, at every office, {GUARANTEES[guarantee]}"
+        return _say("agree-within", time=span_text(one.within_us))
+    return _say("at-every-moment", what=_guarantee(guarantee))
 
 
-def _outcome(one: Expectation, check: Outcome) -> str:
-    verb = {"refused": "is refused", "answered": "is answered", "issued": "is issued", "jumped": "moves the calendar"}
-    ending = verb.get(check.outcome) or ("becomes final" if check.outcome == "final" else f"ends as {check.outcome}")
-    because = f', with the reason "{check.because}"' if check.because else ""
+def _outcome(one: Expectation, check: Outcome) -> Sentence:
+    key = f"ends-{check.outcome}"
+    what = _say(key if key in section(ENGLISH, "required") else "ends-as", step=check.step, word=check.outcome)
+    if check.because:
+        what = _say("because", what=what, code=check.because)
     if one.within_us is None:
-        return f'"{check.step}" {ending}{because}'
-    since = f'of the moment "{one.after}" {one.after_edge}' if one.after else "of being handed in"
-    return f'"{check.step}" {ending}{because} within {span_text(one.within_us)} {since}'
+        return what
+    if one.after is None:
+        return _say("within-of-handing-in", what=what, time=span_text(one.within_us))
+    key = "within-of-start" if one.after_edge == "starts" else "within-of-end"
+    return _say(key, what=what, name=one.after, time=span_text(one.within_us))
 
 
-def _eventually(one: Expectation, check: Eventually, names: Names) -> str:
-    offices = joined([names.office(code) for code in check.offices])
-    if set(check.offices) == set(names.offices):
-        offices = "all offices"
+def _eventually(one: Expectation, what: Sentence) -> Sentence:
+    if one.within_us is None:
+        return _in_window(one, _say("sooner-or-later", what=what))
+    if one.after is None:
+        return _say("within-of-handing-in", what=what, time=span_text(one.within_us))
+    key = "soon-after-start" if one.after_edge == "starts" else "soon-after-end"
+    return _say(key, what=what, name=one.after, time=span_text(one.within_us))
+
+
+def _goal(check: Eventually, names: Names) -> Sentence:
+    is_all = set(check.offices) == set(names.offices)
+    offices = (_say("all-offices"),) if is_all else names.of_offices(check.offices)
     match check.what:
         case "same_ledger":
-            becomes = f"{offices} hold the same ledger"
+            return _say("same-ledger", offices=offices)
         case "leader":
-            becomes = "an office leads" if offices == "all offices" else f"{offices} leads"
+            return _say("somebody-leads") if is_all else _say("leads", offices=offices)
         case "entry":
-            becomes = f'"{check.entry}" is final at {offices}'
+            return _say("entry-final", entry=check.entry, offices=offices)
         case "evidence":
-            assert check.against is not None, one.id
-            count = "all" if check.least == len(check.offices) else f"at least {number_word(check.least)}"
-            lied = "voted twice" if check.offence == "double-vote" else "said two different things"
-            becomes = f"{count} of the others can prove that {names.office(check.against)} {lied}"
+            assert check.against is not None, check
+            key = "proven-by-all" if check.least == len(check.offices) else "proven"
+            lied = _say("voted-twice" if check.offence == "double-vote" else "said-two-things")
+            return _say(key, count=check.least, liar=names.office(check.against), lied=lied)
         case _:
             assert_never(check.what)
-    if one.within_us is not None and one.after is not None:
-        edge = "end" if one.after_edge == "ends" else "start"
-        return f'within {span_text(one.within_us)} of the {edge} of "{one.after}", {becomes}'
-    if one.within_us is not None:
-        return f"{becomes} within {span_text(one.within_us)} of being handed in"
-    return f"{_window(one)}sooner or later {becomes}"
 
 
-def _at_end(check: AtEnd, names: Names) -> str:
+def _at_end(check: AtEnd, names: Names) -> Sentence:
     if check.office is not None:
-        return f"{names.office(check.office)} is {'running' if check.state == 'up' else 'not running'}"
+        return _say("runs" if check.state == "up" else "runs-not", office=names.office(check.office))
     facts = []
     if check.owner is not None:
-        facts.append(f"belongs to {names.party(check.owner)}")
+        facts.append(_say("belongs", party=names.party(check.owner)))
     if check.licensees is not None:
-        licensed = joined([names.party(party) for party in check.licensees])
-        facts.append(f"is licensed to {licensed}" if licensed else "has no licensee")
+        parties = tuple(names.party(party) for party in check.licensees)
+        facts.append(_say("licensed", parties=parties) if parties else _say("no-licensee"))
     if check.status is not None:
-        facts.append(f'has the status "{check.status}"')
-    where = "all offices" if set(check.at_offices) == set(names.offices) else joined(list(check.at_offices))
-    return f'"{check.right}" {joined(facts)} at {where}'
+        facts.append(_say("has-status", state=check.status))
+    where = (_say("all-offices"),) if set(check.at_offices) == set(names.offices) else tuple(check.at_offices)
+    return _say("right-at", right=check.right, where=where, facts=tuple(facts))
 
 
-def _limit(check: Limit, names: Names) -> str:
+def _limit(check: Limit, names: Names) -> Sentence:
     if check.metric == "final_entries" and check.at_office is not None and check.stat == "total":
-        return f"{names.office(check.at_office)} makes {_bounds(check)} entries final"
-    of = f', for "{check.of}",' if check.of else ""
-    where = f" at {names.office(check.at_office)}" if check.at_office is not None else ""
-    figures = _FIGURES[check.metric]
-    # A count or an average is the figure itself; a percentile must be named.
-    plain = check.stat == METRICS[check.metric].stat and check.stat in {"mean", "total"}
-    what = figures if plain else f"{_STATS[check.stat]} of {figures}"
-    return f"{what}{of}{where} is {_bounds(check)}"
+        return _say("makes-entries", office=names.office(check.at_office), bound=_bounds(check))
+    what = _say(f"metric-{check.metric}")
+    if check.of:
+        what = _say("for-verb", what=what, verb=check.of)
+    # A total or a mean is the metric itself; a percentile must be named.
+    if not (check.stat == METRICS[check.metric].stat and check.stat in {"mean", "total"}):
+        what = _say("stat-of", figure=what, stat=_say(f"stat-{check.stat}"))
+    if check.at_office is not None:
+        what = _say("at-office", what=what, office=names.office(check.at_office))
+    return _say("figure-is", what=what, bound=_bounds(check))
 
 
-def _power(check: Power, names: Names) -> str:
+def _bounds(check: Limit) -> Sentence:
+    if check.of_before:
+        key, share = ("at-most-before", check.high) if check.low is None else ("at-least-before", check.low)
+        return _say(key, share=share_text(share or Fraction(0)))
+    unit = METRICS[check.metric].unit
+    low, high = ("" if bound is None else figure(bound, unit) for bound in (check.low, check.high))
+    if low and high:
+        return _say("exactly", low=low) if check.low == check.high else _say("between", low=low, high=high)
+    if low:
+        return _say("at-least" if check.low_included else "above", low=low)
+    return _say("at-most" if check.high_included else "below", high=high)
+
+
+def _power(check: Power, names: Names) -> Sentence:
     facts = []
     if check.veto_players is not None:
-        who = joined([names.office(code) for code in check.veto_players]) or "nobody"
-        facts.append(f"{who} can block alone")
+        offices = names.of_offices(check.veto_players)
+        facts.append(_say("blocks-alone", offices=offices) if offices else _say("nobody-blocks"))
     if check.max_share is not None:
-        facts.append(f"no office has more than {share_text(check.max_share)} of the power")
+        facts.append(_say("largest-share", share=share_text(check.max_share)))
     if check.min_to_block is not None:
-        facts.append(f"no fewer than {number_word(check.min_to_block)} can block")
+        facts.append(_say("fewest-block", count=check.min_to_block))
     if check.min_to_decide is not None:
-        facts.append(f"no fewer than {number_word(check.min_to_decide)} can decide")
-    what = f'for "{check.decision}"' if check.decision is not None else "for every kind of decision"
-    return f"{what}, {joined(facts)}"
+        facts.append(_say("fewest-decide", count=check.min_to_decide))
+    key = "for-every-decision" if check.decision is None else "for-decision"
+    return _say(key, decision=check.decision, facts=tuple(facts))
 
 
-def _bounds(check: Limit) -> str:
-    unit = METRICS[check.metric].unit
-    if check.of_before:
-        share = check.low if check.low is not None else check.high
-        side = "at least" if check.low is not None else "at most"
-        return f"{side} {share_text(share or Fraction(0))} of what it was before"
-    low = figure(check.low, unit) if check.low is not None else ""
-    high = figure(check.high, unit) if check.high is not None else ""
-    if check.low is not None and check.high is not None:
-        return f"exactly {low}" if check.low == check.high else f"between {low} and {high}"
-    if check.low is not None:
-        return f"{'at least' if check.low_included else 'above'} {low}"
-    return f"{'at most' if check.high_included else 'below'} {high}"
+def _effect(check: LegalEffect, names: Names) -> Sentence:
+    answers = {
+        "effect-has": check.has,
+        "effect-has-none" if check.has else "effect-has-not": check.has_not,
+        "effect-unknown": check.unknown,
+    }
+    facts = [_say(key, offices=names.of_offices(offices)) for key, offices in answers.items() if offices]
+    if check.coverage is not None:
+        facts.append(_say("effect-coverage", share=share_text(check.coverage)))
+    for office, days in check.gap_days:
+        facts.append(_say("effect-gap" if days else "effect-at-once", office=names.office(office), days=days))
+    return _say("effect-of", step=check.step, facts=tuple(facts))
+
+
+def _settles(check: Settles, names: Names) -> Sentence:
+    facts = [
+        _say("settles-after" if days else "settles-at-once", office=names.office(office), days=days)
+        for office, days in check.days
+    ]
+    if check.open_at:
+        facts.append(_say("settles-open", offices=names.of_offices(check.open_at)))
+    return _say("settles", right=check.right, facts=tuple(facts))
 
 
 def figure(value: Fraction, unit: Unit) -> str:

@@ -6,7 +6,10 @@ import pytest
 
 import ipchain.checkers
 from ipchain.checkers.judge import GUARANTEES
-from ipchain.checkers.sentences import SENTENCES, figure, number, promise_of, readable, say, share
+from ipchain.checkers.verdict import say
+from ipchain.scenario.requirements import promise_of
+from ipchain.sentences.amounts import figure, number, readable, share
+from ipchain.sentences.catalogue import section
 
 
 @pytest.mark.parametrize(
@@ -57,10 +60,9 @@ def test_every_guarantee_has_its_sentence():
 def test_every_sentence_is_used_and_every_used_one_exists():
     """A key is written out in the code, or begins with a part that is."""
     code = "".join(path.read_text() for path in Path(ipchain.checkers.__file__).parent.glob("*.py"))
-    body = code.replace((Path(ipchain.checkers.__file__).parent / "sentences.py").read_text(), "")
-    quoted = set(re.findall(r'f?"([a-z_-]+(?:[.:][a-z_-]+)*[.:]?)(?:"|\{)', body))
-    for key in SENTENCES:
+    quoted = set(re.findall(r'f?"([a-z_-]+(?:[.:][a-z_-]+)*[.:]?)(?:"|\{)', code))
+    for key in section("en", "observed"):
         assert key in quoted or any(key.startswith(part) for part in quoted if part.endswith((".", ":"))), key
     for part in quoted:
         if "." in part and not part.endswith(".") and part.split(".")[0] in {"limit", "agree", "signed", "quorum"}:
-            assert part in SENTENCES, part
+            assert part in section("en", "observed"), part

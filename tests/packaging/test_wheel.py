@@ -62,7 +62,7 @@ def test_the_wheel_carries_the_data_and_the_mark_of_types(wheel):
         here = {str(path.relative_to(ROOT)) for path in (ROOT / folder).rglob("*") if path.is_file()}
         assert {f"ipchain/shipped/{path}" for path in here} <= set(names)
     assert sum(name.endswith(".ipchain.yaml") for name in names) >= 5
-    assert "ipchain/shipped/glossary.md" in names
+    assert "ipchain/sentences/en.toml" in names
 
 
 def test_the_wheel_claims_no_name_but_its_own(wheel):

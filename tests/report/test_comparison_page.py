@@ -9,12 +9,12 @@ import pytest
 from comparison_story import COMPARED, HOLDING, comparison, html, shown
 
 from ipchain.errors import UsageError
-from ipchain.experiment.told import packed, unpacked
 from ipchain.report.checksums import Damaged
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.data import ComparisonShown, gather_comparison
 from ipchain.report.comparison.page import comparison_page
 from ipchain.report.rewrite import SHOWN, read_shown, shown_as_json, write_comparison_page_again
+from ipchain.sentences.sentence import packed, unpacked
 
 ATTACKS = (
     "<script>alert(1)</script>",
@@ -152,7 +152,6 @@ def test_the_chinese_page_has_every_sentence_in_chinese():
 
 def test_what_was_seen_in_a_run_is_kept_so_that_any_language_can_tell_it():
     from ipchain.experiment.runner import run
-    from ipchain.report.chinese.observed import observed
     from ipchain.scenario.loader import cells_of, load
 
     scenarios = [load("cable-cut"), load("two-votes"), *cells_of(comparison().scenario)[:1]]

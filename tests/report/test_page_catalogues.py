@@ -13,10 +13,15 @@ import ipchain.report
 from ipchain.errors import InvariantViolation, UsageError
 from ipchain.report.page.glossary import terms
 from ipchain.report.page.sections import SECTIONS
-from ipchain.report.page.words import FACT, LANGUAGES, Words, catalogue, language_of, quoted
+from ipchain.report.page.words import Words, quoted
+from ipchain.sentences.catalogue import catalogue, language_of, section
+from ipchain.sentences.glossary import glossary
+from ipchain.sentences.sentence import PLACEHOLDER
 
 REPORT = Path(ipchain.report.__file__).parent
-SECTIONS_OF_WORDS = {key.partition(".")[0] for key in catalogue("en")}
+NOT_OF_THE_PAGE = ("language.", "caption.", "required.", "observed.", "terms.", "word-")
+PAGE_KEYS = {key for key in catalogue("en") if not key.startswith(NOT_OF_THE_PAGE)}
+SECTIONS_OF_WORDS = {key.partition(".")[0] for key in PAGE_KEYS}
 KEY = re.compile(rf"({'|'.join(sorted(SECTIONS_OF_WORDS))})\.[a-z0-9_-]+")
 QUOTED = re.compile(r"""["']([a-z-]+\.[a-z0-9_-]+)["']""")
 
@@ -35,25 +40,14 @@ def keys_in_templates():
     return {key for text in texts for key in QUOTED.findall(text) if KEY.fullmatch(key)}
 
 
-def test_both_languages_have_the_same_keys():
-    assert set(catalogue("en")) == set(catalogue("zh"))
-
-
-def test_a_sentence_takes_the_same_facts_in_both_languages():
-    facts = {
-        language: {key: set(FACT.findall(said)) for key, said in catalogue(language).items()} for language in LANGUAGES
-    }
-    assert facts["en"] == facts["zh"]
-
-
 def test_every_key_that_is_asked_for_is_in_the_catalogue():
     asked = keys_in_modules() | keys_in_templates() | {section.title for section in SECTIONS}
-    assert asked - set(catalogue("en")) == set()
+    assert asked - PAGE_KEYS == set()
 
 
 def test_every_key_of_the_catalogue_is_asked_for():
     asked = keys_in_modules() | keys_in_templates() | {section.title for section in SECTIONS}
-    assert set(catalogue("en")) - asked == set()
+    assert PAGE_KEYS - asked == set()
 
 
 def test_no_key_is_put_together_from_pieces():
@@ -64,8 +58,12 @@ def test_no_key_is_put_together_from_pieces():
 
 def test_every_chinese_sentence_is_chinese():
     same_everywhere = re.compile(r"[\W\d_]*|SHA-256|\{[a-z_]+\}[ /]*\{[a-z_]+\}")
-    latin = {key: said for key, said in catalogue("zh").items() if not re.search(r"[\u4e00-\u9fff]", said)}
-    assert {key: said for key, said in latin.items() if not same_everywhere.fullmatch(FACT.sub("", said))} == {}
+    latin = {
+        key: said
+        for key, said in catalogue("zh").items()
+        if key in PAGE_KEYS and not re.search(r"[\u4e00-\u9fff]", said)
+    }
+    assert {key: said for key, said in latin.items() if not same_everywhere.fullmatch(PLACEHOLDER.sub("", said))} == {}
 
 
 def test_a_missing_key_a_missing_fact_and_a_needless_fact_are_bugs_of_ours():
@@ -102,12 +100,12 @@ def test_an_unknown_language_is_refused_with_the_known_ones(wrong):
 @pytest.mark.parametrize(
     ("length_us", "english", "chinese"),
     [
-        (0, "0 s", "0秒"),
-        (385_873, "0.386 s", "0.386秒"),
-        (2_000_000, "2 s", "2秒"),
-        (42_540_000, "42.5 s", "42.5秒"),
-        (60_000_000, "1 min", "1分钟"),
-        (82_000_000, "1 min 22 s", "1分22秒"),
+        (0, "0 s", "0 秒"),
+        (385_873, "0.386 s", "0.386 秒"),
+        (2_000_000, "2 s", "2 秒"),
+        (42_540_000, "42.5 s", "42.5 秒"),
+        (60_000_000, "1 min", "1 分钟"),
+        (82_000_000, "1 min 22 s", "1 分 22 秒"),
     ],
 )
 def test_lengths_of_time_are_as_exact_as_they_are_useful(length_us, english, chinese):
@@ -128,14 +126,9 @@ def test_numbers_shares_dates_and_lists_are_written_as_the_language_writes_them(
 
 
 def test_the_chinese_glossary_has_a_row_for_every_row_of_the_english_one():
-    import tomllib
-
-    page = (REPORT.parent.parent / "docs/glossary.md").read_text(encoding="utf-8")
-    table = tomllib.loads((REPORT / "page/glossary.zh.toml").read_text(encoding="utf-8"))
-    assert list(table) == re.findall(r'<a id="([a-z0-9-]+)">', page)
-    for row in table.values():
-        assert set(row) == {"term", "area", "meaning"}
-        assert re.search(r"[\u4e00-\u9fff]", row["meaning"])
+    assert list(section("zh", "terms")) == list(section("en", "terms"))
+    for row in glossary("zh"):
+        assert re.search(r"[\u4e00-\u9fff]", row.meaning)
 
 
 def test_the_glossary_of_a_page_holds_the_words_on_it_and_no_others():

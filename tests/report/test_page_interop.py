@@ -13,10 +13,11 @@ from ipchain.report.data.interop import DeadlineShown, InteropShown, StopShown, 
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page import interop
 from ipchain.report.page.render import page
-from ipchain.report.page.words import LANGUAGES, Words
+from ipchain.report.page.words import Words
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standards import load_standards
+from ipchain.sentences.catalogue import LANGUAGES
 
 TEXT = """\
 ipchain: 1

@@ -18,11 +18,12 @@ from ipchain.report.page import legal as legal_keys
 from ipchain.report.page import legal as legal_tables
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.render import page
-from ipchain.report.page.words import Words, catalogue
+from ipchain.report.page.words import Words
 from ipchain.rights.legal_effect import EFFECT_REASONS, Dealing, Route, effect_of
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, OppositionMode, OptOut
 from ipchain.scenario.loader import load
 from ipchain.scenario.offices import known_codes, load_profile
+from ipchain.sentences.catalogue import catalogue
 
 BOTH = ("en", "zh")
 LATIN_SENTENCE = re.compile(r"[a-z]+ (?:[a-z]+ )+[a-z]+")

@@ -12,8 +12,9 @@ from ipchain.report.data.power import gather_power
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.data.scorecard import Seen, Value, gather_scorecard
 from ipchain.report.page import scorecard
-from ipchain.report.page.words import LANGUAGES, Words
+from ipchain.report.page.words import Words
 from ipchain.scenario.loader import load
+from ipchain.sentences.catalogue import LANGUAGES
 
 
 @pytest.fixture(scope="module")

@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 
 from ipchain.names import SECOND
-from ipchain.report.chinese import fault_captions as chinese
 from ipchain.scenario.captions import fault_caption
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.faults import fault_lines
@@ -69,7 +68,7 @@ def test_a_fault_is_read_told_and_written_again(written):
     fault = read(f"{HEAD}  - {{id: it, at: 1 min, for: 30 s, {written}}}\n")
 
     assert FAULTS[written] in fault_caption(fault, Names())
-    assert any("\u4e00" <= sign <= "\u9fff" for sign in chinese.fault_caption(fault, Names()))
+    assert any("\u4e00" <= sign <= "\u9fff" for sign in fault_caption(fault, Names(language="zh")))
     again = read(HEAD + "\n".join(line.text for line in fault_lines(fault)) + "\n")
     assert (again.kind, again.what, again.say) == (fault.kind, fault.what, fault.say)
 

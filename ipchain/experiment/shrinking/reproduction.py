@@ -9,7 +9,6 @@ Not here: what is made smaller (`search`).
 
 from dataclasses import dataclass, replace
 
-from ipchain.checkers.sentences import Sentence
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import InvariantViolation
@@ -21,6 +20,7 @@ from ipchain.scenario.guarantees import promises
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import ScenarioError
+from ipchain.sentences.sentence import Sentence
 
 
 @dataclass(frozen=True, slots=True)

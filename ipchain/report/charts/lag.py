@@ -11,7 +11,7 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.report.charts import phrases as spoken
+from ipchain.report.charts import phrases
 from ipchain.report.charts.marks import SHAPES, class_of
 from ipchain.report.charts.plot import AXIS, LEFT, LINE, WIDTH, Figure, Panel, Table, band_names, shading, time_axis
 from ipchain.report.charts.scale import Linear
@@ -110,13 +110,13 @@ def _entries_finding(lag: Lag, words: Words) -> str:
     worst = max(lag.offices, key=lambda one: one.most)
     if not worst.most:
         return words.say("charts.lag_never")
-    office, behind = worst.office, spoken.entries(words, worst.most)
+    office, behind = worst.office, phrases.entries(words, worst.most)
     band = blamed(worst, lag.bands)
     if band is None:
         return words.say("charts.lag_at_most", office=office, behind=behind, at=words.time(worst.most_at_us))
-    fault = spoken.short(band.fault)
+    fault = phrases.short(band.fault)
     if worst.level_again_us is None:
-        left = spoken.entries(words, worst.at_end)
+        left = phrases.entries(words, worst.at_end)
         return words.say("charts.lag_not_caught_up", office=office, behind=behind, fault=fault, left=left)
     after = worst.level_again_us - (lag.ended_us if band.until_us is None else band.until_us)
     if after <= 0:
@@ -193,13 +193,12 @@ def _figure(
             for row, strip in enumerate(drawn)
         ),
     ]
-    note = spoken.sentences(
-        words,
+    note = words.sentences(
         words.say("charts.lag_one_scale", most=max(drawn, key=lambda strip: strip.peak[1]).says),
         words.say("charts.lag_worst_only", shown=len(drawn), of=len(strips)) if len(drawn) < len(strips) else "",
         words.say("charts.lag_down") if any(strip.lag.down for strip in drawn) else "",
-        spoken.faults(words, lag.bands),
-        spoken.thinning(words, thinned=any(strip.series.is_thinned for strip in drawn), slots=lag.slots),
+        phrases.faults(words, lag.bands),
+        phrases.thinning(words, thinned=any(strip.series.is_thinned for strip in drawn), slots=lag.slots),
     )
     svg = drawing(id_, title, finding, (WIDTH, panel.bottom + AXIS), *parts)
     return Figure(id_, title, finding, svg, table, note)

@@ -12,7 +12,7 @@ from markupsafe import Markup
 
 from ipchain.metrics.metric import P99_NEEDS
 from ipchain.names import MILLISECOND, SECOND, Micros
-from ipchain.report.charts import phrases as spoken
+from ipchain.report.charts import phrases
 from ipchain.report.charts.ecdf import Curve, curves
 from ipchain.report.charts.marks import SHAPES, class_of
 from ipchain.report.charts.plot import (
@@ -72,11 +72,10 @@ def latency_distribution(latency: Latency, words: Words) -> Figure:
     svg = drawing(
         "latency-distribution", title, finding, *curves(drawn, marks, words.say("charts.latency_axis"), words)
     )
-    note = spoken.sentences(
-        words,
+    note = words.sentences(
         words.say("charts.latency_from_due"),
         words.say("charts.latency_no_p99", needed=P99_NEEDS) if 0 < whole.samples < P99_NEEDS else "",
-        words.say("charts.latency_open_counted", requests=spoken.requests(words, whole.open)) if whole.open else "",
+        words.say("charts.latency_open_counted", requests=phrases.requests(words, whole.open)) if whole.open else "",
         words.say("charts.latency_curve", points=CURVE) if any(one.samples > CURVE for one in shown) else "",
         words.say("charts.note_warm_up", length=words.length(latency.warm_up_us)) if latency.warm_up_us else "",
     )
@@ -88,8 +87,7 @@ def latency_by_cut(latency: Latency, words: Words) -> Figure:
     shown = [spread for spread in latency.spreads if spread.samples]
     title = words.say("charts.latency_cut_title")
     finding = _cut_finding(latency, words)
-    note = spoken.sentences(
-        words,
+    note = words.sentences(
         words.say("charts.latency_cut_marks"),
         words.say("charts.note_first_rows", shown=ROWS, of=len(shown)) if len(shown) > ROWS else "",
     )
@@ -103,14 +101,14 @@ def latency_over_time(latency: Latency, words: Words) -> Figure:
     title = words.say("charts.latency_points_title")
     finding = words.say(
         "charts.latency_points_finding",
-        requests=spoken.requests(words, points.of),
+        requests=phrases.requests(words, points.of),
         refused=latency.refused,
         open=latency.open,
     )
     rule = ""
     if points.of > len(points.due_us):
         rule = words.say("charts.latency_points_thinned", shown=POINTS, of=points.of, slowest=SLOWEST)
-    note = spoken.sentences(words, rule, spoken.faults(words, latency.bands))
+    note = words.sentences(rule, phrases.faults(words, latency.bands))
     svg = drawing("latency-points", title, finding, *_scatter(latency, words))
     return Figure("latency-points", title, finding, svg, _fates_table(latency, words), note)
 
@@ -124,14 +122,13 @@ def _finding(latency: Latency, words: Words) -> str:
         return words.say("charts.latency_nothing")
     half, most = words.length(whole.p50_us), words.length(whole.p95_us)
     said = words.say(
-        "charts.latency_finding", requests=spoken.requests(words, whole.samples), half=half, nearly_all=most
+        "charts.latency_finding", requests=phrases.requests(words, whole.samples), half=half, nearly_all=most
     )
     cuts = {spread.group: spread for spread in latency.spreads}
     inside, outside = cuts.get("during-faults"), cuts.get("outside-faults")
     if inside is None or outside is None or inside.p95_us is None or outside.p95_us is None:
         return said
-    return spoken.sentences(
-        words,
+    return words.sentences(
         said,
         words.say(
             "charts.latency_faults_finding", inside=words.length(inside.p95_us), outside=words.length(outside.p95_us)
@@ -159,7 +156,7 @@ def _name(spread: Spread, words: Words) -> str:
     key = _GROUPS.get(spread.group)
     if key is not None:
         return words.say(key)
-    return spoken.verb(words, spread.name) if spread.group == "verb" else spread.name
+    return words.word("verb", spread.name) if spread.group == "verb" else spread.name
 
 
 def _table(spreads: Sequence[Spread], words: Words) -> Table:

@@ -10,7 +10,7 @@ from markupsafe import Markup
 
 from ipchain.consensus.model import RoundWord
 from ipchain.names import Micros
-from ipchain.report.charts import phrases as spoken
+from ipchain.report.charts import phrases
 from ipchain.report.charts.plot import (
     AXIS,
     LEFT,
@@ -47,11 +47,10 @@ def leaders_over_time(leaders: Leaders, words: Words) -> Figure:
     title = words.say("charts.leaders_title")
     finding = _finding(leaders, words)
     shown = len(leaders.reigns)
-    note = spoken.sentences(
-        words,
+    note = words.sentences(
         words.say(_SAID[leaders.round_word][0]),
         words.say("charts.note_first_rows", shown=shown, of=leaders.reigns_of) if shown < leaders.reigns_of else "",
-        spoken.faults(words, leaders.bands),
+        phrases.faults(words, leaders.bands),
     )
     svg = drawing("leaders-lanes", title, finding, *_lanes(leaders, words))
     return Figure("leaders-lanes", title, finding, svg, _table(leaders, words), note)
@@ -76,7 +75,7 @@ def _finding(leaders: Leaders, words: Words) -> str:
     else:
         said = words.say("charts.leaders_several", count=len(ruling), office=office, share=share)
     if leaders.longest_vacant is None:
-        return spoken.sentences(words, said, words.say("charts.leaders_always"))
+        return words.sentences(said, words.say("charts.leaders_always"))
     first, last = leaders.longest_vacant
     vacant = words.say(
         "charts.leaders_vacant",
@@ -84,7 +83,7 @@ def _finding(leaders: Leaders, words: Words) -> str:
         longest=words.length(last - first),
         at=words.time(first),
     )
-    return spoken.sentences(words, said, vacant)
+    return words.sentences(said, vacant)
 
 
 def _table(leaders: Leaders, words: Words) -> Table:

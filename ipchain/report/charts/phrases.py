@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from typing import Final
 
 from ipchain.report.charts.svg import fitted
-from ipchain.report.chinese.tables import word
 from ipchain.report.data.series import Band
 from ipchain.report.page.words import Words
 
@@ -31,22 +30,12 @@ def faults(words: Words, bands: Sequence[Band]) -> str:
     named = tuple(_fault(words, band) for band in bands[:_NAMED_FAULTS])
     said = words.say("charts.note_faults", faults=words.list(named))
     more = len(bands) - len(named)
-    return sentences(words, said, words.say("charts.note_more_faults", count=more) if more else "")
+    return words.sentences(said, words.say("charts.note_more_faults", count=more) if more else "")
 
 
 def thinning(words: Words, *, thinned: bool, slots: int) -> str:
     """The rule of thinning, where it was used."""
     return words.say("charts.note_thinned", slots=slots) if thinned else ""
-
-
-def sentences(words: Words, *said: str) -> str:
-    """Sentences one after the other, without the empty ones."""
-    return ("" if words.language == "zh" else " ").join(one for one in said if one)
-
-
-def verb(words: Words, said: str) -> str:
-    """A verb of a request: as the scenario writes it, in Chinese by its word."""
-    return word("verb", said) if words.language == "zh" else said
 
 
 def short(name: str) -> str:

@@ -13,7 +13,6 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.report.charts import phrases as spoken
 from ipchain.report.charts.plot import AXIS, LEFT, LINE, WIDTH, Figure, Panel, Table, axis_below, box_sample, legend
 from ipchain.report.charts.scale import Linear, counting_ticks, plain
 from ipchain.report.charts.svg import drawing, fitted, group, rect, text, width_of
@@ -72,7 +71,7 @@ def _finding(offices: Sequence[OfficePower], words: Words) -> str:
         return words.say("charts.power_as_votes")
     facts = {"office": most.office, "share": words.share(most.share), "power": words.share(most.banzhaf)}
     said = words.say("charts.power_more" if most.gap > 0 else "charts.power_less", **facts)
-    return spoken.sentences(words, said, nothing)
+    return words.sentences(said, nothing)
 
 
 def _bars(offices: Sequence[OfficePower], words: Words) -> tuple[tuple[int, float], Markup]:

@@ -15,7 +15,7 @@ from typing import Final
 from markupsafe import Markup
 
 from ipchain.names import Micros
-from ipchain.report.charts import phrases as spoken
+from ipchain.report.charts import phrases
 from ipchain.report.charts.marks import SHAPES, class_of
 from ipchain.report.charts.message_families import FAMILIES, GOES_ON, MARK_BY_ID, MARKS, STOPS, family_of
 from ipchain.report.charts.plot import (
@@ -102,12 +102,11 @@ def space_time(run: Messages, words: Words) -> Figure:
     """The first window of the diagram."""
     title = words.say("charts.space_time_title")
     finding = _finding(run, words)
-    note = spoken.sentences(
-        words,
+    note = words.sentences(
         words.say("charts.space_time_arrows") if run.recorded else "",
         _begins(run, words),
         _kept(run, words),
-        spoken.faults(words, run.bands),
+        phrases.faults(words, run.bands),
     )
     svg = drawing(ID, title, finding, *_window(run, words))
     return Figure(ID, title, finding, svg, _table(run, words), note)
@@ -155,7 +154,7 @@ def _finding(run: Messages, words: Words) -> str:
         lost=sum(fate != ARRIVED for fate in fates),
     )
     stopped = fates.count(LOST_AT_RECEIVER)
-    return spoken.sentences(words, said, words.say("charts.space_time_stopped", count=stopped) if stopped else "")
+    return words.sentences(said, words.say("charts.space_time_stopped", count=stopped) if stopped else "")
 
 
 def _begins(run: Messages, words: Words) -> str:
@@ -163,8 +162,8 @@ def _begins(run: Messages, words: Words) -> str:
         return words.say("charts.space_time_from_start")
     at = milliseconds(run.start_us)
     if run.start_check:
-        return words.say("charts.space_time_from_failure", check=spoken.short(run.start_check), at=at)
-    return words.say("charts.space_time_from_fault", fault=spoken.short(run.start_fault), at=at)
+        return words.say("charts.space_time_from_failure", check=phrases.short(run.start_check), at=at)
+    return words.say("charts.space_time_from_fault", fault=phrases.short(run.start_fault), at=at)
 
 
 def _kept(run: Messages, words: Words) -> str:
@@ -197,7 +196,7 @@ def tells(mark: str, says: Sequence[str], words: Words) -> str:
     known = MARK_BY_ID[mark]
     facts = dict(zip(known.facts, says, strict=True))
     if "verb" in facts:
-        facts["verb"] = spoken.verb(words, facts["verb"])
+        facts["verb"] = words.word("verb", facts["verb"])
     return words.say(known.tells, **facts)
 
 

@@ -12,7 +12,6 @@ from itertools import pairwise
 from markupsafe import Markup
 from msgspec import json
 
-from ipchain.report.charts import phrases as spoken
 from ipchain.report.charts.marks import SHAPES, class_of
 from ipchain.report.charts.message_families import FAMILIES, GOES_ON, MARK_BY_ID, MARKS, STOPS, family_of
 from ipchain.report.charts.plot import AXIS, LINE, TICK, WIDTH
@@ -85,7 +84,7 @@ def space_time_data(run: Messages, words: Words) -> Markup:
 def _facts(mark: str, says: tuple[str, ...], words: Words) -> list[str]:
     """The facts of an event as the page says them."""
     return [
-        visible_text(spoken.verb(words, fact) if name == "verb" else fact)
+        visible_text(words.word("verb", fact) if name == "verb" else fact)
         for name, fact in zip(MARK_BY_ID[mark].facts, says, strict=True)
     ]
 

@@ -9,7 +9,7 @@ from fractions import Fraction
 from markupsafe import Markup
 
 from ipchain.names import SECOND
-from ipchain.report.charts import phrases as spoken
+from ipchain.report.charts import phrases
 from ipchain.report.charts.plot import (
     AXIS,
     LEFT,
@@ -38,12 +38,11 @@ def throughput_over_time(flow: Throughput, words: Words) -> Figure:
     title = words.say("charts.throughput_title")
     finding = _finding(flow, words)
     lines = _lines(flow)
-    note = spoken.sentences(
-        words,
+    note = words.sentences(
         words.say("charts.throughput_slots", length=words.length(flow.slot_us)),
         words.say("charts.throughput_as_due") if flow.slots.submitted == flow.slots.due else "",
         words.say("charts.throughput_none_refused") if not flow.refused else "",
-        spoken.faults(words, flow.bands),
+        phrases.faults(words, flow.bands),
     )
     svg = drawing("throughput-rates", title, finding, *_panels(flow, lines, words))
     return Figure("throughput-rates", title, finding, svg, _table(flow, words), note)
@@ -69,21 +68,21 @@ def _finding(flow: Throughput, words: Words) -> str:
         return words.say("charts.throughput_nothing")
     rate = words.number(Fraction(flow.final * SECOND, max(1, flow.ended_us)))
     said = words.say(
-        "charts.throughput_finding", final=flow.final, requests=spoken.requests(words, flow.due), rate=rate
+        "charts.throughput_finding", final=flow.final, requests=phrases.requests(words, flow.due), rate=rate
     )
     if not flow.most_waiting:
         return said
     at = flow.most_waiting_at_us
     during = [band for band in flow.bands if band.since_us <= at and (band.until_us is None or at <= band.until_us)]
-    waiting, when = spoken.requests(words, flow.most_waiting), words.time(at)
+    waiting, when = phrases.requests(words, flow.most_waiting), words.time(at)
     if during:
-        fault = spoken.short(max(during, key=lambda band: band.since_us).fault)
+        fault = phrases.short(max(during, key=lambda band: band.since_us).fault)
         more = words.say("charts.throughput_backlog_fault", requests=waiting, at=when, fault=fault)
     else:
         more = words.say("charts.throughput_backlog", requests=waiting, at=when)
     left = flow.waiting_at_end
-    end = words.say("charts.throughput_left", requests=spoken.requests(words, left)) if left else ""
-    return spoken.sentences(words, said, more, end)
+    end = words.say("charts.throughput_left", requests=phrases.requests(words, left)) if left else ""
+    return words.sentences(said, more, end)
 
 
 def _table(flow: Throughput, words: Words) -> Table:

@@ -8,7 +8,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 
 import ipchain
-from ipchain.checkers.sentences import promise_of
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.comparison import Comparison
 from ipchain.experiment.comparison_run import data_of
@@ -40,6 +39,7 @@ from ipchain.scenario.comparison import Compared
 from ipchain.scenario.expectations import Expectation, Runs
 from ipchain.scenario.figures import share_text
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.requirements import promise_of
 from ipchain.scenario.writer import every_expectation, kept_source, resolved
 
 INTERVAL = "BCa bootstrap over runs, widened for few runs, {resamples:,} resamples"
@@ -161,7 +161,7 @@ def _check(check: Check, expectation: Expectation | None) -> CheckTold:
         built_in=check.built_in,
         runs=runs_text(check.runs),
         verdict=check.word,
-        required=promise_of(check.id) if written is None else written.required,
+        required=str(promise_of(check.id)) if written is None else written.required,
         why="" if written is None else written.why,
         workstream="" if written is None else written.workstream,
         line=0 if written is None else written.line,

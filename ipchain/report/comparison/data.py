@@ -8,22 +8,20 @@ Not here: the counts and figures themselves (`ipchain.report.comparison.summary`
 """
 
 from collections.abc import Collection, Iterator
-from typing import Annotated, Final, Literal, get_args
+from functools import partial
+from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
 from ipchain.experiment.comparison import Comparison
-from ipchain.experiment.told import unpacked
-from ipchain.report.chinese import models
-from ipchain.report.chinese.observed import observed
-from ipchain.report.chinese.required import promise, required
-from ipchain.report.chinese.tables import template
 from ipchain.report.comparison.build_summary import number
 from ipchain.report.comparison.summary import ComparisonSummary, Number
-from ipchain.report.data.said import Language, LocalizedText, localized, wrote
-from ipchain.report.data.story import chinese_names_of
+from ipchain.report.data.localized import LocalizedText, authors_text, localized, model_promise, with_names
 from ipchain.report.provenance import reproduce
+from ipchain.scenario.requirements import promise_of, requirement
 from ipchain.scenario.writer import every_expectation
+from ipchain.sentences.catalogue import Language, or_english
+from ipchain.sentences.sentence import Sentence, unpacked
 
 FORMAT: Final = "ipchain.comparison-page/1"
 
@@ -88,27 +86,25 @@ def gather_comparison(
     cells = tuple(comparison.cells.values())
     return ComparisonShown(
         schema=FORMAT,
-        language=language or _language(scenario.language),
+        language=language or or_english(scenario.language),
         writer=scenario.language,
         calendar=scenario.calendar.isoformat(),
         summary=summary,
         required={
-            one.id: wrote(one.required)
-            if one.say
-            else localized(one.required, required(one, chinese_names_of(cells[0])))
+            one.id: authors_text(one.required) if one.say else with_names(cells[0], partial(requirement, one))
             for one in every_expectation(cells)
         },
-        promised={check.id: localized(check.required, promise(check.id)) for check in summary.checks if check.built_in},
+        promised={check.id: localized(promise_of(check.id)) for check in summary.checks if check.built_in},
         definitions={
-            figure.metric: localized(figure.definition, template("metrics", figure.metric))
+            figure.metric: localized(Sentence(figure.definition, "metrics", figure.metric))
             for figure in summary.figures
         },
         withstands={
-            told.name: localized(told.promise, models.promise(told.model, len(comparison.cells[told.name].offices)))
+            told.name: model_promise(told.promise, told.model, len(comparison.cells[told.name].consensus.members))
             for told in summary.cells
         },
         cautions=tuple(
-            localized(english, models.caution(model))
+            localized(Sentence(english, "models", f"caution-{model}"))
             for model, english in dict.fromkeys((told.model, told.caution) for told in summary.cells)
         ),
         examples=_examples(comparison),
@@ -118,11 +114,6 @@ def gather_comparison(
     )
 
 
-def _language(written: str) -> Language:
-    """The language of the page for a scenario in this one; English where there is no such page."""
-    return next((language for language in get_args(Language) if language == written), "en")
-
-
 def _examples(comparison: Comparison) -> dict[str, dict[str, Example]]:
     found: dict[str, dict[str, Example]] = {}
     for check in comparison.checks:
@@ -130,7 +121,7 @@ def _examples(comparison: Comparison) -> dict[str, dict[str, Example]]:
             if part.example is None or part.example[1].told is None:
                 continue
             seed, finding = part.example
-            said = localized(finding.observed, observed(unpacked(finding.told or {})))
+            said = localized(unpacked(finding.told or {}))
             found.setdefault(check.id, {})[part.cell] = Example(seed, said)
     return found
 

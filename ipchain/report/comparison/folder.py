@@ -31,7 +31,6 @@ from ipchain.report.comparison.markdown import comparison_sheet
 from ipchain.report.comparison.page import comparison_page
 from ipchain.report.comparison.summary import ComparisonSummary, as_json
 from ipchain.report.comparison.tables import comparison_tables
-from ipchain.report.data.said import Language
 from ipchain.report.folder import VARIES, PlaceTaken, write_again, write_new
 from ipchain.report.provenance import Making, provenance
 from ipchain.report.rewrite import PAGE, SHOWN, shown_as_json
@@ -39,6 +38,7 @@ from ipchain.report.tables import as_csv
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.writer import kept_beside, kept_source, resolved
+from ipchain.sentences.catalogue import Language
 
 RECORDS: Final = "data/records.jsonl"
 _PIECE: Final = 1 << 20

@@ -16,13 +16,13 @@ from time import monotonic_ns
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.experiment.comparison import Comparison
 from ipchain.experiment.runner import run
-from ipchain.report.data.said import Language
 from ipchain.report.folder import ready
 from ipchain.report.provenance import Making
 from ipchain.report.run_files import file_run
 from ipchain.scenario.comparison import Choice
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import cell_of, text_of
+from ipchain.sentences.catalogue import Language
 
 
 @dataclass(frozen=True, slots=True)

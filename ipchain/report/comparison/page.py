@@ -17,13 +17,14 @@ from markupsafe import Markup
 from ipchain.report.comparison import page_figures as comparison_figures
 from ipchain.report.comparison.data import BrokenRun, ComparisonShown, Example
 from ipchain.report.comparison.page_figures import bound, count, seeds_named, warm_up
-from ipchain.report.data.said import Language, LocalizedText
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.page import glossary
 from ipchain.report.page.frame import Part, asset, environment, own_in, policy, said_in, style_with
 from ipchain.report.page.render import TRANSPORTS
 from ipchain.report.page.verdict import VERDICT_WORDS
-from ipchain.report.page.words import HTML_LANGUAGE, Words
+from ipchain.report.page.words import Words
 from ipchain.report.summary import CheckWord, VerdictWord
+from ipchain.sentences.catalogue import Language, language_tag
 
 STYLES: Final = ("page/assets/page.css", "charts/style.css", "page/assets/comparison.css")
 SCRIPTS: Final = ("page/assets/page.js", "page/assets/comparison.js")
@@ -116,7 +117,7 @@ def comparison_page(shown: ComparisonShown, language: Language) -> bytes:
         .get_template("page.html.j2")
         .render(
             **_spoken(shown, head, words),
-            language=HTML_LANGUAGE[language],
+            language=language_tag(language),
             verdict_word=words.say(VERDICT_WORDS[summary.verdict]),
             eyebrow=words.say("comparison.report"),
             made_by=words.say("comparison.made-by", version=origin.ipchain),
@@ -290,7 +291,7 @@ def _in_runs(runs: str, words: Words) -> str:
     """`all` needs no words; `at least 95 %` and `at least 1` have them in each language."""
     amount = runs.removeprefix("at least ")
     if amount.endswith("%"):
-        return words.say("comparison.in-runs-share", runs=amount if words.language == "en" else amount.replace(" ", ""))
+        return words.say("comparison.in-runs-share", runs=words.units(amount))
     return "" if runs == "all" else words.say("comparison.in-runs-count", runs=amount)
 
 

@@ -32,7 +32,7 @@ from ipchain.report.comparison.summary import (
     Number,
     Spread,
 )
-from ipchain.report.data.said import LocalizedText
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.page.words import Words
 
 # Counts, seeds and bounds of a comparison in the language of the page.
@@ -72,7 +72,7 @@ def count(check: CheckTold, part: CheckInCell, words: Words) -> str:
 def bound(at_most: float, words: Words) -> str:
     """`at most 9.5 % of all runs`."""
     share = per_cent(Fraction(at_most))
-    return words.say("comparison.at-most", share=share if words.language == "en" else share.replace(" ", ""))
+    return words.say("comparison.at-most", share=words.units(share))
 
 
 def seeds_named(seeds: Sequence[int], words: Words) -> str:

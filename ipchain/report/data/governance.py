@@ -16,8 +16,8 @@ from ipchain.governance.constitution import Constitution, DecisionKind, electora
 from ipchain.governance.electorate import Electorate, Rule
 from ipchain.governance.reasons import REASONS
 from ipchain.names import Micros
-from ipchain.report.chinese.tables import template
-from ipchain.report.data.said import LocalizedText, localized
+from ipchain.report.data.localized import LocalizedText, localized
+from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided, MotionOpened
 
 Share = tuple[int, int]
@@ -213,4 +213,4 @@ def _motion(opened: MotionOpened, ledger: _Ledger) -> MotionShown:
 
 def _said(code: str) -> LocalizedText | None:
     sentence = REASONS.get(code)
-    return None if sentence is None else localized(sentence, template("reasons", code))
+    return None if sentence is None else localized(Sentence(sentence, "reasons", code))

@@ -9,9 +9,9 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
-from ipchain.report.chinese import models
-from ipchain.report.data.said import LocalizedText, localized
+from ipchain.report.data.localized import LocalizedText, localized, model_promise
 from ipchain.report.summary import BEYOND, PlayedLive, Summary
+from ipchain.sentences.sentence import Sentence
 
 
 class OfficeNamed(Struct, frozen=True):
@@ -61,7 +61,7 @@ class Head(Struct, frozen=True, kw_only=True):
 def gather_head(result: Result, summary: Summary) -> Head:
     """Who and what, from the scenario; how it ended, from the run."""
     scenario = result.scenario
-    in_chinese_too = models.cautions(summary.model, holds=BEYOND not in summary.cautions)
+    cautions = (f"caution-{summary.model}", "caution-beyond" if BEYOND in summary.cautions else "caution-nobody-lied")
     return Head(
         scenario=scenario.name,
         title=scenario.title,
@@ -79,10 +79,10 @@ def gather_head(result: Result, summary: Summary) -> Head:
         ),
         parties=tuple(PartyNamed(one.id, one.name, one.home) for one in scenario.parties),
         model=summary.model,
-        promise=localized(summary.promise, models.promise(summary.model, len(scenario.consensus.members))),
+        promise=model_promise(summary.promise, summary.model, len(scenario.consensus.members)),
         cautions=tuple(
-            localized(caution, in_chinese)
-            for caution, in_chinese in zip(summary.cautions, in_chinese_too, strict=False)
+            localized(Sentence(caution, "models", key))
+            for caution, key in zip(summary.cautions, cautions, strict=False)
         ),
         ended=summary.ended,
         ended_at_us=summary.ended_at_us,

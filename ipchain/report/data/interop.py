@@ -6,7 +6,7 @@ that a page can show both. A whole of 0 means that there was nothing to measure.
 Not here: words (`ipchain.report.page.interop`), and legal effect.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from typing import Annotated
 
@@ -19,10 +19,10 @@ from ipchain.interop.round_trip import Trip
 from ipchain.interop.status import Kappa, conflicts
 from ipchain.metrics.deadlines import Sort, survival
 from ipchain.metrics.interoperability import Interoperability, interoperability
-from ipchain.report.chinese.tables import template
-from ipchain.report.data.said import LocalizedText, localized
+from ipchain.report.data.localized import LocalizedText, in_every_language, localized
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.standards import Standards, load_standards
+from ipchain.sentences.sentence import Sentence
 
 
 class Exact(Struct, frozen=True):
@@ -243,7 +243,7 @@ def _route(route: tuple[str, str], trip: Trip, standards: Standards) -> RouteSho
         equal=trip.equal,
         lost=trip.lost,
         unsaid=trip.unsaid,
-        gone=tuple(localized(meaning["en"], meaning["zh"]) for meaning in meanings),
+        gone=tuple(_field_meaning(meaning) for meaning in meanings),
     )
 
 
@@ -273,6 +273,10 @@ def _exact(share: Fraction | None) -> Exact | None:
     return None if share is None else Exact(share.numerator, share.denominator)
 
 
+def _field_meaning(meaning: Mapping[str, str]) -> LocalizedText:
+    return in_every_language(lambda language: meaning.get(language, ""))
+
+
 def _reason(code: str) -> LocalizedText | None:
     sentence = REASONS.get(code) or GOVERNANCE_REASONS.get(code)
-    return None if sentence is None else localized(sentence, template("reasons", code))
+    return None if sentence is None else localized(Sentence(sentence, "reasons", code))

@@ -18,7 +18,7 @@ from ipchain.metrics.legal_effect import LegalEffects, ShownEffect
 from ipchain.metrics.licence_conflicts import licence_conflicts
 from ipchain.metrics.priority import PriorityClaim, priority_claims, survivors
 from ipchain.names import OfficeId
-from ipchain.report.data.said import LocalizedText
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.story import Story, reason_said
 from ipchain.scenario.steps import License
 from ipchain.scenario.times import latest_start

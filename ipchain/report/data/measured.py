@@ -11,9 +11,9 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Result
 from ipchain.metrics.weak_points import fewest_by_protocol
 from ipchain.names import Micros
-from ipchain.report.chinese.tables import template
-from ipchain.report.data.said import LocalizedText, localized
+from ipchain.report.data.localized import LocalizedText, localized
 from ipchain.report.summary import Summary
+from ipchain.sentences.sentence import Sentence
 
 
 class Metric(Struct, frozen=True, kw_only=True):
@@ -68,7 +68,7 @@ def gather_measured(result: Result, summary: Summary, requests: int) -> How:
             Metric(
                 name=one.name,
                 unit=one.unit,
-                definition=localized(one.definition, template("metrics", one.name)),
+                definition=localized(Sentence(one.definition, "metrics", one.name)),
                 samples=one.samples,
                 stats=tuple(one.stats.items()),
             )

@@ -3,17 +3,16 @@
 Expectations stand in the order of the file, the guarantees nobody wrote down after them.
 """
 
+from functools import partial
 from typing import Annotated
 
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
-from ipchain.report.chinese.observed import observed
-from ipchain.report.chinese.required import promise, required
-from ipchain.report.data.said import LocalizedText, localized, wrote
-from ipchain.report.data.story import chinese_names_of
+from ipchain.report.data.localized import LocalizedText, authors_text, localized, with_names
 from ipchain.report.summary import CheckWord, Counts, Evidence, Judged, Summary, VerdictWord
 from ipchain.scenario.expectations import is_needed
+from ipchain.scenario.requirements import promise_of, requirement
 
 
 class Shown(Struct, frozen=True, kw_only=True):
@@ -58,20 +57,19 @@ class MustHold(Struct, frozen=True, kw_only=True):
 def gather_must_hold(result: Result, summary: Summary) -> MustHold:
     """The checks of a run with their sentences in every language."""
     expected = {one.id: one for one in result.scenario.expect}
-    names = chinese_names_of(result.scenario)
 
     def must(check: Judged) -> LocalizedText:
         if check.built_in:
-            return localized(check.required, promise(check.id))
+            return localized(promise_of(check.id))
         one = expected[check.id]
-        return wrote(check.required) if one.say else localized(check.required, required(one, names))
+        return authors_text(check.required) if one.say else with_names(result.scenario, partial(requirement, one))
 
     return MustHold(
         verdict=summary.verdict,
         strict=summary.strict,
         counts=summary.expectations,
         checks=tuple(
-            _shown(check, must(check), localized(check.observed, observed(verdict.observed)), strict=summary.strict)
+            _shown(check, must(check), localized(verdict.observed), strict=summary.strict)
             for check, verdict in zip(summary.checks, result.verdicts, strict=True)
         ),
     )

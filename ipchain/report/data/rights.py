@@ -18,7 +18,7 @@ from ipchain.experiment.runner import Result
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.report.data.entry import Details, details_of
-from ipchain.report.data.said import LocalizedText
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.story import Story, reason_said
 from ipchain.rights.law import TABLES, laws_of
 from ipchain.rights.legal_profile import Kind, LegalProfile, OppositionMode

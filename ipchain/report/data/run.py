@@ -22,13 +22,13 @@ from ipchain.report.data.messages import Messages, gather_messages
 from ipchain.report.data.must_hold import MustHold, gather_must_hold
 from ipchain.report.data.power import PowerShown, gather_power
 from ipchain.report.data.rights import Rights, gather_rights
-from ipchain.report.data.said import Language
 from ipchain.report.data.scorecard import Indicator, Seen, gather_scorecard
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.throughput import Throughput, gather_throughput
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Summary, made_from, summarise
 from ipchain.scenario.writer import resolved
+from ipchain.sentences.catalogue import Language, or_english
 
 # How to make the run again, how to compare it, and how to cite it.
 
@@ -96,7 +96,7 @@ def collect_run_data(result: Result, summary: Summary | None = None, language: L
     return RunData(
         schema=FORMAT,
         note=summary.note,
-        language=language or _language_of(result.scenario.language),
+        language=language or or_english(result.scenario.language),
         head=gather_head(result, summary),
         must_hold=gather_must_hold(result, summary),
         story=story,
@@ -114,7 +114,3 @@ def collect_run_data(result: Result, summary: Summary | None = None, language: L
         measured=gather_measured(result, summary, story.requests),
         reproduce=gather_reproduce(result, summary),
     )
-
-
-def _language_of(wish: str) -> Language:
-    return "zh" if wish == "zh" else "en"

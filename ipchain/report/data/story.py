@@ -3,23 +3,31 @@
 Not here: what the entries did to rights (`rights`).
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from typing import Annotated
 
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
 from ipchain.names import Micros
-from ipchain.report.chinese import captions, fault_captions
-from ipchain.report.chinese.tables import template, word
-from ipchain.report.data.said import LocalizedText, localized, wrote
+from ipchain.report.data.localized import (
+    LocalizedText,
+    authors_text,
+    in_every_language,
+    localized,
+    names_of,
+    with_names,
+)
 from ipchain.report.summary import Summary
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.captions import fault_caption, step_caption
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.lexicon import UNREAD
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.steps import Disclose, Step, Verify
+from ipchain.scenario.steps import Disclose, Verify
+from ipchain.sentences.catalogue import LANGUAGES, Language
+from ipchain.sentences.sentence import Sentence, sentence, translate
 from ipchain.trace import EntryExecuted, FaultHit, KeyChanged, Requested, StepDecided
 
 
@@ -84,41 +92,26 @@ class Story(Struct, frozen=True, kw_only=True):
 def gather_story(result: Result, summary: Summary) -> Story:
     """The steps with their results and the faults with their times."""
     background = tuple(_background(result))
-    steps = tuple(_steps(result))
+    names = {language: names_of(result.scenario, language) for language in LANGUAGES}
+    steps = tuple(_steps(result, names))
     return Story(
         steps=steps,
-        faults=tuple(_faults(result, summary)),
+        faults=tuple(_faults(result, summary, names)),
         keys=tuple(_keys(result)),
         background=background,
         requests=sum(one.requests for one in background) + sum(step.due_us is not None for step in steps),
     )
 
 
-def names_of(scenario: Scenario) -> Names:
-    """What sentences call the offices and parties of this scenario."""
-    return Names(
-        offices={office.code: office.name for office in scenario.offices},
-        parties={party.id: party.name for party in scenario.parties},
-    )
-
-
-def chinese_names_of(scenario: Scenario) -> Names:
-    """The same on a Chinese page."""
-    return Names(
-        offices={office.code: office.names.get("zh", office.name) for office in scenario.offices},
-        parties={party.id: party.name for party in scenario.parties},
-    )
-
-
 def reason_said(code: str) -> LocalizedText | None:
     """The sentence of a refusal's code; None for no code, and for one that is not in our table."""
     if code in UNREAD:
-        return localized(UNREAD[code], template("captions", f"unread-{code}"))
-    sentence = REASONS.get(code)
-    return None if sentence is None else localized(sentence, template("reasons", code))
+        return localized(Sentence(UNREAD[code], "unread", code))
+    english = REASONS.get(code)
+    return None if english is None else localized(Sentence(english, "reasons", code))
 
 
-def _steps(result: Result) -> Iterator[Taken]:
+def _steps(result: Result, names: Mapping[Language, Names]) -> Iterator[Taken]:
     due: dict[str, Micros] = {}
     decided: dict[str, tuple[Micros, StepDecided]] = {}
     for at, event in result.trace:
@@ -127,7 +120,6 @@ def _steps(result: Result) -> Iterator[Taken]:
                 due.setdefault(event.request, event.due)
         elif isinstance(event, StepDecided):
             decided.setdefault(event.step, (at, event))
-    names, chinese = names_of(result.scenario), chinese_names_of(result.scenario)
     right_of = _rights_of(result.scenario)
     for step in result.scenario.steps:
         end = decided.get(step.id)
@@ -135,7 +127,7 @@ def _steps(result: Result) -> Iterator[Taken]:
         yield Taken(
             id=step.id,
             verb=step.verb,
-            say=_step_said(step, names, chinese),
+            say=_caption(step.say, partial(step_caption, step.verb, step.act, readers=step.readers), names),
             why=step.why,
             office=getattr(step.act, "at_office", ""),
             right=right_of[step.id],
@@ -159,25 +151,24 @@ def _rights_of(scenario: Scenario) -> dict[str, str]:
     return found
 
 
-def _step_said(step: Step, names: Names, chinese: Names) -> LocalizedText:
-    """A caption that the loader made is ours; any other is its writer's."""
-    made = step_caption(step.verb, step.act, names, step.readers)
-    if step.say != made:
-        return wrote(step.say)
-    return localized(made, captions.step_caption(step.verb, step.act, chinese, step.readers))
+def _caption(text: str, write: Callable[[Names], str], names: Mapping[Language, Names]) -> LocalizedText:
+    """Translate a caption that the loader generated. Any other caption is the author's."""
+    generated = in_every_language(lambda language: write(names[language]))
+    return generated if text == generated.en else authors_text(text)
 
 
-def _faults(result: Result, summary: Summary) -> Iterator[Struck]:
-    names, chinese = names_of(result.scenario), chinese_names_of(result.scenario)
+def _key_caption(event: KeyChanged, names: Names) -> str:
+    caption = sentence("caption", "key-ended", office=names.office(event.owner), which=event.role, height=event.height)
+    return translate(caption, names.language)
+
+
+def _faults(result: Result, summary: Summary, names: Mapping[Language, Names]) -> Iterator[Struck]:
     times = {event.fault: event.times for _, event in result.trace if isinstance(event, FaultHit)}
     for fault, struck in zip(result.scenario.faults, summary.faults, strict=True):
-        made = fault_caption(fault, names)
         yield Struck(
             id=fault.id,
             kind=fault.kind,
-            say=localized(made, fault_captions.fault_caption(fault, chinese))
-            if fault.say == made
-            else wrote(fault.say),
+            say=_caption(fault.say, partial(fault_caption, fault), names),
             began_us=struck.began_us,
             ended_us=struck.ended_us,
             offices=struck.offices,
@@ -190,7 +181,6 @@ def _keys(result: Result) -> Iterator[KeyEnd]:
     changes = [(at, event) for at, event in result.trace if isinstance(event, KeyChanged)]
     if not changes:
         return
-    names, chinese = names_of(result.scenario), chinese_names_of(result.scenario)
     references = {event.entry: event.reference for _, event in result.trace if isinstance(event, EntryExecuted)}
     ended: set[str] = set()
     for at, event in changes:
@@ -202,12 +192,7 @@ def _keys(result: Result) -> Iterator[KeyEnd]:
             at_us=at,
             office=owner,
             height=height,
-            say=localized(
-                f"The {event.role} key of {names.office(owner)} counts up to block {height}, and no later",
-                captions.sentence(
-                    "key-ended", office=chinese.office(owner), which=word("key", event.role), height=str(height)
-                ),
-            ),
+            say=with_names(result.scenario, partial(_key_caption, event)),
             contested=tuple(references[entry] for entry in event.contested),
         )
 

@@ -16,7 +16,7 @@ from importlib.resources import files
 from jinja2 import Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup, escape
 
-from ipchain.report.data.said import LocalizedText
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.page.words import Words
 from ipchain.report.visible_text import visible_text
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from typing import Final
 
 from ipchain.report.data.governance import House, MotionShown, RuleShown
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import LocalizedText
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.words import Words
 

@@ -9,13 +9,13 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final
 
-from ipchain.report.chinese import figures
 from ipchain.report.data.legal import ActShown, ClaimShown, DealShown, EffectRow, GroundShown, LegalShown, LifeRow
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import LocalizedText
 from ipchain.report.page.names import DisplayNames, status
 from ipchain.report.page.words import Words, quoted
 from ipchain.rights.legal_profile import Term
+from ipchain.scenario.figures import term_text
 from ipchain.scenario.yaml.values import legal_term
 
 # The word keys of the section on the law: by answer, class, reason, leaf and value, the key of its word.
@@ -262,8 +262,8 @@ def value_said(value: str, words: Words) -> str:
     if key is not None:
         return words.say(key)
     term = legal_term(value)
-    if isinstance(term, Term) and words.language == "zh":
-        return figures.term(term)
+    if isinstance(term, Term):
+        return words.units(term_text(term))
     return value
 
 

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final
 
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.measured import Metric
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import LocalizedText
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.words import Words
 

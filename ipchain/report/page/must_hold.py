@@ -4,9 +4,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.must_hold import Shown
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import LocalizedText
 from ipchain.report.page.verdict import anchor
 from ipchain.report.page.words import Words
 from ipchain.report.summary import CheckWord

@@ -9,7 +9,6 @@ from ipchain.governance.constitution import KINDS
 from ipchain.report.charts.plot import Figure, Table
 from ipchain.report.charts.power import OfficePower, power_bars
 from ipchain.report.charts.share_bar import Part, share_bar
-from ipchain.report.chinese.tables import word
 from ipchain.report.data.power import Body, Enough, PowerShown, Ratio, Shared, Turn, WeakSpots
 from ipchain.report.data.run import RunData
 from ipchain.report.page.names import DisplayNames
@@ -85,7 +84,11 @@ def finding(power: PowerShown, names: DisplayNames, words: Words) -> str:
 
 def _body(place: int, body: Body, names: DisplayNames, words: Words) -> BodyTold:
     every = len(body.decisions) == len(KINDS)
-    title = words.say("power.all-decisions") if every else words.list(_decision(kind, words) for kind in body.decisions)
+    title = (
+        words.say("power.all-decisions")
+        if every
+        else words.list(words.word("decision", kind) for kind in body.decisions)
+    )
     if not body.turns:
         return BodyTold(title, (words.say("power.too-large"),))
     findings = [_turn_finding(turn, names, words) for turn in body.turns[:1]]
@@ -143,10 +146,6 @@ def _turn_finding(turn: Turn, names: DisplayNames, words: Words) -> str:
         return words.say("power.body-nobody", **facts)
     who = names.offices(turn.alone)
     return words.say("power.body-alone", offices=who, decide=turn.fewest_to_decide, members=len(turn.members))
-
-
-def _decision(kind: str, words: Words) -> str:
-    return word("decision", kind) if words.language == "zh" else kind
 
 
 def _ratio(share: Ratio, words: Words) -> str:

@@ -13,14 +13,14 @@ from jinja2 import Environment
 from markupsafe import Markup
 
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import Language
 from ipchain.report.page import glossary
 from ipchain.report.page.frame import Part, asset, environment, own_in, policy, said_in, style_with
 from ipchain.report.page.governance import NAMES as MODELS
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.sections import SECTIONS, Reader
 from ipchain.report.page.verdict import VERDICT_WORDS
-from ipchain.report.page.words import HTML_LANGUAGE, Words
+from ipchain.report.page.words import Words
+from ipchain.sentences.catalogue import Language, language_tag
 
 STYLES: Final = ("page/assets/page.css", "charts/style.css")
 SCRIPTS: Final = ("page/assets/page.js", "page/assets/space_time.js")
@@ -45,7 +45,7 @@ def page(dossier: RunData, language: Language, reader: Reader = "member") -> byt
     live = {"banner": words.say("page.live"), "eyebrow": words.say("page.report-live")} if head.live else {}
     whole = templates.get_template("page.html.j2").render(
         **_spoken(dossier, words),
-        language=HTML_LANGUAGE[language],
+        language=language_tag(language),
         verdict_word=words.say(VERDICT_WORDS[dossier.must_hold.verdict]),
         facts=tuple(_facts(dossier, words)),
         parts=parts,

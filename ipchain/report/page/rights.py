@@ -11,9 +11,9 @@ from typing import Final
 
 from ipchain.names import Micros
 from ipchain.report.data.entry import NO_TERM, Details
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.rights import Entered, Life, Waiting
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import LocalizedText
 from ipchain.report.page.names import KINDS, DisplayNames, phase, status
 from ipchain.report.page.story import OUTCOMES
 from ipchain.report.page.time_bar import Bar, fitting

@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final
 
-from ipchain.report.chinese.tables import word as chinese_word
 from ipchain.report.data.run import RunData
 from ipchain.report.data.scorecard import Indicator, Stream, Value, Word
 from ipchain.report.page.words import Words
@@ -105,7 +104,7 @@ def shows(dossier: RunData, words: Words) -> ScorecardTold | None:
 
 def _line(one: Indicator, words: Words) -> Line:
     name, target = INDICATORS[one.id]
-    verb = chinese_word("verb", one.of) if words.language == "zh" else one.of
+    verb = words.word("verb", one.of)
     said = words.say(name, verb=verb) if one.of else words.say(name)
     value = words.say("scorecard.no-value") if one.value is None else _value(one.value, words)
     return Line(said, value, words.say(target), one.word, words.say(WORDS[one.word]), one.evidence)

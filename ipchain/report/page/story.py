@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from ipchain.names import Micros
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import LocalizedText
 from ipchain.report.data.story import KeyEnd, Struck, Taken
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.time_bar import Bar, fitting, stacked, width_of

@@ -11,9 +11,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.must_hold import MustHold, Shown
 from ipchain.report.data.run import RunData
-from ipchain.report.data.said import LocalizedText
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.power import finding
 from ipchain.report.page.words import Words

@@ -1,38 +1,21 @@
 """The glossary is a table that a program reads: `ipchain explain WORD`."""
 
 import re
-from collections import Counter
-from pathlib import Path
+from dataclasses import asdict
 
 import pytest
 
 from ipchain.errors import UsageError
 from ipchain.scenario.explain import explain
-from ipchain.scenario.glossary import Row, glossary
-
-GLOSSARY = Path(__file__).parents[2] / "docs" / "glossary.md"
-ROW = re.compile(
-    r'\| <a id="(?P<anchor>[a-z0-9-]+)"></a>(?P<term>[^|*]+)(?P<star>\*?) \| (?P<area>\w+) \| (?P<meaning>[^|]+) \|'
-)
+from ipchain.sentences.glossary import glossary
 
 
 def rows():
-    lines = GLOSSARY.read_text(encoding="utf-8").partition("| --- | --- | --- |\n")[2].splitlines()
-    found = [ROW.fullmatch(line) for line in lines]
-    assert all(found), [line for line, row in zip(lines, found, strict=True) if not row]
-    return [row.groupdict() for row in found]
+    return [asdict(row) for row in glossary()]
 
 
-def test_every_row_has_the_one_shape_and_its_own_anchor():
-    anchors = [row["anchor"] for row in rows()]
-    assert len(anchors) > 100
-    assert len(set(anchors)) == len(anchors)
-
-
-def test_a_word_is_starred_exactly_if_it_has_several_meanings():
-    counts = Counter(row["term"] for row in rows())
-    for row in rows():
-        assert bool(row["star"]) == (counts[row["term"]] > 1), row["term"]
+def test_no_term_has_two_rows_in_one_area():
+    assert len({(row.term, row.area) for row in glossary()}) == len(glossary()) > 100
 
 
 def test_the_false_friends_are_there_with_a_meaning_for_each_side():
@@ -54,7 +37,6 @@ def test_rows_stand_in_the_order_of_the_alphabet():
 
 
 def test_explain_knows_every_row():
-    assert glossary() == tuple(Row(row["term"], row["area"], row["meaning"]) for row in rows())
     for row in rows():
         assert f"{row['term']}  (glossary: {row['area']})\n  " in explain(row["term"])
 

@@ -1,0 +1,135 @@
+"""A sentence is a key with facts. It reads as English text, and can be written again in any language.
+
+The head of `en.toml` lists the formats that a template can ask for.
+"""
+
+import re
+from collections.abc import Mapping
+from fractions import Fraction
+from typing import Any, Final, Self
+
+from ipchain.errors import InvariantViolation
+from ipchain.sentences.amounts import Amount, readable, translate_units
+from ipchain.sentences.catalogue import ENGLISH, Language, find, template, word
+
+PLACEHOLDER: Final = re.compile(r"\{([a-z_]+)(?::([^{}]*))?\}")
+"""`{fact}` or `{fact:format}`."""
+
+OBSERVED: Final = "observed"
+"""The section for the findings of checks. Finished runs store its keys and fact names: do not rename them."""
+
+_LIST_FORMATS: Final = {"s": "semicolon", "comma": "comma", "and": "comma", "also": "clause-comma"}
+
+
+class Sentence(str):
+    """English text that keeps its section, key and facts.
+
+    Facts are integers, words, amounts, other sentences, and tuples of these.
+    """
+
+    __slots__ = ("facts", "key", "section")
+    section: str
+    key: str
+    facts: Mapping[str, object]
+
+    def __new__(cls, english: str, section: str, key: str, facts: Mapping[str, object] | None = None) -> Self:
+        """Call this directly only for English that a table in the code defines, such as a reason for refusal."""
+        made = super().__new__(cls, english)
+        made.section, made.key, made.facts = section, key, facts or {}
+        return made
+
+    def __reduce__(self) -> tuple[type["Sentence"], tuple[object, ...]]:
+        return Sentence, (str(self), self.section, self.key, self.facts)
+
+
+def sentence(section: str, key: str, /, **facts: object) -> Sentence:
+    """Build the sentence for a key. A missing key or fact is a bug in ipchain."""
+    return Sentence(_fill(template(ENGLISH, section, key), facts, ENGLISH), section, key, facts)
+
+
+def translate(value: object, language: Language) -> str:
+    """A sentence or an amount as plain text in this language. Other values are printed unchanged."""
+    if isinstance(value, Amount):
+        return value.in_language(language)
+    if isinstance(value, Sentence) and language != ENGLISH:
+        found = find(language, value.section, value.key)
+        if found is not None:
+            return _fill(found, value.facts, language)
+    return str(value)
+
+
+def format_fact(value: object, spec: str, language: Language) -> str:
+    """Write one fact in the format that its placeholder asks for."""
+    match spec, value:
+        case "", _:
+            return translate(value, language)
+        case "capital", _:
+            text = translate(value, language)
+            return text[:1].upper() + text[1:]
+        case "t", int():
+            return translate_units(readable(value), language)
+        case "u", str():
+            return translate_units(value, language)
+        case "c", int():
+            return translate(sentence("language", "checks", count=value), language)
+        case "l", tuple():
+            return _list(value, "comma", language) or template(language, "language", "empty-list")
+        case "o", tuple():
+            return format_fact(tuple(f"{party} {part}/{whole}" for party, part, whole in value), "l", language)
+        case _, tuple() if spec in _LIST_FORMATS:
+            return _list(value, spec, language)
+        case _, int() if "|" in spec:
+            singular, plural = spec.split("|")
+            return singular if value == 1 else plural
+        case _, str() | int():
+            return word(language, spec, str(value))
+    raise InvariantViolation("sentences.format-fits", format=spec, fact=value)
+
+
+def _fill(text: str, facts: Mapping[str, object], language: Language) -> str:
+    return PLACEHOLDER.sub(lambda place: format_fact(facts[place[1]], place[2] or "", language), text)
+
+
+def _list(values: tuple[object, ...], spec: str, language: Language) -> str:
+    items = [translate(value, language) for value in values]
+    if spec in {"and", "also"}:
+        items[-2:] = [template(language, "language", spec).join(items[-2:])]
+    return template(language, "language", _LIST_FORMATS[spec]).join(items)
+
+
+def packed(finding: str) -> dict[str, Any] | None:
+    """A check's finding as JSON values, for storage. None for text without a key."""
+    if not isinstance(finding, Sentence):
+        return None
+    return {"say": finding.key, "facts": {name: _packed(value) for name, value in finding.facts.items()}}
+
+
+def unpacked(stored: dict[str, Any]) -> Sentence:
+    """The inverse of `packed`."""
+    return sentence(OBSERVED, stored["say"], **{name: _unpacked(value) for name, value in stored["facts"].items()})
+
+
+def _packed(value: object) -> Any:
+    match value:
+        case Sentence():
+            return packed(value)
+        case Amount():
+            return {"amount": str(value.value), "unit": value.unit}
+        case tuple():
+            return [_packed(one) for one in value]
+        case None | bool() | int() | str():
+            return value
+        case _:
+            raise InvariantViolation("sentences.fact-is-plain", fact=value)
+
+
+def _unpacked(value: Any) -> object:
+    match value:
+        case {"say": _, "facts": _}:
+            return unpacked(value)
+        case {"amount": text, "unit": unit}:
+            return Amount(Fraction(text), unit)
+        case list():
+            return tuple(_unpacked(one) for one in value)
+        case _:
+            return value

@@ -1,0 +1,200 @@
+"""The Chinese file is complete, every language fits the English one, and a new language needs only its file."""
+
+import re
+import shutil
+import subprocess
+import sys
+import tomllib
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+import ipchain
+from ipchain.adversary.catalogue import DECEITS
+from ipchain.checkers.verdict import say
+from ipchain.consensus.catalogue import MODELS
+from ipchain.errors import InvariantViolation
+from ipchain.experiment.runner import run
+from ipchain.governance.constitution import KINDS
+from ipchain.governance.reasons import REASONS as MOTION_REASONS
+from ipchain.governance.tally import CHOICES
+from ipchain.metrics.table import DEFINITIONS
+from ipchain.report.data.localized import model_promise, names_of
+from ipchain.rights.actions import VERBS
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.lifecycle import State
+from ipchain.rights.reasons import REASONS
+from ipchain.scenario.captions import fault_caption, step_caption
+from ipchain.scenario.display_names import Names
+from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, BUILT_IN, GUARANTEES, NEVER, Always
+from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.loader import load
+from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.requirements import requirement
+from ipchain.scenario.steps import OUTCOMES
+from ipchain.sentences.catalogue import LANGUAGES, catalogue, section, word
+from ipchain.sentences.sentence import PLACEHOLDER, translate
+
+PACKAGE = Path(ipchain.__file__).parent
+LATIN_SENTENCE = re.compile(r"[a-z]+ (?:[a-z]+ )+[a-z]+")
+"""Three English words in a row."""
+
+
+def facts(template):
+    """The facts that a template prints. A choice of singular or plural prints none."""
+    return {name for name, spec in PLACEHOLDER.findall(template) if "|" not in spec}
+
+
+def chinese(name):
+    return set(section("zh", name))
+
+
+def test_every_english_sentence_has_its_chinese():
+    assert {key for key in catalogue("en") if not key.startswith("word-")} - set(catalogue("zh")) == set()
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_a_translation_has_known_keys_with_the_same_facts_and_known_formats(language):
+    english = catalogue("en")
+    for key, template in catalogue(language).items():
+        name = key.partition(".")[0]
+        if section("en", name) and not name.startswith("word-"):
+            assert facts(template) == facts(english[key]), key
+        for _, spec in PLACEHOLDER.findall(template):
+            is_word_list = section("en", f"word-{spec}") or chinese(f"word-{spec}")
+            assert spec in {"", "and", "also", "capital", *"tucols"} or "|" in spec or is_word_list, key
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_reading_by_section_finds_every_section_of_the_file(language):
+    whole = tomllib.loads((PACKAGE / "sentences" / f"{language}.toml").read_text(encoding="utf-8"))
+    assert {key.partition(".")[0] for key in catalogue(language)} == set(whole)
+
+
+def test_a_key_that_english_lacks_is_a_bug():
+    with pytest.raises(InvariantViolation, match=r"sentences\.key-known"):
+        say("no-such-key")
+
+
+def test_every_closed_list_has_its_chinese():
+    assert chinese("reasons") == {*REASONS, *MOTION_REASONS}
+    assert chinese("metrics") == set(DEFINITIONS)
+    assert chinese("word-verb") >= {*VERBS, *OUTCOMES}
+    assert chinese("word-outcome") >= {word for ends in OUTCOMES.values() for word in ends}
+    assert chinese("word-state") == {state.value for state in State if state is not State.NONE}
+    assert chinese("word-kind") == {kind.value for kind in Kind}
+    assert chinese("word-decision") == set(KINDS)
+    assert chinese("word-choice") == set(CHOICES)
+    assert chinese("guarantees") == {*GUARANTEES, *BUILT_IN}
+    assert chinese("breaches") == set(NEVER)
+    assert chinese("behaviours") == set(DECEITS)
+    for metric in METRICS:
+        if not METRICS[metric].later:
+            assert f"metric-{metric}" in chinese("required")
+    for model in MODELS:
+        assert model_promise("English", model, 7).is_in("zh")
+        assert f"caution-{model}" in chinese("models")
+
+
+def test_a_word_without_a_translation_stays_as_it_is():
+    assert [word("zh", "state", code) for code in ("", "unheard-of", "registered")] == ["", "unheard-of", "已注册"]
+
+
+def test_every_language_names_the_bound_that_the_author_gave_for_agreement():
+    one = replace(load("healthy").expect[0], kind="always", check=Always(AGREE_AFTER_FAULTS), within_us=17_000_000)
+    for language in LANGUAGES:
+        assert re.findall(r"\d+", requirement(one, Names(language=language))) == ["17"]
+
+
+def test_both_languages_show_the_same_digits():
+    for us in (0, 7, 1_500, 250_000, 999_999, 1_000_000, 1_506_000, 59_999_999, 60_000_000, 82_540_000, 3_660_000_000):
+        digits = re.findall(r"[\d.]+", say("allowed", within=us))
+        assert re.findall(r"[\d.]+", translate(say("allowed", within=us), "zh")) == digits
+
+
+@pytest.mark.parametrize("name", [name for name, _ in shipped_scenarios()])
+def test_every_shipped_scenario_is_told_in_chinese(name):
+    scenario = load(name)
+    names = names_of(scenario, "zh")
+    told = [requirement(one, names) for one in scenario.expect]
+    told += [step_caption(step.verb, step.act, names) for step in scenario.steps]
+    told += [fault_caption(fault, names) for fault in scenario.faults]
+    for sentence in told:
+        # What stands in quotes are names and words of the scenario's writer.
+        assert not LATIN_SENTENCE.search(re.sub("“[^”]*”", "", sentence)), sentence
+    for step in scenario.steps:
+        assert step_caption(step.verb, step.act, names_of(scenario)) != step_caption(step.verb, step.act, names)
+
+
+def test_what_a_run_saw_is_told_in_chinese():
+    for verdict in run("leader-crash").verdicts:
+        assert not LATIN_SENTENCE.search(translate(verdict.observed, "zh")), verdict.observed
+
+
+FRENCH = """
+[language]
+name = "Français"
+checks = "{count} {count:contrôle|contrôles}"
+[units]
+s = "{count} sec."
+[caption]
+files = "{party} dépose la {kind:kind} {called}"
+[word-kind]
+trade-mark = "marque"
+[required]
+ends-final = "« {step} » devient définitif"
+[observed]
+held = "à tout moment ({checks:c})"
+[page]
+skip = "Aller au verdict"
+[terms]
+ledger = { meaning = "Le registre commun." }
+"""
+
+STORY = """
+ipchain: 1
+name: petit
+title: Petit
+offices: [EM, FR, CH]
+parties: {aurora: {name: Aurora, home: FR}}
+duration: 20 s
+steps:
+  - {id: depot, at: 2 s, register: {right: mark, kind: trade-mark, owner: aurora, at_office: FR, classes: [9]}}
+expect:
+  - {id: done, outcome: {step: depot, is: final}, within: 9 s}
+"""
+
+
+def test_a_third_language_is_one_file_and_its_gaps_are_english(tmp_path):
+    shutil.copytree(PACKAGE, tmp_path / "ipchain")
+    for name in ("nodes", "scenarios"):
+        (tmp_path / name).symlink_to(PACKAGE.parent / name)
+    (tmp_path / "petit.ipchain.yaml").write_text(STORY, encoding="utf-8")
+
+    def command(*arguments):
+        done = subprocess.run(
+            [sys.executable, "-m", "ipchain", *arguments], cwd=tmp_path, capture_output=True, text=True, check=False
+        )
+        assert done.returncode == 0, done.stdout + done.stderr
+
+    command("run", "petit.ipchain.yaml", "--seed", "1")
+    (tmp_path / "ipchain/sentences/fr.toml").write_text(FRENCH, encoding="utf-8-sig", newline="\r\n")
+    command("run", "petit.ipchain.yaml", "--seed", "2", "--lang", "fr")
+    page = (tmp_path / "runs/petit-2/report.html").read_text(encoding="utf-8")
+    expected = (
+        '<html lang="fr"',
+        "Aller au verdict",
+        "dépose la marque",
+        "devient définitif",
+        "9 sec.",
+        "contrôles)",
+        "Le registre commun.",
+        section("en", "page")["simulated"],
+    )
+    assert [text for text in expected if text not in page] == []
+
+    command("report", "runs/petit-1", "--lang", "fr")
+    stored_earlier = (tmp_path / "runs/petit-1/report.fr.html").read_text(encoding="utf-8")
+    assert "Aller au verdict" in stored_earlier
+    assert 'lang="en">Aurora files' in stored_earlier
