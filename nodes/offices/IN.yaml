@@ -8,7 +8,7 @@ names:
   es: Oficina del Contralor General de Patentes, Diseños y Marcas
   ru: Управление Генерального контролера по патентам, образцам и товарным знакам
   ar: مكتب المراقب العام للبراءات والتصاميم والعلامات التجارية
-  zh: 印度专利、外观设计和商标管理总局
+  zh: 印度专利外观设计商标管理总局
 machine_made: [fr, es, ru, ar, zh]
 known_as: [CGPDTM, India]
 city: Mumbai

@@ -101,5 +101,5 @@ fields:
     st66: {value: TerritoryLimitationText, source: TM-XML data model 1.3, as_of: 2009-10-23, confidence: secondary, note: 'TM-XML, the model ST.66 is aligned with'}
   licence_sublicence:
     en: power to grant sub-licences
-    zh: 再许可权
+    zh: 分许可权
     st66: {value: SubLicenceIndicator, source: TM-XML data model 1.3, as_of: 2009-10-23, confidence: secondary, note: 'TM-XML; says that it is a sub-licence, ours that it allows one'}

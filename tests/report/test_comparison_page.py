@@ -14,7 +14,7 @@ from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.data import ComparisonShown, gather_comparison
 from ipchain.report.comparison.page import comparison_page
 from ipchain.report.rewrite import SHOWN, read_shown, shown_as_json, write_comparison_page_again
-from ipchain.sentences.sentence import packed, unpacked
+from ipchain.sentences.sentence import packed, translate, unpacked
 
 ATTACKS = (
     "<script>alert(1)</script>",
@@ -159,7 +159,7 @@ def test_what_was_seen_in_a_run_is_kept_so_that_any_language_can_tell_it():
         for verdict in run(scenario, seed=1).verdicts:
             told = msgspec.json.decode(msgspec.json.encode(packed(verdict.observed)))
             assert unpacked(told) == verdict.observed
-            assert observed(unpacked(told)) == observed(verdict.observed)
+            assert translate(unpacked(told), "zh") == translate(verdict.observed, "zh")
 
 
 # ---- attacks ------------------------------------------------------------------------------------

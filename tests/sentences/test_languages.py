@@ -154,13 +154,12 @@ ledger = { meaning = "Le registre commun." }
 
 STORY = """
 ipchain: 1
-name: petit
 title: Petit
 offices: [EM, FR, CH]
 parties: {aurora: {name: Aurora, home: FR}}
 duration: 20 s
 steps:
-  - {id: depot, at: 2 s, register: {right: mark, kind: trade-mark, owner: aurora, at_office: FR, classes: [9]}}
+  - {id: depot, at: 2 s, register: {right: mark, kind: trade-mark, owner: aurora, at_office: FR}}
 expect:
   - {id: done, outcome: {step: depot, is: final}, within: 9 s}
 """
