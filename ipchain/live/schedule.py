@@ -20,31 +20,31 @@ from ipchain.node.clock import RunClock
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import Action
 
-Parcel = tuple[OfficeId, OfficeId, Message]
+InFlight = tuple[OfficeId, OfficeId, Message]
 """A message under way: from whom, to whom, what."""
 
-Deliver = Callable[[Micros, Parcel], None]
+Deliver = Callable[[Micros, InFlight], None]
 """Told that a message has arrived."""
 
-_PATIENCE_S: Final = 3600.0
+_LONGEST_SLEEP_S: Final = 3600.0
 """Longer than that no loop needs to sleep in one go."""
 
 
 class RunSchedule:
-    """One run's list. `deliver` takes the messages that arrive; `timeliness` is told how late everything is.
+    """One run's list. `deliver` takes the messages that arrive; `lateness` is told how late everything is.
 
     It can be written on before the run begins; nothing of it happens before `begin`.
     """
 
-    __slots__ = ("_clock", "_deliver", "_rings_at", "_timeliness", "_timer", "_waiting", "serial")
+    __slots__ = ("_clock", "_deliver", "_fires_at", "_lateness", "_timer", "_waiting", "serial")
 
-    def __init__(self, deliver: Deliver, timeliness: LatenessMeter) -> None:
+    def __init__(self, deliver: Deliver, lateness: LatenessMeter) -> None:
         self._clock: RunClock | None = None
         self._deliver = deliver
-        self._timeliness = timeliness
-        self._waiting: list[tuple[Micros, int, Action | Parcel]] = []
+        self._lateness = lateness
+        self._waiting: list[tuple[Micros, int, Action | InFlight]] = []
         self._timer: asyncio.TimerHandle | None = None
-        self._rings_at: Micros = 0
+        self._fires_at: Micros = 0
         self.serial = 0
 
     def begin(self, clock: RunClock) -> None:
@@ -52,7 +52,7 @@ class RunSchedule:
         self._clock = clock
         self._wait(clock)
 
-    def put(self, moment: Micros, what: Action | Parcel) -> None:
+    def put(self, moment: Micros, what: Action | InFlight) -> None:
         """Do or deliver this then. What is past already comes after everything that was due before now."""
         self.serial += 1
         clock = self._clock
@@ -61,10 +61,10 @@ class RunSchedule:
             return
         moment = max(moment, clock.now())
         heappush(self._waiting, (moment, self.serial, what))
-        if self._timer is None or moment < self._rings_at:
+        if self._timer is None or moment < self._fires_at:
             self._wait(clock)
 
-    def take_out(self, is_lost: Callable[[Parcel], bool]) -> list[Parcel]:
+    def remove(self, is_lost: Callable[[InFlight], bool]) -> list[InFlight]:
         """Messages under way that will never arrive, in the order in which they would have."""
         lost = sorted(entry for entry in self._waiting if isinstance(entry[2], tuple) and is_lost(entry[2]))
         if lost:
@@ -85,17 +85,17 @@ class RunSchedule:
             self._timer.cancel()
             self._timer = None
         if self._waiting:
-            self._rings_at = self._waiting[0][0]
-            wait_s = clock.real_s(self._rings_at - clock.now())
-            self._timer = asyncio.get_running_loop().call_later(min(wait_s, _PATIENCE_S), self._ring, clock)
+            self._fires_at = self._waiting[0][0]
+            wait_s = clock.real_s(self._fires_at - clock.now())
+            self._timer = asyncio.get_running_loop().call_later(min(wait_s, _LONGEST_SLEEP_S), self._fire, clock)
 
-    def _ring(self, clock: RunClock) -> None:
+    def _fire(self, clock: RunClock) -> None:
         """Everything of the first moment that is due; then the loop, and with it the offices, before the next one."""
         self._timer = None
         now = clock.now()
         if self._waiting and self._waiting[0][0] <= now:
             moment = self._waiting[0][0]
-            self._timeliness.note(moment, now)
+            self._lateness.note(moment, now)
             while self._waiting and self._waiting[0][0] == moment:
                 what = heappop(self._waiting)[2]
                 if isinstance(what, tuple):
@@ -105,10 +105,12 @@ class RunSchedule:
         self._wait(clock)
 
 
-def end_in_time(scenario: Scenario, agenda: RunSchedule, timeliness: LatenessMeter, end: Callable[[str], None]) -> None:
+def schedule_end(
+    scenario: Scenario, schedule: RunSchedule, lateness: LatenessMeter, end: Callable[[str], None]
+) -> None:
     """Plan the end. A run goes on for as long as it was late: so what began late has all of its time, too."""
 
-    def play_out(_now: Micros) -> None:
-        agenda.put(scenario.duration_us + timeliness.worst_us, lambda _now: end("completed"))
+    def extend(_now: Micros) -> None:
+        schedule.put(scenario.duration_us + lateness.worst_us, lambda _now: end("completed"))
 
-    agenda.put(scenario.duration_us, play_out)
+    schedule.put(scenario.duration_us, extend)

@@ -48,7 +48,7 @@ class ClientRetries:
         """A fault begins or ends."""
         if isinstance(event, FaultBegan) and event.fault in self._faults:
             self._times[event.fault] = 0
-            self._press(now, event.fault, event.targets)
+            self._retry(now, event.fault, event.targets)
         elif isinstance(event, FaultEnded) and event.fault in self._times:
             self._world.record(now, FaultHit(event.fault, self._times.pop(event.fault)))
 
@@ -57,7 +57,7 @@ class ClientRetries:
         for name, times in self._times.items():
             self._world.record(now, FaultHit(name, times))
 
-    def _press(self, now: Micros, name: str, targets: tuple[OfficeId, ...]) -> None:
+    def _retry(self, now: Micros, name: str, targets: tuple[OfficeId, ...]) -> None:
         if name not in self._times:
             return
         what = self._faults[name]
@@ -68,9 +68,9 @@ class ClientRetries:
                 for place in self._filed if moves else (office,):
                     if self._world.is_up(place):
                         self._times[name] += 1
-                        self._world.hand_in(now, place, reference, request, self._on, _is_all_the_same)
-        self._world.at(now + what.every_us, lambda then: self._press(then, name, targets))
+                        self._world.submit(now, place, reference, request, self._on, _ignore)
+        self._world.at(now + what.every_us, lambda then: self._retry(then, name, targets))
 
 
-def _is_all_the_same(_now: Micros, _is_in: bool) -> None:  # noqa: FBT001 - as the stage says it
+def _ignore(_now: Micros, _is_in: bool) -> None:  # noqa: FBT001 - as the stage says it
     """Whoever insists does not listen."""

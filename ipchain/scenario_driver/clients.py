@@ -41,7 +41,7 @@ from ipchain.scenario_driver.filing import request_of
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load import plan_load
 from ipchain.scenario_driver.office_keys import OfficeKeys
-from ipchain.scenario_driver.queries import ASK_AGAIN_US, Disclosure, Verdicts, ask
+from ipchain.scenario_driver.queries import RETRY_AFTER_US, Disclosure, Verdicts, ask
 from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.trace import (
     CalendarJumped,
@@ -78,13 +78,13 @@ StepResult = tuple[str, str, tuple[tuple[OfficeId, str], ...]]
 
 @dataclass(slots=True)
 class VoteStep:
-    """One `vote` step under way. `fates` are known by office: `taken`, or the reason code of the refusal."""
+    """One `vote` step under way. `outcomes` are known by office: `taken`, or the reason code of the refusal."""
 
     step: Step
     act: Vote
-    fates: dict[OfficeId, str] = field(default_factory=dict)
+    outcomes: dict[OfficeId, str] = field(default_factory=dict)
     accepted: set[OfficeId] = field(default_factory=set)
-    looked_at_later: bool = False
+    has_deadline_check: bool = False
     """True once somebody will look again when the time to vote is over."""
 
     @property
@@ -99,21 +99,21 @@ class VoteStep:
 
     def executed(self, event: EntryExecuted) -> None:
         """A ballot was executed at its own office."""
-        self.fates[event.signer] = event.reason if event.outcome == "refused" else TAKEN
+        self.outcomes[event.signer] = event.reason if event.outcome == "refused" else TAKEN
 
     def result(self, motion: "MotionStatus", now: Micros) -> StepResult | None:
         """How the step ended; None while it goes on."""
-        complete = len(self.fates) == len(self.act.ballots)
-        taken = TAKEN in self.fates.values()
+        complete = len(self.outcomes) == len(self.act.ballots)
+        taken = TAKEN in self.outcomes.values()
         if not taken:
-            return ("refused", self.fates[self.voters[0]], self._by_office()) if complete else None
+            return ("refused", self.outcomes[self.voters[0]], self._by_office()) if complete else None
         outcome = next((motion.known[office] for office in self.voters if office in motion.known), "")
         if outcome and (complete or now >= motion.closes_at):
             return outcome, "", self._by_office()
         return None
 
     def _by_office(self) -> tuple[tuple[OfficeId, str], ...]:
-        return tuple((office, self.fates.get(office, WAITING)) for office in self.voters)
+        return tuple((office, self.outcomes.get(office, WAITING)) for office in self.voters)
 
 
 @dataclass(slots=True)
@@ -147,11 +147,11 @@ class Clients:
         self._world = world
         scenario = world.scenario
         self._steps = {step.id: step for step in scenario.steps}
-        self._followers: dict[tuple[str, str], list[Step]] = {}
+        self._dependents: dict[tuple[str, str], list[Step]] = {}
         for step in scenario.steps:
             if step.after is not None:
-                self._followers.setdefault((step.after, step.reaches), []).append(step)
-        self._reached_marks: set[tuple[str, str]] = set()
+                self._dependents.setdefault((step.after, step.reaches), []).append(step)
+        self._milestones: set[tuple[str, str]] = set()
         self._open: dict[OfficeId, dict[str, Request | ConfidentialRequest]] = {
             office.code: {} for office in scenario.offices
         }
@@ -162,7 +162,7 @@ class Clients:
         """By step, those that are under way."""
         self._calendar = calendar
         self._keys = OfficeKeys(world, self) if changes_keys(scenario) else None
-        self._insistence = ClientRetries(world, self.legal_date)
+        self._retries = ClientRetries(world, self.legal_date)
 
     def plan(self) -> None:
         """Say which steps are one deal, and schedule what has a moment of its own."""
@@ -174,7 +174,7 @@ class Clients:
             elif step.after is None:
                 self._due_at(0, step)
         for load in self._world.scenario.load:
-            plan_load(self._world, load, self.hand_in)
+            plan_load(self._world, load, self.submit)
 
     def legal_date(self, now: Micros) -> date:
         """The legal date at this moment."""
@@ -186,13 +186,13 @@ class Clients:
         own: Listeners = dict.fromkeys(
             (EntryExecuted, OfficeStarted, MotionOpened, MotionDecided, CopyConfirmed), (self.observe,)
         )
-        parts = [own, self._insistence.listeners, *([self._keys.listeners] if self._keys is not None else [])]
+        parts = [own, self._retries.listeners, *([self._keys.listeners] if self._keys is not None else [])]
         kinds = dict.fromkeys(kind for part in parts for kind in part)
         return {kind: tuple(see for part in parts for see in part.get(kind, ())) for kind in kinds}
 
     def close(self, now: Micros) -> None:
         """The run is over; somebody may still insist."""
-        self._insistence.close(now)
+        self._retries.close(now)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Notice what offices execute, and which come back."""
@@ -202,13 +202,13 @@ class Clients:
             elif event.verb == "answer":
                 self._answered(now, event)
         elif type(event) is OfficeStarted and event.again:
-            self._world.at(now, lambda then: self._ask_again(then, event.office))
+            self._world.at(now, lambda then: self._resubmit_lost(then, event.office))
         elif type(event) is CopyConfirmed:
             if self._open[event.office].pop(event.reference, None) is not None:
-                self._world.at(now, lambda then: self._look(then, self._steps[event.reference]))
+                self._world.at(now, lambda then: self._query(then, self._steps[event.reference]))
         elif isinstance(event, MotionOpened | MotionDecided):
             self._motion(event.motion).observe(event)
-            self._look_at_votes(now, event.motion)
+            self._check_votes(now, event.motion)
 
     # ---- steps -----------------------------------------------------------------------------------
 
@@ -229,20 +229,20 @@ class Clients:
         self._world.record(now, Requested(step.id, True, act.at_office, step.verb, right, due))
         self._reached(now, step.id, "submitted")
         if isinstance(act, Query) and act.latest:
-            self.hand_in(now, act.at_office, step.id, Inquiry())
+            self.submit(now, act.at_office, step.id, Inquiry())
         elif isinstance(act, Certify | Verify | Query):
-            self._look(now, step)
+            self._query(now, step)
         elif isinstance(act, Disclose):
             self._disclose(now, step, act)
         elif isinstance(act, RotateKey):
             assert self._keys is not None, step
-            self.hand_in(now, act.at_office, step.id, self._keys.rotation(act.at_office, act.role))
+            self.submit(now, act.at_office, step.id, self._keys.rotation(act.at_office, act.role))
         elif self._keys is not None and step.by_thief:
             forged = request_of(step, act)
             assert not isinstance(forged, ConfidentialRequest), "a thief encloses no text"
             self._keys.forge(now, step, act.at_office, forged)
         else:
-            self.hand_in(now, act.at_office, step.id, request_of(step, act))
+            self.submit(now, act.at_office, step.id, request_of(step, act))
 
     def _right_of(self, step: Step) -> str:
         """The right, or the motion, that the step is about."""
@@ -257,7 +257,7 @@ class Clients:
             return act.proposal
         return "" if isinstance(act, Jump | RotateKey) else act.right
 
-    def _look(self, now: Micros, step: Step) -> None:
+    def _query(self, now: Micros, step: Step) -> None:
         """A request that enters nothing: answered by one office from its own copy, when it is up."""
         act = step.act
         assert isinstance(act, Certify | Verify | Query)
@@ -334,13 +334,13 @@ class Clients:
         self._world.record(now, StepDecided(step.id, outcome, reason, by_office))
         self._reached(now, step.id, "final")
 
-    def _reached(self, now: Micros, step_id: str, mark: str) -> None:
+    def _reached(self, now: Micros, step_id: str, milestone: str) -> None:
         """What waits for this mark is due now: once, although a request that was lost is taken in again."""
-        if (step_id, mark) in self._reached_marks:
+        if (step_id, milestone) in self._milestones:
             return
-        self._reached_marks.add((step_id, mark))
-        for follower in self._followers.get((step_id, mark), ()):
-            self._due_at(now, follower)
+        self._milestones.add((step_id, milestone))
+        for dependent in self._dependents.get((step_id, milestone), ()):
+            self._due_at(now, dependent)
 
     # ---- ballots ---------------------------------------------------------------------------------
 
@@ -351,12 +351,12 @@ class Clients:
             self._world.record(now, Requested(step.id, True, office, step.verb, act.proposal, due))
         self._reached(now, step.id, "submitted")
         for office, choice in act.ballots:
-            self.hand_in(now, office, step.id, Ballot(act.proposal, choice))
+            self.submit(now, office, step.id, Ballot(act.proposal, choice))
 
     def _motion(self, name: str) -> MotionStatus:
         return self._motions.setdefault(name, MotionStatus())
 
-    def _look_at_votes(self, now: Micros, motion: str) -> None:
+    def _check_votes(self, now: Micros, motion: str) -> None:
         """Decide the steps whose ballots on this motion have come to their end; look again when its time is over."""
         seen = self._motion(motion)
         for ballots in [one for one in self._votes.values() if one.act.proposal == motion]:
@@ -364,16 +364,16 @@ class Clients:
             if result is not None:
                 del self._votes[ballots.step.id]
                 self.decide(now, ballots.step, *result)
-            elif seen.known and now < seen.closes_at and not ballots.looked_at_later:
-                ballots.looked_at_later = True
-                self._world.at(seen.closes_at, lambda then: self._look_at_votes(then, motion))
+            elif seen.known and now < seen.closes_at and not ballots.has_deadline_check:
+                ballots.has_deadline_check = True
+                self._world.at(seen.closes_at, lambda then: self._check_votes(then, motion))
 
     # ---- handing in ------------------------------------------------------------------------------
 
-    def hand_in(self, now: Micros, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
+    def submit(self, now: Micros, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
         """Give a request to its office. It stays open until executed, and is given again when it was lost."""
         if reference not in self._open[office]:
-            self._insistence.filed(office, reference, request)
+            self._retries.filed(office, reference, request)
         self._open[office][reference] = request
         if not self._world.is_up(office):
             return
@@ -382,25 +382,25 @@ class Clients:
             if is_in:
                 self._world.at(then, lambda later: self._accepted(later, office, reference))
             else:
-                self._world.at(then + ASK_AGAIN_US, lambda later: self._again(later, office, reference))
+                self._world.at(then + RETRY_AFTER_US, lambda later: self._resubmit(later, office, reference))
 
-        self._world.hand_in(now, office, reference, request, self.legal_date, taken)
+        self._world.submit(now, office, reference, request, self.legal_date, taken)
 
     def _accepted(self, now: Micros, office_id: OfficeId, reference: str) -> None:
         ballots = self._votes.get(reference)
         if reference in self._steps and (ballots is None or ballots.accept(office_id)):
             self._reached(now, reference, "accepted")
 
-    def _again(self, now: Micros, office_id: OfficeId, reference: str) -> None:
+    def _resubmit(self, now: Micros, office_id: OfficeId, reference: str) -> None:
         request = self._open[office_id].get(reference)
         if request is not None:
-            self.hand_in(now, office_id, reference, request)
+            self.submit(now, office_id, reference, request)
 
-    def _ask_again(self, now: Micros, office_id: OfficeId) -> None:
+    def _resubmit_lost(self, now: Micros, office_id: OfficeId) -> None:
         """An office is back: whatever it does not know of is handed in again."""
         for reference, request in tuple(self._open[office_id].items()):
             if self._world.is_up(office_id) and not self._world.knows(office_id, reference):
-                self.hand_in(now, office_id, reference, request)
+                self.submit(now, office_id, reference, request)
 
     # ---- what came of it -------------------------------------------------------------------------
 
@@ -420,7 +420,7 @@ class Clients:
         ballots = self._votes.get(step.id)
         if ballots is not None:
             ballots.executed(event)
-            self._look_at_votes(now, ballots.act.proposal)
+            self._check_votes(now, ballots.act.proposal)
         elif not isinstance(step.act, Vote):
             self.decide(now, step, event.outcome, event.reason)
 

@@ -41,20 +41,20 @@ def record_end_state(
     today: date,
     hosts: Collection[OfficeAtEnd],
     steps: Iterable[Step],
-    leave: Callable[[Micros, Event], None],
+    record: Callable[[Micros, Event], None],
 ) -> None:
     """Every office's ledger, then what each office that is up says of every right the steps registered.
 
     `hosts` stand in the order of their codes.
     """
     for host in hosts:
-        leave(now, _ledger_shown(host))
+        record(now, _ledger_shown(host))
     rights = sorted({step.act.right for step in steps if isinstance(step.act, Register)})
     for right in rights:
         for host in hosts:
             view = host.office.view(right, today) if host.office is not None else None
             if view is not None:
-                leave(
+                record(
                     now,
                     RegisterShown(host.office_id, right, view.kind.value, view.owners, view.licensees, view.statuses),
                 )
@@ -66,12 +66,12 @@ def record_end_state(
         for right in rights:
             life = registers.life(right, host.office_id, today)
             if life is not None:
-                leave(now, _life_shown(life))
+                record(now, _life_shown(life))
         for one in registers.effects(host.office_id, today):
-            leave(now, _effect_shown(one))
+            record(now, _effect_shown(one))
         for entry in entries_with_contents(host.office):
             assert host.cipher is not None, host.office_id
-            leave(now, _tried(host.cipher, entry))
+            record(now, _tried(host.cipher, entry))
 
 
 def _tried(cipher: TextCipher, entry: SignedTransaction) -> ContentsTried:

@@ -52,7 +52,7 @@ class Targets:
     def __init__(self, world: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
         self._world = world
         self._offices = offices
-        self._chance = RandomStream(world.scenario.seed, "faults")
+        self._random = RandomStream(world.scenario.seed, "faults")
 
     def resolve(self, target: Target) -> tuple[OfficeId, ...]:
         """The offices meant at this moment."""
@@ -66,11 +66,11 @@ class Targets:
                 consensus = self._world.scenario.consensus
                 members = tuple(office for office in offices if office in consensus.members)
                 tolerated = MODELS[consensus.model].tolerated(len(members))
-                return tuple(sorted(self._chance.sample(members, tolerated)))
+                return tuple(sorted(self._random.sample(members, tolerated)))
             case "all":
                 return offices
             case "random":
-                return tuple(sorted(self._chance.sample(offices, min(target.count, len(offices)))))
+                return tuple(sorted(self._random.sample(offices, min(target.count, len(offices)))))
             case _:
                 assert_never(target.role)
 
@@ -86,18 +86,18 @@ class Targets:
 class Faults:
     """The faults of one run. Its host starts it with `plan` and shows it what it listens for."""
 
-    def __init__(self, world: FaultTarget, wiring: Topology) -> None:
+    def __init__(self, world: FaultTarget, topology: Topology) -> None:
         self._world = world
-        self._everyone = wiring.offices
-        self._meant = Targets(world, wiring.offices)
-        self._offices = OfficeFaults(world, wiring.offices)
-        self._lines = LinkFaults(world, wiring)
-        self._liars = ActiveByzantineFaults(world)
+        self._all_offices = topology.offices
+        self._resolver = Targets(world, topology.offices)
+        self._offices = OfficeFaults(world, topology.offices)
+        self._link_faults = LinkFaults(world, topology)
+        self._byzantine = ActiveByzantineFaults(world)
 
     @property
     def listeners(self) -> Listeners:
         """The events it wants to see."""
-        return {StepDecided: (self.observe,), Lied: (self._liars.observe,)}
+        return {StepDecided: (self.observe,), Lied: (self._byzantine.observe,)}
 
     def plan(self) -> None:
         """Schedule every fault that has a moment of its own."""
@@ -115,8 +115,8 @@ class Faults:
     def close(self, now: Micros) -> None:
         """The run is over; faults may still be in force."""
         self._offices.close(now)
-        self._lines.close(now)
-        self._liars.close(now)
+        self._link_faults.close(now)
+        self._byzantine.close(now)
 
     def restart_if_free(self, now: Micros, office: OfficeId) -> None:
         """An office that has just stopped at its point starts again, unless a fault still holds it."""
@@ -132,9 +132,9 @@ class Faults:
             case Insist():
                 pass  # the clients have seen that it began (`insistence`)
             case Partition() | Slow() | MessageFault() | Clog() | Broker():
-                self._lines.begin(now, fault, fault.what, targets)
+                self._link_faults.begin(now, fault, fault.what, targets)
             case Byzantine():
-                self._liars.begin(now, fault.id, fault.what)
+                self._byzantine.begin(now, fault.id, fault.what)
             case KeyFault():
                 pass  # `office_keys` sees that it began
             case _:
@@ -148,9 +148,9 @@ class Faults:
             case Insist():
                 pass
             case Partition() | Slow() | MessageFault() | Clog() | Broker():
-                self._lines.end(now, fault)
+                self._link_faults.end(now, fault)
             case Byzantine():
-                self._liars.end(now, fault.id)
+                self._byzantine.end(now, fault.id)
             case KeyFault():
                 pass  # and that it ended
             case _:
@@ -160,24 +160,24 @@ class Faults:
         what = fault.what
         match what:
             case Crash() | Busy() | Pause() | FullDisk() | DiskFault() | Skew():
-                return self._meant.resolve(what.target)
+                return self._resolver.resolve(what.target)
             case Insist():
-                return self._meant.resolve(what.target)
+                return self._resolver.resolve(what.target)
             case Partition():
                 meant = what.isolate or what.unheard or what.bridge
                 if meant is not None:
-                    return self._meant.resolve(meant)
+                    return self._resolver.resolve(meant)
                 if what.is_ring:
-                    return self._everyone
+                    return self._all_offices
                 return tuple(sorted({office for group in what.groups for office in group}))
             case Slow() | MessageFault() | Clog():
                 if what.link is not None:
                     return what.link
-                return self._meant.resolve(what.target) if what.target is not None else self._everyone
+                return self._resolver.resolve(what.target) if what.target is not None else self._all_offices
             case Byzantine():
                 return (what.office,)
             case Broker():
-                return self._everyone
+                return self._all_offices
             case KeyFault():
                 return (what.office,)
             case _:

@@ -20,12 +20,12 @@ from typing import Final
 NEW_BLOCKS_AT_MOST: Final = 500_000
 """Blocks of memory that may come into use before garbage of earlier runs is looked for. To count them takes no time."""
 
-SELDOM: Final = 10_000
+YOUNG_THRESHOLD: Final = 10_000
 """Objects that come, less those that go, until the young ones are searched. Python's own figure is 700."""
 
 
 @dataclass(slots=True)
-class LastSearch:
+class LastCollection:
     """`left`: the blocks that were still in use after it."""
 
     left: int = 0
@@ -35,16 +35,16 @@ class LastSearch:
         return sys.getallocatedblocks() > self.left + self.left // 4 + NEW_BLOCKS_AT_MOST
 
 
-_last_search: Final = LastSearch()
+_last_collection: Final = LastCollection()
 
 
 @contextmanager
 def gc_disabled() -> Iterator[None]:
     """No search inside; afterwards searches go on if they went on before."""
     was_on = gc.isenabled()
-    if _last_search.is_long_ago():
+    if _last_collection.is_long_ago():
         gc.collect()
-        _last_search.left = sys.getallocatedblocks()
+        _last_collection.left = sys.getallocatedblocks()
     gc.disable()
     try:
         yield
@@ -62,7 +62,7 @@ def gc_reduced() -> Iterator[None]:
     before = gc.get_threshold()
     gc.collect()
     gc.freeze()
-    gc.set_threshold(SELDOM, *before[1:])
+    gc.set_threshold(YOUNG_THRESHOLD, *before[1:])
     try:
         yield
     finally:

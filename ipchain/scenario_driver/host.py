@@ -164,7 +164,7 @@ class DriverHost(FaultTarget, Protocol):
         """True when the office is known to have taken in a request under this reference, and not to have lost it."""
         ...
 
-    def hand_in(
+    def submit(
         self,
         now: Micros,
         office: OfficeId,

@@ -41,10 +41,10 @@ class ActiveFault:
 class LinkFaults:
     """The faults of one run that are in force on its lanes."""
 
-    def __init__(self, world: FaultTarget, wiring: Topology) -> None:
+    def __init__(self, world: FaultTarget, topology: Topology) -> None:
         self._world = world
-        self._wiring = wiring
-        self._offices = wiring.offices
+        self._topology = topology
+        self._offices = topology.offices
         self._active: dict[str, ActiveFault] = {}
         self._links: Sequence[DirectedLink] = ()
         """Those in use since the last change; none before the first."""
@@ -102,10 +102,10 @@ class LinkFaults:
 
     def _let_take_turns(self, now: Micros, one: ActiveFault) -> None:
         """Each office's lines stop some time in the first half and go on in the second: in another order."""
-        chance = RandomStream(self._world.scenario.seed, f"clog:{one.fault.id}")
+        random = RandomStream(self._world.scenario.seed, f"clog:{one.fault.id}")
         half = max(1, one.fault.for_us // 2)
         for office in one.targets:
-            begins, ends = now + chance.below(half), now + half + chance.below(half)
+            begins, ends = now + random.below(half), now + half + random.below(half)
             one.stops[office] = (begins, ends)
             self._world.at(begins, self._reckon_lanes)
 
@@ -114,7 +114,7 @@ class LinkFaults:
     def _reckon_lanes(self, now: Micros) -> None:
         """The configured lanes, and on top of them everything that is in force."""
         self._count()
-        self._links = links = self._wiring.links(self._severed_now(now))
+        self._links = links = self._topology.links(self._severed_now(now))
         for one in self._active.values():
             if isinstance(one.what, Slow | MessageFault | Clog):
                 _worsen(now, _hit(one.what, one.targets, links), one)
@@ -136,7 +136,7 @@ class LinkFaults:
             link.held = link.garbled = 0
 
     def _show_groups(self, now: Micros) -> None:
-        groups = self._wiring.groups_left(self._severed_now(now))
+        groups = self._topology.groups_left(self._severed_now(now))
         if groups is not None:
             self._world.record(now, NetworkSplit(groups))
 

@@ -18,30 +18,30 @@ from ipchain.scenario_driver.distributions import UNIT, exponential
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.trace import Requested
 
-HandIn = Callable[[Micros, OfficeId, str, Request], None]
+Submit = Callable[[Micros, OfficeId, str, Request], None]
 """Gives a request to an office under a reference."""
 
 
-def plan_load(world: DriverHost, load: Load, hand_in: HandIn) -> None:
+def plan_load(world: DriverHost, load: Load, submit: Submit) -> None:
     """Plan the first filing at each of its offices; every filing plans the next."""
     rate = load.rate / len(load.at_offices) if load.shared else load.rate
     mean_us = int(SECOND / rate)
     for office in load.at_offices:
-        chance = RandomStream(world.scenario.seed, f"load:{load.id}:{office}")
-        _plan_arrival(world, load, hand_in, office, mean_us, chance, 1, load.from_us)
+        random = RandomStream(world.scenario.seed, f"load:{load.id}:{office}")
+        _plan_arrival(world, load, submit, office, mean_us, random, 1, load.from_us)
 
 
 def _plan_arrival(
     world: DriverHost,
     load: Load,
-    hand_in: HandIn,
+    submit: Submit,
     office: OfficeId,
     mean_us: Micros,
-    chance: RandomStream,
+    random: RandomStream,
     count: int,
     since: Micros,
 ) -> None:
-    due = since + mean_us * exponential()[chance.take16(1)[0]] // UNIT
+    due = since + mean_us * exponential()[random.take16(1)[0]] // UNIT
     if due >= load.until_us:
         return
 
@@ -49,8 +49,8 @@ def _plan_arrival(
         reference = f"{load.id}/{office}/{count}"
         right = f"{load.id}-{office}-{count}"
         world.record(now, Requested(reference, False, office, "register", right, due))
-        hand_in(now, office, reference, _filing(load, right, office))
-        _plan_arrival(world, load, hand_in, office, mean_us, chance, count + 1, due)
+        submit(now, office, reference, _filing(load, right, office))
+        _plan_arrival(world, load, submit, office, mean_us, random, count + 1, due)
 
     world.at(due, arrive)
 

@@ -24,7 +24,7 @@ from ipchain.trace import NEVER
 WHOLE: Final = 1 << 32
 """Shares of messages are numbers out of this."""
 
-_WORTH_A_TABLE: Final = 2_000
+_TABLE_AFTER_BROADCASTS: Final = 2_000
 """Broadcasts from when on it pays to work out every delay there can be beforehand: 65,536 of them."""
 
 _TABLES: Final = {"normal": normal, "uniform": uniform, "exponential": exponential}
@@ -86,8 +86,8 @@ class DirectedLink:
     @property
     def is_plain(self) -> bool:
         """True when delay and spread are all that happens here."""
-        suffers = self.loss or self.duplicate or self.reorder or self.tail_us or self.held_until or self.garble
-        return self.is_open and not suffers and self.bandwidth_bps is None
+        is_faulty = self.loss or self.duplicate or self.reorder or self.tail_us or self.held_until or self.garble
+        return self.is_open and not is_faulty and self.bandwidth_bps is None
 
 
 def out_of_whole(share: Fraction) -> int:
@@ -99,8 +99,18 @@ class Network:
     """The lanes between the offices and the chance that rules them."""
 
     __slots__ = (
-        "_bases", "_chance", "_links", "_offices", "_plain", "_sent_at", "_shape", "_single", "_spreads", "_table",
-        "_until_tables", "_uplink_bps",
+        "_bases",
+        "_links",
+        "_offices",
+        "_plain",
+        "_random",
+        "_sent_at",
+        "_shape",
+        "_single",
+        "_spreads",
+        "_table",
+        "_until_tables",
+        "_uplink_bps",
     )  # fmt: skip
 
     def __init__(
@@ -108,12 +118,12 @@ class Network:
         offices: Sequence[OfficeId],
         links: Iterable[DirectedLink],
         shape: Shape,
-        chance: RandomStream,
+        random: RandomStream,
         uplink_bps: int | None = None,
     ) -> None:
         self._offices = tuple(offices)
         self._links = {(link.sender, link.receiver): link for link in links}
-        self._chance = chance
+        self._random = random
         self._uplink_bps = uplink_bps
         self._sent_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
         """When each office will have sent all it has to send."""
@@ -123,8 +133,8 @@ class Network:
         self._bases: dict[OfficeId, list[Micros]] = {}
         self._spreads: dict[OfficeId, list[Micros]] = {}
         self._single: dict[OfficeId, array[int]] = {}
-        self._until_tables = _WORTH_A_TABLE
-        self._settle()
+        self._until_tables = _TABLE_AFTER_BROADCASTS
+        self._update_fast_path()
 
     @property
     def is_limited(self) -> bool:
@@ -141,9 +151,9 @@ class Network:
             pair = (link.sender, link.receiver)
             link.free_at = self._links[pair].free_at
             self._links[pair] = link
-        self._settle()
+        self._update_fast_path()
 
-    def _settle(self) -> None:
+    def _update_fast_path(self) -> None:
         """Work out which senders have the short path, and their numbers for it."""
         self._single.clear()
         for link in self._links.values():
@@ -181,16 +191,16 @@ class Network:
             return None
         single = self._single.get(sender)
         bases = self._bases[sender]
-        chance = self._chance.take16(len(bases))
+        random = self._random.take16(len(bases))
         if single is not None:
-            return [now + single[number] for number in chance]
+            return [now + single[number] for number in random]
         self._until_tables -= 1
         if not self._until_tables:
             self._make_tables()
         table = self._table
         return [
             now + base + (spread * table[number] >> 16)
-            for base, spread, number in zip(bases, self._spreads[sender], chance, strict=True)
+            for base, spread, number in zip(bases, self._spreads[sender], random, strict=True)
         ]
 
     def copies(
@@ -211,7 +221,7 @@ class Network:
             # Whatever an office sends leaves it one after the other, also what is lost on its way.
             now = max(now, self._sent_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
             self._sent_at[link.sender] = now
-        chance = self._chance
+        random = self._random
         if not link.is_open or (link.loss and self._is_lost(now, link)):
             return (NEVER,)
         start = now
@@ -220,7 +230,7 @@ class Network:
             link.free_at = start = max(now, link.free_at) + -(-size_bytes * 8_000_000 // link.bandwidth_bps)
         mean = link.mean_us
         if link.spread_us:
-            drawn = mean + (link.spread_us * self._table[chance.one16()] >> 16)
+            drawn = mean + (link.spread_us * self._table[random.one16()] >> 16)
             arrival = start + max(mean // 10, drawn)
         else:
             arrival = start + mean
@@ -229,28 +239,28 @@ class Network:
         if now < link.held_until:
             link.held += 1
             arrival = max(arrival, link.held_until)
-        if link.reorder and chance.one32() < link.reorder:
-            arrival += chance.below(link.disorder_us + 1)
-        if link.duplicate and chance.one32() < link.duplicate:
-            return (arrival, arrival + 1 + chance.below(link.disorder_us + 1))
+        if link.reorder and random.one32() < link.reorder:
+            arrival += random.below(link.disorder_us + 1)
+        if link.duplicate and random.one32() < link.duplicate:
+            return (arrival, arrival + 1 + random.below(link.disorder_us + 1))
         return (arrival,)
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
         """Whether this copy of a message arrives with other bytes. Asked once for each copy that arrives."""
         link = self._links[sender, receiver]
-        if not link.garble or self._chance.one32() >= link.garble:
+        if not link.garble or self._random.one32() >= link.garble:
             return False
         link.garbled += 1
         return True
 
     def _is_lost(self, now: Micros, link: DirectedLink) -> bool:
         if not link.burst_us:
-            return self._chance.one32() < link.loss
+            return self._random.one32() < link.loss
         if now >= link.burst_ends:
             link.burst_ends = now + link.burst_us
-            link.is_in_burst = self._chance.one32() < link.loss
+            link.is_in_burst = self._random.one32() < link.loss
         return link.is_in_burst
 
     def _long_wait(self, mean_us: Micros) -> Micros:
         """A Pareto distribution with exponent 2: half the mean at least, cut off at a hundred times the mean."""
-        return min(100 * mean_us, mean_us * (1 << 15) // isqrt(self._chance.one32() + 1))
+        return min(100 * mean_us, mean_us * (1 << 15) // isqrt(self._random.one32() + 1))

@@ -39,7 +39,7 @@ class OfficeClock:
     __slots__ = ("_from", "_is_frozen", "_since", "_step_us", "errors")
 
     def __init__(self, now: Micros, errors: Sequence[ClockError] = ()) -> None:
-        self._suffer(errors)
+        self._set_errors(errors)
         # From here on it goes at half its speed, where it does.
         self._since = now
         self._from = self._wanted(now)
@@ -48,7 +48,7 @@ class OfficeClock:
         """From now on it has these errors."""
         shown = self.reads(now)
         self._from, self._since = max(shown, self._from), now
-        self._suffer(errors)
+        self._set_errors(errors)
 
     def reads(self, now: Micros) -> Micros:
         """What the office takes for this moment; at least 0, and never less than before."""
@@ -62,7 +62,7 @@ class OfficeClock:
         self._from, self._since = wanted, now
         return self._shown(wanted)
 
-    def _suffer(self, errors: Sequence[ClockError]) -> None:
+    def _set_errors(self, errors: Sequence[ClockError]) -> None:
         self.errors = tuple(errors)
         self._is_frozen = any(error.is_frozen for error in errors)
         self._step_us = max((error.coarse_us for error in errors), default=0)

@@ -26,9 +26,9 @@ class OfficeFaults:
         self._crashes: dict[OfficeId, int] = dict.fromkeys(offices, 0)
         self._pauses: dict[OfficeId, int] = dict.fromkeys(offices, 0)
         self._full: dict[OfficeId, int] = dict.fromkeys(offices, 0)
-        self._sick: dict[str, tuple[DiskTrouble, tuple[OfficeId, ...]]] = {}
+        self._disk_faults: dict[str, tuple[DiskTrouble, tuple[OfficeId, ...]]] = {}
         self._busy: dict[str, tuple[Micros, tuple[OfficeId, ...]]] = {}
-        self._fuses: dict[str, tuple[OfficeId, ...]] = {}
+        self._crash_points: dict[str, tuple[OfficeId, ...]] = {}
         """Who is to stop at a point of its own, by fault."""
         self._skews: dict[str, tuple[ClockError, tuple[OfficeId, ...]]] = {}
 
@@ -37,7 +37,7 @@ class OfficeFaults:
         match what:
             case Crash(_, at):
                 if at is not None:
-                    self._fuses[fault.id] = targets
+                    self._crash_points[fault.id] = targets
                 for office in targets:
                     self._crashes[office] += 1
                     if at is None:
@@ -58,7 +58,7 @@ class OfficeFaults:
                     if self._full[office] == 1:
                         self._world.fill_disk(now, office)
             case DiskFault(_, how):
-                self._sick[fault.id] = (how, targets)
+                self._disk_faults[fault.id] = (how, targets)
                 for office in targets:
                     self._injector().break_disk(now, office, how)
             case Skew(_, by_us, drift_ppm, is_frozen, coarse_us):
@@ -78,7 +78,7 @@ class OfficeFaults:
                         struck += self._injector().clear_crash_point(office)
                     self.restart_if_free(now, office)
                 if at is not None:
-                    del self._fuses[fault.id]
+                    del self._crash_points[fault.id]
                     self._world.record(now, FaultHit(fault.id, struck))
             case Busy():
                 del self._busy[fault.id]
@@ -95,7 +95,7 @@ class OfficeFaults:
                         self._world.make_room(now, office)
                         self.restart_if_free(now, office)
             case DiskFault(_, how):
-                del self._sick[fault.id]
+                del self._disk_faults[fault.id]
                 times = 0
                 for office in targets:
                     times += self._injector().repair_disk(now, office, how)
@@ -109,13 +109,13 @@ class OfficeFaults:
 
     def close(self, now: Micros) -> None:
         """The run is over: say how often those struck that are still in force."""
-        for name, targets in self._fuses.items():
+        for name, targets in self._crash_points.items():
             self._world.record(
                 now, FaultHit(name, sum(self._injector().clear_crash_point(office) for office in targets))
             )
         for name, (_, targets) in self._busy.items():
             self._world.record(now, FaultHit(name, self._slow_down(targets)))
-        for name, (how, targets) in self._sick.items():
+        for name, (how, targets) in self._disk_faults.items():
             self._world.record(
                 now, FaultHit(name, sum(self._injector().disk_struck(office, how) for office in targets))
             )
@@ -152,7 +152,7 @@ class OfficeFaults:
 
 
 @runtime_checkable
-class Misleading(Protocol):
+class SupportsByzantine(Protocol):
     """A host whose offices can be dishonest. Others are not asked to play such a scenario."""
 
     def behave(self, now: Micros, office: OfficeId, behaviours: tuple[str, ...]) -> None:
@@ -166,33 +166,33 @@ class ActiveByzantineFaults:
     def __init__(self, world: FaultTarget) -> None:
         self._world = world
         self._lies: dict[str, Byzantine] = {}
-        self._told: dict[str, int] = {}
+        self._lie_counts: dict[str, int] = {}
         """How many lies each fault in force has led to."""
 
     def begin(self, now: Micros, fault: str, what: Byzantine) -> None:
         """From now on it lies in these ways too."""
         self._lies[fault] = what
-        self._told[fault] = 0
-        self._tell(now, what.office)
+        self._lie_counts[fault] = 0
+        self._apply(now, what.office)
 
     def end(self, now: Micros, fault: str) -> None:
         """It lies in these ways no more."""
-        self._tell(now, self._lies.pop(fault).office)
-        self._world.record(now, FaultHit(fault, self._told.pop(fault)))
+        self._apply(now, self._lies.pop(fault).office)
+        self._world.record(now, FaultHit(fault, self._lie_counts.pop(fault)))
 
     def observe(self, _now: Micros, event: Event) -> None:
         """Somebody lied."""
         assert isinstance(event, Lied)
         for fault, what in self._lies.items():
             if event.office == what.office and event.how in what.behaviours:
-                self._told[fault] += 1
+                self._lie_counts[fault] += 1
 
     def close(self, now: Micros) -> None:
         """The run is over: say how many lies those led to that are still in force."""
-        for fault, told in self._told.items():
-            self._world.record(now, FaultHit(fault, told))
+        for fault, count in self._lie_counts.items():
+            self._world.record(now, FaultHit(fault, count))
 
-    def _tell(self, now: Micros, office: OfficeId) -> None:
+    def _apply(self, now: Micros, office: OfficeId) -> None:
         ways = dict.fromkeys(way for lie in self._lies.values() if lie.office == office for way in lie.behaviours)
-        assert isinstance(self._world, Misleading), self._world
+        assert isinstance(self._world, SupportsByzantine), self._world
         self._world.behave(now, office, tuple(ways))

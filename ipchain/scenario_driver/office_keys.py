@@ -89,7 +89,7 @@ class KeyAdministrator(Protocol):
         """The calendar date."""
         ...
 
-    def hand_in(self, now: Micros, office: OfficeId, reference: str, request: Request) -> None:
+    def submit(self, now: Micros, office: OfficeId, reference: str, request: Request) -> None:
         """Give a request to its office, again when it was lost."""
         ...
 
@@ -185,7 +185,7 @@ class OfficeKeys:
         if trouble.role is KeyRole.CONSENSUS:
             others = (one.code for one in self._scenario.offices if one.code != trouble.office)
             entered_by = next(others, trouble.office)
-        self._clerk.hand_in(now, entered_by, reference, act)
+        self._clerk.submit(now, entered_by, reference, act)
 
     def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False) -> KeyAct:
         """Make a new key, put it on the office's ring, and say that it takes the place of the old one."""

@@ -48,7 +48,7 @@ def make_byzantine(
     scenario: Scenario, config: OfficeConfig, office: Office, durable: Callable[[], Sequence[Record]]
 ) -> ByzantineOffice:
     """The office, wrapped. `config` is the one it was opened with, `durable` gives what its disk holds by now."""
-    mind = AttackContext(
+    context = AttackContext(
         honest=office,
         signer=office.consensus_keys.signer,
         settings=scenario.consensus.settings,
@@ -64,7 +64,7 @@ def make_byzantine(
         dice = RandomStream(scenario.seed, f"adversary:{config.me}:double:{doubles}")
         return Office(replace(config, dice=dice, records=tuple(filter(keeps, durable()))))
 
-    return ByzantineOffice(mind, open_double)
+    return ByzantineOffice(context, open_double)
 
 
 Signatures = Literal["ideal", "ed25519"]
@@ -77,15 +77,15 @@ def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[di
     if signatures == "ed25519":
         signers = {office: Ed25519Signer(office, network, simulated_seed(scenario.seed, office)) for office in offices}
         return dict(signers), Ed25519Verifier(network, {name: hand.public_key for name, hand in signers.items()})
-    notary = IdealSignatures(network)
-    return {office: notary.signer(office) for office in offices}, notary
+    ideal = IdealSignatures(network)
+    return {office: ideal.signer(office) for office in offices}, ideal
 
 
 def ideal_ciphers(scenario: Scenario) -> dict[OfficeId, TextCipher]:
     """Who seals and opens confidential contents for each office, all in one process and by the run's own chance."""
     offices = [office.code for office in scenario.offices]
-    vault = IdealCiphers(scenario.seed, offices)
-    return {office: vault.cipher(office) for office in offices}
+    ideal = IdealCiphers(scenario.seed, offices)
+    return {office: ideal.cipher(office) for office in offices}
 
 
 def office_configs(

@@ -20,7 +20,7 @@ from ipchain.scenario_driver.host import DriverHost
 # Not here: what is asked, and what comes of the answer (`clients`, `disclosures`).
 
 
-ASK_AGAIN_US: Final[Micros] = SECOND
+RETRY_AFTER_US: Final[Micros] = SECOND
 
 
 def ask(
@@ -39,19 +39,19 @@ def ask(
         ask(world, then, office, question, answered)
 
     if not world.is_free(office):
-        world.at(now + ASK_AGAIN_US, again)
+        world.at(now + RETRY_AFTER_US, again)
         return
     put = question(now)
     if put is None:
         return
 
-    def told(then: Micros, reply: Answer | None) -> None:
+    def on_answer(then: Micros, reply: Answer | None) -> None:
         if reply is None:
-            world.at(then + ASK_AGAIN_US, again)
+            world.at(then + RETRY_AFTER_US, again)
         else:
             answered(then, reply)
 
-    world.ask(now, office, put, told)
+    world.ask(now, office, put, on_answer)
 
 
 Verdicts = tuple[tuple[OfficeId, str], ...]
@@ -67,7 +67,7 @@ class Disclosure:
         self._act: Final = act
         self._entered_by: Final = entered_by
         self._ended: Final = ended
-        self._said: dict[OfficeId, str] = {}
+        self._reasons: dict[OfficeId, str] = {}
 
     def begin(self, now: Micros) -> None:
         """Ask the office that shows them."""
@@ -79,13 +79,13 @@ class Disclosure:
     ) -> None:
         """Ask an office, and one that does not have the entry yet again: its copy is behind."""
 
-        def told(then: Micros, reply: Answer) -> None:
+        def on_answer(then: Micros, reply: Answer) -> None:
             if reply.reason == NO_CONTENTS:
-                self._world.at(then + ASK_AGAIN_US, lambda later: self._ask(later, office, question, answered))
+                self._world.at(then + RETRY_AFTER_US, lambda later: self._ask(later, office, question, answered))
             else:
                 answered(then, reply)
 
-        ask(self._world, now, office, lambda _: question, told)
+        ask(self._world, now, office, lambda _: question, on_answer)
 
     def _read(self, now: Micros, reply: Answer) -> None:
         if reply.disclosed is None:
@@ -96,9 +96,9 @@ class Disclosure:
             self._ask(now, office, shown, partial(self._judged, office))
 
     def _judged(self, office: OfficeId, now: Micros, reply: Answer) -> None:
-        self._said[office] = reply.reason
-        if len(self._said) < len(self._act.to):
+        self._reasons[office] = reply.reason
+        if len(self._reasons) < len(self._act.to):
             return
-        doubts = [self._said[one] for one in self._act.to if self._said[one]]
-        by_office = tuple((one, "invalid" if self._said[one] else "valid") for one in self._act.to)
-        self._ended(now, "invalid" if doubts else "valid", doubts[0] if doubts else "", by_office)
+        refusals = [self._reasons[one] for one in self._act.to if self._reasons[one]]
+        by_office = tuple((one, "invalid" if self._reasons[one] else "valid") for one in self._act.to)
+        self._ended(now, "invalid" if refusals else "valid", refusals[0] if refusals else "", by_office)

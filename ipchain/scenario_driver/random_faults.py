@@ -52,15 +52,15 @@ def with_chaos(scenario: Scenario) -> Scenario:
 
 
 def _drawn(scenario: Scenario, chaos: Chaos) -> list[Fault]:
-    chance = RandomStream(scenario.seed, f"chaos:{chaos.id}")
+    random = RandomStream(scenario.seed, f"chaos:{chaos.id}")
     offices = tuple(sorted(office.code for office in scenario.offices))
     tolerated = MODELS[scenario.consensus.model].tolerated(len(scenario.consensus.members))
     faults: list[Fault] = []
     for number in range(1, chaos.count + 1):
-        kind = chance.choose(chaos.kinds)
-        begins = chaos.from_us + chance.below(max(1, chaos.until_us - chaos.from_us))
-        lasts = 1 + chance.below(chaos.until_us - begins) if begins < chaos.until_us else 1
-        what = DRAWN[kind](chance, offices, tolerated)
+        kind = random.choose(chaos.kinds)
+        begins = chaos.from_us + random.below(max(1, chaos.until_us - chaos.from_us))
+        lasts = 1 + random.below(chaos.until_us - begins) if begins < chaos.until_us else 1
+        what = DRAWN[kind](random, offices, tolerated)
         faults.append(Fault(f"{chaos.id}-{number}", kind, what, begins, None, lasts, "", chaos.line))
     return faults
 
@@ -68,90 +68,90 @@ def _drawn(scenario: Scenario, chaos: Chaos) -> list[Fault]:
 # ---- one kind each ------------------------------------------------------------------------------
 
 
-def _some(chance: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Target:
+def _some(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Target:
     """The leader, or so many offices as the model can do without."""
-    if chance.happens(1, 2):
+    if random.happens(1, 2):
         return TargetRole("leader")
-    return tuple(sorted(chance.sample(offices, chance.between(1, max(1, min(tolerated, len(offices)))))))
+    return tuple(sorted(random.sample(offices, random.between(1, max(1, min(tolerated, len(offices)))))))
 
 
-def _one(chance: RandomStream, offices: tuple[OfficeId, ...]) -> Target:
-    return (chance.choose(offices),)
+def _one(random: RandomStream, offices: tuple[OfficeId, ...]) -> Target:
+    return (random.choose(offices),)
 
 
-def _partition(chance: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    every_us = chance.choose((0, 0, 0, 500 * MILLISECOND, 3 * SECOND))
-    shape = chance.below(6)
+def _partition(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    every_us = random.choose((0, 0, 0, 500 * MILLISECOND, 3 * SECOND))
+    shape = random.below(6)
     if shape == 0:
         return Partition(isolate=TargetRole("leader"), every_us=every_us)
     if shape == 1:
         return Partition(
-            unheard=TargetRole("leader") if chance.happens(1, 2) else _one(chance, offices), every_us=every_us
+            unheard=TargetRole("leader") if random.happens(1, 2) else _one(random, offices), every_us=every_us
         )
     if shape == 2:
-        return Partition(bridge=_one(chance, offices), every_us=every_us)
+        return Partition(bridge=_one(random, offices), every_us=every_us)
     if shape == 3:
         return Partition(is_ring=True, every_us=every_us)
-    order = chance.sample(offices, len(offices))
-    cut = chance.between(1, max(1, len(order) - 1))
+    order = random.sample(offices, len(offices))
+    cut = random.between(1, max(1, len(order) - 1))
     return Partition(groups=(tuple(sorted(order[:cut])), tuple(sorted(order[cut:]))), every_us=every_us)
 
 
-def _slow(chance: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    plus_us = chance.between(50, 1_500) * MILLISECOND
-    return Slow(_one(chance, offices), None, plus_us=plus_us, is_uneven=chance.happens(1, 3))
+def _slow(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    plus_us = random.between(50, 1_500) * MILLISECOND
+    return Slow(_one(random, offices), None, plus_us=plus_us, is_uneven=random.happens(1, 3))
 
 
-def _disturbance(chance: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    target = _one(chance, offices) if chance.happens(1, 2) else None
-    spread_us = chance.choose((50, 500, 5_000)) * MILLISECOND
-    return MessageFault(Fraction(chance.between(1, 40), 100), target, spread_us=spread_us)
+def _disturbance(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    target = _one(random, offices) if random.happens(1, 2) else None
+    spread_us = random.choose((50, 500, 5_000)) * MILLISECOND
+    return MessageFault(Fraction(random.between(1, 40), 100), target, spread_us=spread_us)
 
 
-def _loss(chance: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
-    plain = _disturbance(chance, offices, tolerated)
+def _loss(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
+    plain = _disturbance(random, offices, tolerated)
     assert isinstance(plain, MessageFault)
     # What is lost comes no later: a spread would say nothing, and no file could tell it.
-    return MessageFault(plain.share, plain.target, burst_us=chance.choose((0, 0, 100, 1_000)) * MILLISECOND)
+    return MessageFault(plain.share, plain.target, burst_us=random.choose((0, 0, 100, 1_000)) * MILLISECOND)
 
 
-def _clog(chance: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    count = chance.between(1, len(offices))
-    return Clog(tuple(sorted(chance.sample(offices, count))), in_turns=chance.happens(1, 2))
+def _clog(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    count = random.between(1, len(offices))
+    return Clog(tuple(sorted(random.sample(offices, count))), in_turns=random.happens(1, 2))
 
 
-def _skew(chance: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    target = _one(chance, offices)
-    shape = chance.below(4)
+def _skew(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    target = _one(random, offices)
+    shape = random.below(4)
     if shape == 0:
         return Skew(target, is_frozen=True)
     if shape == 1:
         return Skew(target, coarse_us=SECOND)
     if shape == 2:
-        return Skew(target, drift_ppm=chance.choose((-100_000, -500, 500, 100_000)))
-    return Skew(target, by_us=chance.choose((-3_600, -5, 5, 3_600)) * SECOND)
+        return Skew(target, drift_ppm=random.choose((-100_000, -500, 500, 100_000)))
+    return Skew(target, by_us=random.choose((-3_600, -5, 5, 3_600)) * SECOND)
 
 
-def _crash(chance: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
-    return Crash(_some(chance, offices, tolerated))
+def _crash(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
+    return Crash(_some(random, offices, tolerated))
 
 
-def _sick_disk(chance: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+def _sick_disk(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
     ways: tuple[DiskTrouble, ...] = get_args(DiskTrouble)
-    return DiskFault(_one(chance, offices), chance.choose(ways))
+    return DiskFault(_one(random, offices), random.choose(ways))
 
 
 DRAWN: Final[Mapping[FaultKind, Draw]] = MappingProxyType(
     {
         "partition": _partition,
         "crash": _crash,
-        "pause": lambda chance, offices, tolerated: Pause(_some(chance, offices, tolerated)),
+        "pause": lambda random, offices, tolerated: Pause(_some(random, offices, tolerated)),
         "slow": _slow,
         "lose": _loss,
         "duplicate": _disturbance,
         "reorder": _disturbance,
         "clog": _clog,
-        "busy": lambda chance, offices, _tolerated: Busy(_one(chance, offices), chance.between(5, 100) * MILLISECOND),
+        "busy": lambda random, offices, _tolerated: Busy(_one(random, offices), random.between(5, 100) * MILLISECOND),
         "skew": _skew,
         "disk": _sick_disk,
     }

@@ -54,8 +54,8 @@ class Topology:
     def make_network(self, seed: int) -> staged.Network:
         """The network that these lines are in a run with this seed."""
         settings = self.settings
-        chance = RandomStream(seed, "network")
-        return staged.Network(self.offices, self.links(), settings.shape, chance, settings.uplink_bps)
+        random = RandomStream(seed, "network")
+        return staged.Network(self.offices, self.links(), settings.shape, random, settings.uplink_bps)
 
     def groups_left(self, severed: frozenset[Pair]) -> Groups | None:
         """Who still reaches whom where routes exist; in a mesh (None) the groups are those of the fault."""

@@ -215,7 +215,7 @@ class SimulatedWorld:
         host = self.hosts[office]
         return host.office is not None and host.office.knows(reference)
 
-    def hand_in(
+    def submit(
         self,
         now: Micros,
         office: OfficeId,

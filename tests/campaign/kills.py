@@ -76,7 +76,7 @@ class Outcome:
     def __init__(self, world, votes):
         ledgers = world.ledgers()
         entered = {office: _entered(world, office, blocks) for office, blocks in ledgers.items()}
-        taken_in = {(office, reference) for office, post in world.posts.items() for reference in post.known}
+        taken_in = {(office, reference) for office, remote in world.remotes.items() for reference in remote.known}
         self.taken_in = len(taken_in)
         self.kills = sum(isinstance(event, OfficeStopped) for _, event in world.trace)
         self.completed = [event for _, event in world.trace if isinstance(event, RunEnded)] == [RunEnded("completed")]
@@ -146,11 +146,11 @@ def play(scenario, *, with_broker=False):
         elif with_broker and now < last_us and next(looks) % BROKER_EVERY == 0:
             world.lose_broker()
             lost.append(now)
-        taken_in = {(office, reference) for office, post in world.posts.items() for reference in post.known}
-        if now > last_us and all(entered[office] >= taken_in for office in world.posts):
+        taken_in = {(office, reference) for office, remote in world.remotes.items() for reference in remote.known}
+        if now > last_us and all(entered[office] >= taken_in for office in world.remotes):
             raise StopRun("completed")
 
-    world = ProcessWorld(scenario, watchers=({EntryExecuted: (see,)},), overheard=votes.overheard)
+    world = ProcessWorld(scenario, watchers=({EntryExecuted: (see,)},), on_frame=votes.on_frame)
     world.run(look)
     return world, votes
 

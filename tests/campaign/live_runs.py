@@ -20,7 +20,7 @@ from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.guarantees import changes_keys
 from ipchain.scenario.loader import load
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "runtime"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "live"))
 
 from conformance import both, committed, differences, messages
 

@@ -16,14 +16,14 @@ _MESSAGES = {kind.code: kind.message for kind in KINDS}
 
 
 class SignedVotes:
-    """Give `overheard` to a `ProcessWorld`."""
+    """Give `on_frame` to a `ProcessWorld`."""
 
     def __init__(self):
         self.choices = {}
         self.contradictions = []
         self.frames = 0
 
-    def overheard(self, sender, to, frame):
+    def on_frame(self, sender, to, frame):
         header = unpack(frame)
         self.frames += 1
         payload = frame[HEADER_BYTES : HEADER_BYTES + header.payload_bytes]

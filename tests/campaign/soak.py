@@ -101,13 +101,13 @@ def play(scenario):
     votes, samples, filed = SignedVotes(), defaultdict(list), []
 
     def look(now):
-        filed.append((now, sum(len(post.known) for post in world.posts.values())))
-        for office, post in world.posts.items():
-            kib = memory_kib(post._process.pid) if office != KILLED and post._process else None
+        filed.append((now, sum(len(remote.known) for remote in world.remotes.values())))
+        for office, remote in world.remotes.items():
+            kib = memory_kib(remote._process.pid) if office != KILLED and remote._process else None
             if kib is not None:
                 samples[office].append((now, kib))
 
-    world = ProcessWorld(scenario, keep_messages=False, overheard=votes.overheard)
+    world = ProcessWorld(scenario, keep_messages=False, on_frame=votes.on_frame)
     world.run(look)
     return Outcome(world, votes), samples, filed
 

@@ -53,8 +53,8 @@ def test_an_office_that_votes_in_two_ways_is_noticed(protocol, first, second, re
     circle = EpochMembers(Membership(tuple(map(Member, offices))), Ed25519Verifier("run", {"EM": signer.public_key}))
     sealer = Sealer(Consortium("run", protocol, 1, {1: circle}), signer, 1)
     votes = SignedVotes()
-    votes.overheard("EM", recipients[0], sealer.seal(first, recipients[0]))
-    votes.overheard("EM", recipients[0], sealer.seal(first, recipients[0]))
+    votes.on_frame("EM", recipients[0], sealer.seal(first, recipients[0]))
+    votes.on_frame("EM", recipients[0], sealer.seal(first, recipients[0]))
     assert not votes.contradictions
-    votes.overheard("EM", recipients[1], sealer.seal(second, recipients[1]))
+    votes.on_frame("EM", recipients[1], sealer.seal(second, recipients[1]))
     assert [who for who, *_ in votes.contradictions] == ["EM"]

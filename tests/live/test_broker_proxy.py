@@ -6,7 +6,7 @@ import pytest
 from wire_harness import INSTANCE, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote
-from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, beyond
+from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, endpoint_of
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.broker.server import running_broker
@@ -19,10 +19,10 @@ class Crossing:
     def __init__(self):
         self.went = []
 
-    def left(self, *what):
+    def published(self, *what):
         self.went.append(("left", *what))
 
-    def came(self, *what):
+    def forwarded(self, *what):
         self.went.append(("came", *what))
 
 
@@ -38,7 +38,7 @@ def frame(to=None):
 
 
 def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_other_end(broker):
-    crossing, said = Crossing(), frame()
+    emulator, said = Crossing(), frame()
 
     def talk(port, other_port):
         with (
@@ -53,7 +53,7 @@ def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_
 
     async def scene():
         speaks, hears = (
-            BrokerProxy(office, BrokerEndpoint(broker.host, broker.port), crossing) for office in ("AU", "US")
+            BrokerProxy(office, BrokerEndpoint(broker.host, broker.port), emulator) for office in ("AU", "US")
         )
         try:
             return await asyncio.to_thread(talk, await speaks.open(), await hears.open())
@@ -62,8 +62,8 @@ def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_
             await hears.close()
 
     assert asyncio.run(scene()) == ("run/to/US/US", b"to itself, which waits for nothing")
-    assert crossing.went[0] == ("left", "AU", None, said)
-    assert ("came", "US", "run/from/AU/all", said) in crossing.went
+    assert emulator.went[0] == ("left", "AU", None, said)
+    assert ("came", "US", "run/from/AU/all", said) in emulator.went
 
 
 def test_at_the_line_of_an_office_nobody_else_is_let_in(tmp_path):
@@ -75,13 +75,13 @@ def test_at_the_line_of_an_office_nobody_else_is_let_in(tmp_path):
         return True
 
     async def scene(broker):
-        relay = BrokerProxy("AU", beyond(broker, "AU"), Crossing())
-        port = await relay.open()
+        proxy = BrokerProxy("AU", endpoint_of(broker, "AU"), Crossing())
+        port = await proxy.open()
         try:
             shown = (broker.tls_for("AU"), broker.tls_for("US"), None)
             return [await asyncio.to_thread(comes_in, port, one) for one in shown]
         finally:
-            await relay.close()
+            await proxy.close()
 
     with running_broker(tmp_path, "run", ("AU", "US"), secured=True) as broker:
         assert asyncio.run(scene(broker)) == [True, False, False]
@@ -89,13 +89,13 @@ def test_at_the_line_of_an_office_nobody_else_is_let_in(tmp_path):
 
 def test_a_shut_relay_is_as_good_as_no_broker_and_opens_again_at_the_same_place(broker):
     async def scene():
-        relay = BrokerProxy("AU", BrokerEndpoint(broker.host, broker.port), Crossing())
-        port = await relay.open()
-        relay.shut()
+        proxy = BrokerProxy("AU", BrokerEndpoint(broker.host, broker.port), Crossing())
+        port = await proxy.open()
+        proxy.shut()
         with pytest.raises(ConnectionRefusedError):
             await asyncio.open_connection(LOOPBACK, port)
-        assert await relay.open() == port
+        assert await proxy.open() == port
         await asyncio.to_thread(lambda: ProbeConnection(LOOPBACK, port, None, "AU").close())
-        await relay.close()
+        await proxy.close()
 
     asyncio.run(scene())

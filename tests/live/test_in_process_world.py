@@ -109,14 +109,14 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(settings, monkey
     def watch_give(give):
         def watched(office, now, one):
             effects = give(office, now, one)
-            watch.wants(next(name for name, seat in world.seats.items() if seat.office is office), effects)
+            watch.wants(next(name for name, host in world.hosts.items() if host.office is office), effects)
             return effects
 
         return watched
 
     def watch_port(carry):
         def watched(self, sender, *rest):
-            watch.leaves(sender, rest[-1], world.seats[sender].keeper.durable)
+            watch.leaves(sender, rest[-1], world.hosts[sender].writer.durable)
             return carry(self, sender, *rest)
 
         return watched
@@ -200,7 +200,7 @@ def test_an_interrupted_run_keeps_what_it_has_marked_so_and_leaves_nothing_runni
     assert seen(played, RunEnded)[0][1].why == "interrupted"
     assert len(seen(played, LedgerShown)) == len(X)
     assert len(looks) == at_look + 1, "nothing happened afterwards"
-    assert all(seat.office is None for seat in played.seats.values())
+    assert all(host.office is None for host in played.hosts.values())
 
 
 def test_a_bug_of_ours_ends_the_run_loudly(monkeypatch):
@@ -214,5 +214,5 @@ def test_a_bug_of_ours_ends_the_run_loudly(monkeypatch):
 
 def test_the_disk_holds_the_blocks_of_its_office():
     played = live()
-    for seat in played.seats.values():
-        assert sum(isinstance(record, BlockRecord) for record in seat.keeper.durable) > 5
+    for office in played.hosts.values():
+        assert sum(isinstance(record, BlockRecord) for record in office.writer.durable) > 5

@@ -9,9 +9,9 @@ from ipchain.live.processes.mqtt_packets import (
     Packet,
     Packets,
     acknowledgement,
-    for_ever,
-    opened,
+    parse_publish,
     publish,
+    without_keep_alive,
 )
 
 
@@ -26,13 +26,13 @@ def test_a_stream_is_cut_into_its_packets_wherever_the_network_cut_it(length):
     assert pieces == whole
     assert b"".join(packet.head + packet.body for packet in pieces) == stream
     assert [packet.type for packet in whole] == [PUBLISH, 4, PUBLISH]
-    assert opened(whole[0]) == ("run/from/EM/all", bytes(length), 0)
+    assert parse_publish(whole[0]) == ("run/from/EM/all", bytes(length), 0)
 
 
 def test_a_numbered_publish_tells_its_number():
     # Quality 1, 17 bytes: topic `a/b`, number 258, payload.
     packet = Packet(b"\x32\x11", b"\x00\x03a/b\x01\x02ten bytes.")
-    assert opened(packet) == ("a/b", b"ten bytes.", 258)
+    assert parse_publish(packet) == ("a/b", b"ten bytes.", 258)
     assert acknowledgement(258) == b"\x40\x02\x01\x02"
 
 
@@ -40,11 +40,11 @@ def test_a_client_that_may_be_frozen_promises_no_sign_of_life():
     # MQTT, level 4, a clean session, 60 seconds, the name `EM`.
     connect = Packet(b"\x10\x0e", b"\x00\x04MQTT\x04\x02\x00\x3c\x00\x02EM")
     assert connect.type == CONNECT
-    assert for_ever(connect) == b"\x10\x0e\x00\x04MQTT\x04\x02\x00\x00\x00\x02EM"
+    assert without_keep_alive(connect) == b"\x10\x0e\x00\x04MQTT\x04\x02\x00\x00\x00\x02EM"
 
 
 def test_what_is_no_mqtt_is_refused():
     with pytest.raises(NoPacket):
         list(Packets().feed(b"G\xff\xff\xff\xff\xff"))
     with pytest.raises(NoPacket):
-        opened(Packet(b"\x30\x03", b"\x00\x09a"))
+        parse_publish(Packet(b"\x30\x03", b"\x00\x09a"))

@@ -8,7 +8,7 @@ from ipchain.consensus.core import CoreStatus
 from ipchain.live.processes.remote_office import RemoteOffice
 
 
-class SlowWindow:
+class SlowControl:
     """Answers when it is let."""
 
     def __init__(self):
@@ -20,25 +20,25 @@ class SlowWindow:
 
 def test_an_office_owes_an_answer_until_it_gives_it_unless_it_was_frozen_meanwhile():
     async def ask():
-        household = SimpleNamespace(data_of=Path)
-        post = RemoteOffice("EM", household, None, None, now=None, happens=None, failed=None)
-        post.status = CoreStatus("follower", 0, None, 0)
-        window = SlowWindow()
-        post._window.set_result(window)
-        assert post.owes_since is None
+        layout = SimpleNamespace(data_of=Path)
+        remote = RemoteOffice("EM", layout, None, None, now=None, record=None, failed=None)
+        remote.status = CoreStatus("follower", 0, None, 0)
+        control = SlowControl()
+        remote._control.set_result(control)
+        assert remote.unanswered_since is None
 
-        answer = asyncio.create_task(post.answers(70))
+        answer = asyncio.create_task(remote.answers(70))
         await asyncio.sleep(0)
-        assert post.owes_since == 70
-        post.freeze()
-        assert post.owes_since is None
-        post.thaw()
+        assert remote.unanswered_since == 70
+        remote.pause()
+        assert remote.unanswered_since is None
+        remote.resume()
 
-        second = asyncio.create_task(post.answers(90))
+        second = asyncio.create_task(remote.answers(90))
         await asyncio.sleep(0)
-        assert post.owes_since == 90
-        window.may_answer.set()
+        assert remote.unanswered_since == 90
+        control.may_answer.set()
         assert [await answer, await second] == [False, True]
-        assert post.owes_since is None
+        assert remote.unanswered_since is None
 
     asyncio.run(ask())

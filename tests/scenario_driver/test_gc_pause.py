@@ -6,8 +6,8 @@ import weakref
 
 import pytest
 
-from ipchain.scenario_driver import gc_pause as collector
-from ipchain.scenario_driver.gc_pause import NEW_BLOCKS_AT_MOST, LastSearch, gc_disabled, gc_reduced
+from ipchain.scenario_driver import gc_pause
+from ipchain.scenario_driver.gc_pause import NEW_BLOCKS_AT_MOST, LastCollection, gc_disabled, gc_reduced
 
 
 class Knot:
@@ -50,8 +50,8 @@ def test_what_a_run_made_counts_as_old_at_once():
 @pytest.fixture
 def last_search(monkeypatch):
     """As if garbage had just been looked for, whatever other tests have left in this process."""
-    just_now = LastSearch(sys.getallocatedblocks())
-    monkeypatch.setattr(collector, "_last_search", just_now)
+    just_now = LastCollection(sys.getallocatedblocks())
+    monkeypatch.setattr(gc_pause, "_last_collection", just_now)
     return just_now
 
 

@@ -21,7 +21,7 @@ from ipchain.errors import invariant
 _NS: Final = 1_000_000_000
 
 
-class _Sleeper(selectors.SelectSelector):
+class _TimedSelector(selectors.SelectSelector):
     """Sleeps for the loop and keeps its time. `select` wakes to the microsecond, `epoll` only to the millisecond."""
 
     def __init__(self, *, skipping: bool, free_work: bool) -> None:
@@ -35,7 +35,7 @@ class _Sleeper(selectors.SelectSelector):
         return self._woke_at_ns + self._worked_ns() - self._worked_before_ns
 
     def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
-        lay_down_ns = self.now_ns()
+        slept_at_ns = self.now_ns()
         if self._skipping:
             invariant(timeout is not None, "own-time.nothing-to-wait-for")
             ready = super().select(0)
@@ -47,7 +47,7 @@ class _Sleeper(selectors.SelectSelector):
             if timeout is not None:
                 # Woken too late: somebody else had the processor.
                 slept_ns = min(slept_ns, ceil(max(0.0, timeout) * _NS))
-        self._woke_at_ns = lay_down_ns + slept_ns
+        self._woke_at_ns = slept_at_ns + slept_ns
         self._worked_before_ns = self._worked_ns()
         return ready
 
@@ -59,13 +59,13 @@ class RunTimeLoop(asyncio.SelectorEventLoop):
     """The loop. Make it in the thread that runs it."""
 
     def __init__(self, *, skipping: bool = False, free_work: bool = False) -> None:
-        self._sleeper = _Sleeper(skipping=skipping, free_work=free_work)
-        super().__init__(self._sleeper)
+        self._timed = _TimedSelector(skipping=skipping, free_work=free_work)
+        super().__init__(self._timed)
 
     def now_ns(self) -> int:
         """Its time in nanoseconds; never less than before."""
-        return self._sleeper.now_ns()
+        return self._timed.now_ns()
 
     def time(self) -> float:
         """The same in seconds, as asyncio wants it."""
-        return self._sleeper.now_ns() / _NS
+        return self._timed.now_ns() / _NS

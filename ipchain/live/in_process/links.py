@@ -25,13 +25,13 @@ MOST_WAITING: Final = 1_000_000
 class Links:
     """Takes messages from the ports and sends them on their way."""
 
-    __slots__ = ("_agenda", "_clock", "_peers", "_trace", "network")
+    __slots__ = ("_clock", "_peers", "_schedule", "_trace", "network")
 
     def __init__(
-        self, offices: Sequence[OfficeId], network: Network, agenda: RunSchedule, clock: RunClock, trace: Trace
+        self, offices: Sequence[OfficeId], network: Network, schedule: RunSchedule, clock: RunClock, trace: Trace
     ) -> None:
         self.network = network
-        self._agenda = agenda
+        self._schedule = schedule
         self._clock = clock
         self._trace = trace
         self._peers = {office: tuple(other for other in offices if other != office) for office in offices}
@@ -41,22 +41,22 @@ class Links:
         now, size = self._clock.now(), size_bytes(message)
         arrivals = self.network.broadcast(now, sender, size)
         if arrivals is not None:
-            self._post(now, sender, self._peers[sender], arrivals, message, size)
+            self._transmit(now, sender, self._peers[sender], arrivals, message, size)
         else:
-            self._post(now, sender, *self.network.copies(now, sender, self._peers[sender], size), message, size)
+            self._transmit(now, sender, *self.network.copies(now, sender, self._peers[sender], size), message, size)
 
     def send(self, sender: OfficeId, to: OfficeId, message: Message) -> None:
         """To one other office."""
         now, size = self._clock.now(), size_bytes(message)
-        self._post(now, sender, *self.network.copies(now, sender, (to,), size), message, size)
+        self._transmit(now, sender, *self.network.copies(now, sender, (to,), size), message, size)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on lanes that are not open never arrive."""
         network = self.network
-        for sender, receiver, message in self._agenda.take_out(lambda one: not network.link(one[0], one[1]).is_open):
+        for sender, receiver, message in self._schedule.remove(lambda one: not network.link(one[0], one[1]).is_open):
             self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "partition"))
 
-    def _post(
+    def _transmit(
         self,
         now: Micros,
         sender: OfficeId,
@@ -68,26 +68,26 @@ class Links:
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, tuple(receivers), arrivals))
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             if arrival != NEVER:
-                self._agenda.put(arrival, (sender, receiver, message))
+                self._schedule.put(arrival, (sender, receiver, message))
 
 
 class MemoryPort:
     """One life of one office on the lines: `ipchain.node.host.Port`."""
 
-    __slots__ = ("_lines", "_office", "heard")
+    __slots__ = ("_links", "_office", "heard")
 
-    def __init__(self, office: OfficeId, lines: Links) -> None:
+    def __init__(self, office: OfficeId, links: Links) -> None:
         self._office = office
-        self._lines = lines
+        self._links = links
         self.heard: deque[tuple[OfficeId, Message]] = deque()
 
     def send(self, to: OfficeId, message: Message) -> None:
         """To one other member."""
-        self._lines.send(self._office, to, message)
+        self._links.send(self._office, to, message)
 
     def broadcast(self, message: Message) -> None:
         """To every other member."""
-        self._lines.broadcast(self._office, message)
+        self._links.broadcast(self._office, message)
 
     def next(self) -> tuple[OfficeId, Message] | None:
         """The oldest message that waits to be heard."""

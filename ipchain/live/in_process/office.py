@@ -27,13 +27,13 @@ Request = Callable[[Micros], tuple[Submitted, Callable[[Micros], None]]]
 
 
 class LiveOffice:
-    """The surroundings of one office. `life` counts its starts."""
+    """The surroundings of one office. `start_number` counts its starts."""
 
     def __init__(
         self,
         office_id: OfficeId,
-        lines: Links,
-        keeper: MemoryWriter,
+        links: Links,
+        writer: MemoryWriter,
         clock: RunClock,
         *,
         leave: Callable[[Micros, Event], None],
@@ -41,16 +41,16 @@ class LiveOffice:
         rang: Callable[[Micros, Micros], None],
     ) -> None:
         self.office_id: Final = office_id
-        self.keeper: Final = keeper
-        self.life = 0
+        self.writer: Final = writer
+        self.start_number = 0
         self.is_paused = False
         self._errors: Sequence[ClockError] = ()
-        self._lines = lines
+        self._links = links
         self._clock = clock
-        self._leave = leave
+        self._record = leave
         self._failed = failed
         self._rang = rang
-        self._port = MemoryPort(office_id, lines)
+        self._port = MemoryPort(office_id, links)
         self._host: AsyncOfficeHost | None = None
         self._filed: deque[Request] = deque()
         """What was handed in while the office is frozen."""
@@ -81,13 +81,13 @@ class LiveOffice:
                 office_config, signer=signer, verifier=verifier, ring=ring, consensus_ring=consensus_ring
             )
         office = Office(office_config)
-        self._port = MemoryPort(self.office_id, self._lines)
+        self._port = MemoryPort(self.office_id, self._links)
         self._host = AsyncOfficeHost(
             office,
             self._port,
-            self.keeper,
+            self.writer,
             self._clock,
-            leave=self._leave,
+            leave=self._record,
             failed=self._failed,
             recorder=recorder,
             rang=self._rang,
@@ -110,7 +110,7 @@ class LiveOffice:
         lost = self._host.unsynced
         self._host.stop()
         self._host = None
-        self.keeper.crash()
+        self.writer.crash()
         self._filed.clear()
         return lost
 
@@ -120,23 +120,23 @@ class LiveOffice:
         if self._host is not None:
             self._host.set_clock(now, errors)
 
-    def freeze(self) -> None:
+    def pause(self) -> None:
         """Everything of the office stands still, its disk as well."""
         self.is_paused = True
-        self.keeper.pause()
+        self.writer.pause()
         if self._host is not None:
             self._host.pause()
 
-    def thaw(self, now: Micros) -> None:
+    def resume(self, now: Micros) -> None:
         """It goes on with what waited."""
         self.is_paused = False
         if self._host is not None:
             self._host.resume()
-        self.keeper.resume()
+        self.writer.resume()
         while self._filed:
-            self.file(now, self._filed.popleft())
+            self.submit(now, self._filed.popleft())
 
-    def hear(self, sender: OfficeId, message: Message) -> bool:
+    def receive(self, sender: OfficeId, message: Message) -> bool:
         """A message has arrived. False when nobody is there to hear it, or too many wait already."""
         if self._host is None or len(self._port.heard) >= MOST_WAITING:
             return False
@@ -144,7 +144,7 @@ class LiveOffice:
         self._host.wake()
         return True
 
-    def file(self, now: Micros, request: Request) -> None:
+    def submit(self, now: Micros, request: Request) -> None:
         """Somebody files here; a frozen office takes it, and dates it, when it goes on."""
         if self.is_paused:
             self._filed.append(request)

@@ -28,7 +28,7 @@ from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.live.in_process.links import Links
 from ipchain.live.in_process.office import LiveOffice
 from ipchain.live.lateness import LatenessMeter, allowed_us
-from ipchain.live.schedule import Parcel, RunSchedule, end_in_time
+from ipchain.live.schedule import InFlight, RunSchedule, schedule_end
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.host import Submitted
@@ -92,16 +92,16 @@ class InProcessWorld:
         recordings: Path | None = None,
     ) -> None:
         self.scenario = scenario
-        wires = topology_of(scenario)
-        self._offices = wires.offices
+        topology = topology_of(scenario)
+        self._offices = topology.offices
         signers, self.verifier = signers_and_verifier(scenario, signatures)
         shown = watchers(self.verifier) if callable(watchers) else watchers
-        self.driver = ScenarioDriver(self, wires)
+        self.driver = ScenarioDriver(self, topology)
         self.trace = Trace(shown, listeners=self.driver.listeners, keep_messages=keep_messages)
-        self._network = wires.make_network(scenario.seed)
+        self._network = topology.make_network(scenario.seed)
         self.ciphers = ciphers_of_a_run(scenario.name, self._offices)
         self._configs = office_configs(scenario, signers, self.verifier, None)
-        self._timeliness = LatenessMeter(allowed_us(wires.links()))
+        self._lateness = LatenessMeter(allowed_us(topology.links()))
         self._speed = speed
         self._new_loop = new_loop
         self._recordings = recordings
@@ -143,46 +143,46 @@ class InProcessWorld:
         self._has_begun.set()
         loop.set_exception_handler(lambda _loop, context: self._fail(context.get("exception")))
         self.record(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
-        self.agenda = RunSchedule(self._deliver, self._timeliness)
-        end_in_time(scenario, self.agenda, self._timeliness, self._end)
-        watch_progress(self, progress, events=lambda: self.agenda.serial, stop=self._end)
+        self.schedule = RunSchedule(self._deliver, self._lateness)
+        schedule_end(scenario, self.schedule, self._lateness, self._end)
+        watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self._end)
         self.driver.begin()
         # All that can be done before is done: from now on everything costs time of the run.
         self.clock = clock = RunClock.starting_now(self._speed, loop.now_ns)
-        self.lines = Links(self._offices, self._network, self.agenda, clock, self.trace)
-        self.seats: dict[OfficeId, LiveOffice] = {
+        self.links = Links(self._offices, self._network, self.schedule, clock, self.trace)
+        self.hosts: dict[OfficeId, LiveOffice] = {
             office: LiveOffice(
                 office,
-                self.lines,
+                self.links,
                 MemoryWriter(clock, scenario.network.disk_us),
                 clock,
                 leave=self.record,
                 failed=self._fail,
-                rang=self._timeliness.note,
+                rang=self._lateness.note,
             )
             for office in self._offices
         }
         for office in self._offices:
             self.restart(0, office)
-        self.agenda.begin(clock)
+        self.schedule.begin(clock)
         try:
             why = await self._over
         except asyncio.CancelledError:
             why = "interrupted"
         finally:
-            self.agenda.close()
+            self.schedule.close()
         self._close(why)
 
     def _close(self, why: str) -> None:
         end = self.clock.now()
         self.driver.close(end)
-        standings = [
-            OfficeAtEnd(seat.office_id, seat.office, seat.keeper.durable, self.ciphers[seat.office_id])
-            for seat in self.seats.values()
+        offices = [
+            OfficeAtEnd(host.office_id, host.office, host.writer.durable, self.ciphers[host.office_id])
+            for host in self.hosts.values()
         ]
-        self.driver.record_end_state(end, standings)
-        for seat in self.seats.values():
-            seat.crash()
+        self.driver.record_end_state(end, offices)
+        for host in self.hosts.values():
+            host.crash()
         for recorder in self._recorders.values():
             recorder.close()
         self.record(end, RunEnded(why))
@@ -198,12 +198,12 @@ class InProcessWorld:
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Each office's own copy of the ledger as it lies on its disk: blocks with the proofs beside them."""
-        return {office: blocks_of(seat.keeper.durable) for office, seat in self.seats.items()}
+        return {office: blocks_of(host.writer.durable) for office, host in self.hosts.items()}
 
     @property
     def lateness(self) -> Lateness:
         """How late the run was."""
-        return self._timeliness.lateness
+        return self._lateness.lateness
 
     def record(self, now: Micros, event: Event) -> None:
         """Into the trace, which stands in the order of its moments."""
@@ -215,22 +215,22 @@ class InProcessWorld:
 
     def at(self, moment: Micros, action: Action) -> None:
         """Do this then, after what was planned for the same moment before."""
-        self.agenda.put(moment, action)
+        self.schedule.put(moment, action)
 
     def is_up(self, office: OfficeId) -> bool:
         """False between a crash and the restart."""
-        return self.seats[office].office is not None
+        return self.hosts[office].office is not None
 
     def is_free(self, office: OfficeId) -> bool:
         """True when it could answer at once."""
-        return self.seats[office].is_free
+        return self.hosts[office].is_free
 
     def knows(self, office: OfficeId, reference: str) -> bool:
         """True when it took in a request under this reference and did not lose it."""
-        there = self.seats[office].office
+        there = self.hosts[office].office
         return there is not None and there.knows(reference)
 
-    def hand_in(
+    def submit(
         self,
         now: Micros,
         office: OfficeId,
@@ -246,7 +246,7 @@ class InProcessWorld:
         def told(then: Micros) -> None:
             taken(then, self.knows(office, reference))
 
-        self.seats[office].file(now, lambda when: (Submitted(on(when).toordinal(), reference, filed), told))
+        self.hosts[office].submit(now, lambda when: (Submitted(on(when).toordinal(), reference, filed), told))
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
         """On the office's desk."""
@@ -254,35 +254,35 @@ class InProcessWorld:
 
     def pass_on(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
         """The office hears it like what another one relays."""
-        self.seats[office].hear(office, Relay((entry,)))
+        self.hosts[office].receive(office, Relay((entry,)))
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
         """Answered at once."""
-        there = self.seats[office].office
+        there = self.hosts[office].office
         answered(now, None if there is None else answer(there, self.ciphers[office], question))
 
     # ---- FaultTarget -----------------------------------------------------------------------------
 
     def status(self, office: OfficeId) -> CoreStatus | None:
         """What the office's core is doing; None while it is down."""
-        there = self.seats[office].office
+        there = self.hosts[office].office
         return None if there is None else there.status
 
     def make_room(self, _now: Micros, office: OfficeId) -> None:
         """Records are kept again."""
-        self.seats[office].keeper.when_full = None
+        self.hosts[office].writer.when_full = None
 
     def set_clock(self, now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
         """The office reads the time off this clock."""
-        self.seats[office].set_clock(now, errors)
+        self.hosts[office].set_clock(now, errors)
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
         """From now on these lanes are in force."""
-        self.lines.network.replace(links)
+        self.links.network.replace(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on closed lanes never arrive."""
-        self.lines.drop_on_closed_links(now)
+        self.links.drop_on_closed_links(now)
 
     def stop_broker(self, now: Micros) -> None:
         """There is none: the lanes that were cut are all there is."""
@@ -292,44 +292,46 @@ class InProcessWorld:
 
     def restart(self, now: Micros, office: OfficeId) -> None:
         """The office starts, from whatever its disk holds."""
-        seat = self.seats[office]
-        seat.life += 1
-        office_config = config_at_start(self._configs[office], self.scenario.seed, seat.life, seat.keeper.durable)
-        opened = seat.open(office_config, self._recorder(office, seat.life, office_config.records))
-        self.record(now, OfficeStarted(office, opened.height, opened.head.hex(), seat.life > 1))
-        seat.start()
+        host = self.hosts[office]
+        host.start_number += 1
+        office_config = config_at_start(
+            self._configs[office], self.scenario.seed, host.start_number, host.writer.durable
+        )
+        opened = host.open(office_config, self._recorder(office, host.start_number, office_config.records))
+        self.record(now, OfficeStarted(office, opened.height, opened.head.hex(), host.start_number > 1))
+        host.start()
 
-    def _recorder(self, office: OfficeId, life: int, records: Sequence[Record]) -> Recorder | None:
+    def _recorder(self, office: OfficeId, start_number: int, records: Sequence[Record]) -> Recorder | None:
         if self._recordings is None:
             return None
         if office in self._recorders:
             self._recorders[office].close()
         kept = tuple(stored(record).body for record in records)
-        recorder = self._recorders[office] = recorder_in(self._recordings, self.scenario, office, life, kept)
+        recorder = self._recorders[office] = recorder_in(self._recordings, self.scenario, office, start_number, kept)
         return recorder
 
     def crash(self, now: Micros, office: OfficeId) -> None:
         """The process stops: memory and unsynced records are gone, the disk stays."""
-        seat = self.seats[office]
-        if seat.office is not None:
-            self.record(now, OfficeStopped(office, seat.crash()))
+        host = self.hosts[office]
+        if host.office is not None:
+            self.record(now, OfficeStopped(office, host.crash()))
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
         """The next record finds no room, and stops the office."""
-        self.seats[office].keeper.when_full = lambda: self.crash(self.clock.now(), office)
+        self.hosts[office].writer.when_full = lambda: self.crash(self.clock.now(), office)
 
     def pause(self, now: Micros, office: OfficeId) -> None:
         """The office freezes and keeps its memory."""
-        self.seats[office].freeze()
+        self.hosts[office].pause()
         self.record(now, OfficePaused(office))
 
     def resume(self, now: Micros, office: OfficeId) -> None:
         """The office goes on with what waited."""
-        seat = self.seats[office]
-        self.record(now, OfficeResumed(office, seat.waiting))
-        seat.thaw(now)
+        host = self.hosts[office]
+        self.record(now, OfficeResumed(office, host.waiting))
+        host.resume(now)
 
-    def _deliver(self, now: Micros, parcel: Parcel) -> None:
-        sender, receiver, message = parcel
-        if not self.seats[receiver].hear(sender, message):
+    def _deliver(self, now: Micros, in_flight: InFlight) -> None:
+        sender, receiver, message = in_flight
+        if not self.hosts[receiver].receive(sender, message):
             self.trace.record_message(now, Lost(sender, receiver, type(message).__name__, "stopped"))

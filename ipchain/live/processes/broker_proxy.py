@@ -7,7 +7,7 @@ What the office says goes on to the broker at once; what the broker passes on wa
 The office is a client like any other and knows nothing of this. A message that the broker repeats until it is
 acknowledged is acknowledged here: whether it reaches the office is then for the scenario to say.
 
-Not here: how long anything takes (`crossing`).
+Not here: how long anything takes (`emulator`).
 """
 
 import asyncio
@@ -24,9 +24,9 @@ from ipchain.live.processes.mqtt_packets import (
     Packet,
     Packets,
     acknowledgement,
-    for_ever,
-    opened,
+    parse_publish,
     publish,
+    without_keep_alive,
 )
 from ipchain.names import OfficeId
 from ipchain.node.broker.held_port import ReservedPort
@@ -52,7 +52,7 @@ class BrokerEndpoint:
     as_office: ssl.SSLContext | None = None
 
 
-def beyond(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
+def endpoint_of(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
     """This broker, as the line of this office reaches it."""
     credentials = broker.tls_for(office)
     if credentials is None:
@@ -62,31 +62,31 @@ def beyond(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
 
 
 class BrokerProxy:
-    """One office's line: `crossing.Ear`. `is_awake` is set while the office takes part in the run."""
+    """One office's line: `emulator.Endpoint`. `is_running` is set while the office takes part in the run."""
 
-    def __init__(self, office: OfficeId, beyond: BrokerEndpoint, crossing: LinkEmulator) -> None:
+    def __init__(self, office: OfficeId, endpoint: BrokerEndpoint, emulator: LinkEmulator) -> None:
         self.office: Final = office
-        self.is_awake = True
-        self._beyond = beyond
-        self._crossing = crossing
+        self.is_running = True
+        self._endpoint = endpoint
+        self._emulator = emulator
         self._server: asyncio.Server | None = None
         self._port = ReservedPort(LOOPBACK)
-        self._calls: set[_Call] = set()
-        self._present: _Call | None = None
+        self._connections: set[_Connection] = set()
+        self._present: _Connection | None = None
         """The newest connection whose broker has answered."""
 
     async def open(self) -> int:
         """Listen, on the same port every time, and return it."""
         port, loop = self._port.number, asyncio.get_running_loop()
-        self._server = await loop.create_server(self._taken, LOOPBACK, port, ssl=self._beyond.as_broker)
+        self._server = await loop.create_server(self._taken, LOOPBACK, port, ssl=self._endpoint.as_broker)
         return port
 
     def shut(self) -> None:
         """Hang up and let nobody in: so it is where no broker runs."""
         if self._server is not None:
             self._server.close()
-        for call in tuple(self._calls):
-            call.end()
+        for connection in tuple(self._connections):
+            connection.end()
 
     async def close(self) -> None:
         """End the line; the broker takes the office for dead."""
@@ -96,130 +96,132 @@ class BrokerProxy:
     # ---- crossing.Ear ----------------------------------------------------------------------------
 
     @property
-    def is_there(self) -> bool:
+    def is_connected(self) -> bool:
         """False while the office is down, or not connected."""
-        return self.is_awake and self._present is not None
+        return self.is_running and self._present is not None
 
-    def hear(self, topic: str, frame: bytes) -> None:
+    def receive(self, topic: str, frame: bytes) -> None:
         """A frame has arrived."""
         if self._present is not None:
-            self._present.tell_office(publish(topic, frame))
+            self._present.to_office(publish(topic, frame))
 
     # ---- one connection --------------------------------------------------------------------------
 
     def _taken(self) -> asyncio.Protocol:
-        call = _Call(self)
-        self._calls.add(call)
-        return call.office
+        connection = _Connection(self)
+        self._connections.add(connection)
+        return connection.office
 
-    async def reach_broker(self, call: "_Call") -> None:
+    async def reach_broker(self, connection: "_Connection") -> None:
         """The same connection on the other side."""
-        beyond = self._beyond
-        name = beyond.host if beyond.as_office else None
+        endpoint = self._endpoint
+        name = endpoint.host if endpoint.as_office else None
         await asyncio.get_running_loop().create_connection(
-            lambda: call.broker, beyond.host, beyond.port, ssl=beyond.as_office, server_hostname=name
+            lambda: connection.broker, endpoint.host, endpoint.port, ssl=endpoint.as_office, server_hostname=name
         )
 
-    def began(self, call: "_Call") -> None:
+    def began(self, connection: "_Connection") -> None:
         """Both sides stand."""
-        self._present = call
+        self._present = connection
 
-    def ended(self, call: "_Call") -> None:
+    def ended(self, connection: "_Connection") -> None:
         """It is over."""
-        self._calls.discard(call)
-        if self._present is call:
+        self._connections.discard(connection)
+        if self._present is connection:
             self._present = None
 
-    def said(self, packet: Packet) -> bytes:
+    def from_office(self, packet: Packet) -> bytes:
         """What the broker is to hear of what the office says."""
         if packet.type == CONNECT:
             # A frozen office is silent for as long as the scenario wants.
-            return for_ever(packet)
+            return without_keep_alive(packet)
         if packet.type == PUBLISH:
-            said = opened(packet)
-            to = _listener(said.topic)
+            said = parse_publish(packet)
+            to = _recipient(said.topic)
             if to != self.office:
                 for frame in frames_of(said.payload):
-                    self._crossing.left(self.office, to, frame)
+                    self._emulator.published(self.office, to, frame)
         return packet.head + packet.body
 
-    def passed_on(self, packet: Packet, call: "_Call") -> None:
+    def from_broker(self, packet: Packet, connection: "_Connection") -> None:
         """What the broker has for the office."""
         if packet.type != PUBLISH:
-            call.tell_office(packet.head + packet.body)
+            connection.to_office(packet.head + packet.body)
             return
-        told = opened(packet)
+        told = parse_publish(packet)
         if told.number:
-            call.tell_broker(acknowledgement(told.number))
-        if _speaker(told.topic) == self.office:
-            call.tell_office(publish(told.topic, told.payload))
+            connection.to_broker(acknowledgement(told.number))
+        if _sender(told.topic) == self.office:
+            connection.to_office(publish(told.topic, told.payload))
             return
         for frame in frames_of(told.payload):
-            self._crossing.came(self.office, told.topic, frame)
+            self._emulator.forwarded(self.office, told.topic, frame)
 
 
-def _speaker(topic: str) -> str:
+def _sender(topic: str) -> str:
     """`<network>/from/<speaker>/all` and `<network>/to/<listener>/<speaker>` (`runtime.mqtt.topics`)."""
     _, way, first, second = topic.split("/")
     return first if way == "from" else second
 
 
-def _listener(topic: str) -> OfficeId | None:
+def _recipient(topic: str) -> OfficeId | None:
     """None for a topic that all hear."""
     _, way, first, _ = topic.split("/")
     return None if way == "from" else OfficeId(first)
 
 
-class _Call:
+class _Connection:
     """One connection of an office: a side to it, and one to the broker. One ends with the other."""
 
-    def __init__(self, relay: BrokerProxy) -> None:
-        self._relay = relay
-        self.office = _Side(self._office_said, self._office_is_there, self.end)
-        self.broker = _Side(self._broker_said, self._broker_is_there, self.end)
+    def __init__(self, proxy: BrokerProxy) -> None:
+        self._proxy = proxy
+        self.office = _Side(self._from_office, self._office_connected, self.end)
+        self.broker = _Side(self._from_broker, self._broker_connected, self.end)
         self._reaching: asyncio.Task[None] | None = None
 
-    def tell_office(self, data: bytes) -> None:
+    def to_office(self, data: bytes) -> None:
         self.office.write(data)
 
-    def tell_broker(self, data: bytes) -> None:
+    def to_broker(self, data: bytes) -> None:
         self.broker.write(data)
 
     def end(self) -> None:
         self.office.end()
         self.broker.end()
-        self._relay.ended(self)
+        self._proxy.ended(self)
 
-    def _office_is_there(self) -> None:
-        if self.office.name not in {None, self._relay.office}:
+    def _office_connected(self) -> None:
+        if self.office.name not in {None, self._proxy.office}:
             self.end()  # to the broker it would be the office whose line this is
             return
         self._reaching = asyncio.get_running_loop().create_task(self._reach())
 
     async def _reach(self) -> None:
         try:
-            await self._relay.reach_broker(self)
+            await self._proxy.reach_broker(self)
         except OSError:
             self.end()  # the office finds its broker gone, as it would without us
 
-    def _broker_is_there(self) -> None:
+    def _broker_connected(self) -> None:
         if self.office.is_over:
             self.broker.end()
         else:
-            self._relay.began(self)
+            self._proxy.began(self)
 
-    def _office_said(self, packet: Packet) -> None:
-        self.tell_broker(self._relay.said(packet))
+    def _from_office(self, packet: Packet) -> None:
+        self.to_broker(self._proxy.from_office(packet))
 
-    def _broker_said(self, packet: Packet) -> None:
-        self._relay.passed_on(packet, self)
+    def _from_broker(self, packet: Packet) -> None:
+        self._proxy.from_broker(packet, self)
 
 
 class _Side(asyncio.Protocol):
     """One of the two sockets. What is written before it stands waits."""
 
-    def __init__(self, heed: Callable[[Packet], None], began: Callable[[], None], ended: Callable[[], None]) -> None:
-        self._heed = heed
+    def __init__(
+        self, on_packet: Callable[[Packet], None], began: Callable[[], None], ended: Callable[[], None]
+    ) -> None:
+        self._on_packet = on_packet
         self._began = began
         self._ended = ended
         self._packets = Packets()
@@ -254,7 +256,7 @@ class _Side(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         try:
             for packet in self._packets.feed(data):
-                self._heed(packet)
+                self._on_packet(packet)
         except NoPacket:
             self._ended()
 

@@ -7,7 +7,7 @@ moment at which it was told.
 
 Steps and faults cannot wait: `at_once` names those who see events as they come.
 
-Not here: who tells (`post`), who judges (`ipchain.checkers`).
+Not here: who tells (`remote`), who judges (`ipchain.checkers`).
 """
 
 from heapq import heappop, heappush
@@ -18,40 +18,40 @@ from ipchain.trace import Event, Listeners, Lost, Sent, Trace
 
 
 class EventMerger:
-    """The events of one run on their way into its trace. `patience_us`: so long one waits for earlier ones."""
+    """The events of one run on their way into its trace. `delay_us`: so long one waits for earlier ones."""
 
-    __slots__ = ("_at_once", "_serial", "_settled", "_trace", "_waiting", "patience_us")
+    __slots__ = ("_at_once", "_flushed", "_serial", "_trace", "_waiting", "delay_us")
 
-    def __init__(self, trace: Trace, at_once: Listeners, patience_us: Micros) -> None:
+    def __init__(self, trace: Trace, at_once: Listeners, delay_us: Micros) -> None:
         self._trace: Final = trace
         self._at_once = at_once
-        self.patience_us = patience_us
+        self.delay_us = delay_us
         self._waiting: list[tuple[Micros, int, Event]] = []
         self._serial = 0
-        self._settled: Micros = 0
+        self._flushed: Micros = 0
 
-    def take(self, at: Micros, event: Event) -> None:
+    def add(self, at: Micros, event: Event) -> None:
         """This happened then; of events of one moment, the one that was told first stands first."""
         self._serial += 1
         heappush(self._waiting, (at, self._serial, event))
         for see in self._at_once.get(type(event), ()):
             see(at, event)
 
-    def settle(self, now: Micros) -> None:
+    def flush(self, now: Micros) -> None:
         """Let into the trace what has waited long enough."""
-        self._settle(now - self.patience_us)
+        self._flush(now - self.delay_us)
 
     def close(self) -> Micros:
         """Nobody tells anything any more: let in the rest. Returns the moment of the last event."""
         if self._waiting:
-            self._settle(max(at for at, _, _ in self._waiting))
-        return self._settled
+            self._flush(max(at for at, _, _ in self._waiting))
+        return self._flushed
 
-    def _settle(self, until: Micros) -> None:
+    def _flush(self, until: Micros) -> None:
         while self._waiting and self._waiting[0][0] <= until:
             at, _, event = heappop(self._waiting)
-            self._settled = max(self._settled, at)
+            self._flushed = max(self._flushed, at)
             if isinstance(event, Sent | Lost):
-                self._trace.record_message(self._settled, event)
+                self._trace.record_message(self._flushed, event)
             else:
-                self._trace.record(self._settled, event)
+                self._trace.record(self._flushed, event)

@@ -5,7 +5,7 @@
         process.kill()
         await process.ended
 
-Not here: what happens in the nursery (`nursery`).
+Not here: what happens in the nursery (`server`).
 """
 
 import asyncio
@@ -33,17 +33,17 @@ class OfficeProcess:
         self.office: Final = office
         self.pid: Final = pid
         self.ended: asyncio.Future[int] = asyncio.get_running_loop().create_future()
-        self.born_at: Final = asyncio.get_running_loop().time()
+        self.spawned_at: Final = asyncio.get_running_loop().time()
 
     def kill(self) -> None:
         """End it as a power cut would."""
         self._signal(signal.SIGKILL)
 
-    def freeze(self) -> None:
+    def pause(self) -> None:
         """Let it stand still."""
         self._signal(signal.SIGSTOP)
 
-    def thaw(self) -> None:
+    def resume(self) -> None:
         """Let it go on."""
         self._signal(signal.SIGCONT)
 
@@ -64,25 +64,25 @@ class OfficeProcess:
 
 
 class ForkClient:
-    """Made by `nursery`."""
+    """Made by `server`."""
 
     def __init__(self, process: asyncio.subprocess.Process) -> None:
         assert process.stdin is not None
-        self._orders = process.stdin
-        self._born: dict[OfficeId, asyncio.Future[OfficeProcess]] = {}
+        self._requests = process.stdin
+        self._spawning: dict[OfficeId, asyncio.Future[OfficeProcess]] = {}
         self._alive: dict[int, OfficeProcess] = {}
         self.ready: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
-    async def spawn(self, birth: SpawnRequest) -> OfficeProcess:
+    async def spawn(self, request: SpawnRequest) -> OfficeProcess:
         """A process for an office that has none."""
-        born: asyncio.Future[OfficeProcess] = asyncio.get_running_loop().create_future()
-        self._born[birth.office] = born
-        self.order(birth)
-        return await born
+        spawned: asyncio.Future[OfficeProcess] = asyncio.get_running_loop().create_future()
+        self._spawning[request.office] = spawned
+        self.send(request)
+        return await spawned
 
-    def order(self, order: RunLayout | SpawnRequest) -> None:
+    def send(self, order: RunLayout | SpawnRequest) -> None:
         """Write it down for the nursery."""
-        self._orders.write(json.encode(order) + b"\n")
+        self._requests.write(json.encode(order) + b"\n")
 
     async def listen(self, told: asyncio.StreamReader) -> None:
         """Take in what the nursery tells, until it is gone."""
@@ -92,9 +92,9 @@ class ForkClient:
                     self.ready.set_result(None)
                 case ["born", office, pid]:
                     process = self._alive[int(pid)] = OfficeProcess(OfficeId(office), int(pid))
-                    born = self._born.pop(process.office)
-                    if not born.done():  # whoever ordered it may have gone
-                        born.set_result(process)
+                    spawned = self._spawning.pop(process.office)
+                    if not spawned.done():  # whoever ordered it may have gone
+                        spawned.set_result(process)
                 case ["ended", pid, code]:
                     ended = self._alive.pop(int(pid)).ended
                     if not ended.done():
@@ -102,13 +102,13 @@ class ForkClient:
         gone = ConnectionError("the process that begets the offices is gone; what it said last stands above")
         if not self.ready.done():
             self.ready.set_exception(gone)
-        for born in self._born.values():
-            if not born.done():
-                born.set_exception(gone)
+        for spawned in self._spawning.values():
+            if not spawned.done():
+                spawned.set_exception(gone)
 
 
 @asynccontextmanager
-async def fork_server(household: RunLayout) -> AsyncIterator[ForkClient]:
+async def fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
     """Offices can be begotten within; afterwards all are gone, and the folder of the run with them."""
     process = await asyncio.create_subprocess_exec(
         sys.executable,
@@ -121,12 +121,12 @@ async def fork_server(household: RunLayout) -> AsyncIterator[ForkClient]:
     )
     assert process.stdin is not None
     assert process.stdout is not None
-    begetter = ForkClient(process)
-    listening = asyncio.create_task(begetter.listen(process.stdout))
+    forks = ForkClient(process)
+    listening = asyncio.create_task(forks.listen(process.stdout))
     try:
-        begetter.order(household)
-        await begetter.ready
-        yield begetter
+        forks.send(layout)
+        await forks.ready
+        yield forks
     finally:
         process.stdin.close()
         with suppress(TimeoutError):

@@ -52,27 +52,27 @@ _CLEARING_S: Final = 10
 class ForkServer:
     """The offices that live, by the number of their process."""
 
-    def __init__(self, household: RunLayout) -> None:
-        self._scenario = scenario = household.scenario()
-        self._household = household
+    def __init__(self, layout: RunLayout) -> None:
+        self._scenario = scenario = layout.scenario()
+        self._layout = layout
         # Whoever knows the seed knows these keys. They are good for this run alone, which ends with its folder.
         self._signers, self._verifier = signers_and_verifier(scenario, "ed25519")
-        self._ciphers = ciphers_of_a_run(household.network, [office.code for office in scenario.offices])
+        self._ciphers = ciphers_of_a_run(layout.network, [office.code for office in scenario.offices])
         power_of = scenario.consensus.power_of
         members = Membership(tuple(Member(office.code, weight=power_of(office)) for office in scenario.offices))
         self._consortium = Consortium(
-            household.network, scenario.consensus.model, _EPOCH, {_EPOCH: EpochMembers(members, self._verifier)}
+            layout.network, scenario.consensus.model, _EPOCH, {_EPOCH: EpochMembers(members, self._verifier)}
         )
         self._alive: set[int] = set()
 
-    def spawn(self, birth: SpawnRequest) -> None:
+    def spawn(self, request: SpawnRequest) -> None:
         """One more process. Its end is told after its beginning, however early it comes."""
         signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGCHLD})
         pid = os.fork()
         if not pid:
-            _end_with(lambda: self._live(birth))
+            _end_with(lambda: self._run_office(request))
         self._alive.add(pid)
-        _tell("born", birth.office, pid)
+        _report("born", request.office, pid)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
 
     def reap(self, *_: object) -> None:
@@ -85,7 +85,7 @@ class ForkServer:
             if not pid:
                 return
             self._alive.discard(pid)
-            _tell("ended", pid, os.waitstatus_to_exitcode(status))
+            _report("ended", pid, os.waitstatus_to_exitcode(status))
 
     def close(self) -> None:
         """Nobody and nothing stays."""
@@ -96,16 +96,16 @@ class ForkServer:
             os.waitpid(pid, 0)
         latest = time.monotonic() + _CLEARING_S
         # The broker may still be on its way out, and write.
-        while Path(self._household.folder).exists() and time.monotonic() < latest:
-            shutil.rmtree(self._household.folder, ignore_errors=True)
+        while Path(self._layout.folder).exists() and time.monotonic() < latest:
+            shutil.rmtree(self._layout.folder, ignore_errors=True)
 
-    def _live(self, birth: SpawnRequest) -> int:
+    def _run_office(self, request: SpawnRequest) -> int:
         """The life of an office, in its own process."""
         signal.signal(signal.SIGCHLD, signal.SIG_DFL)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
-        household, office = self._household, birth.office
-        household.data_of(office).parent.mkdir(mode=0o700, exist_ok=True)
-        log = os.open(household.log_of(office), os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
+        layout, office = self._layout, request.office
+        layout.data_of(office).parent.mkdir(mode=0o700, exist_ok=True)
+        log = os.open(layout.log_of(office), os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
         nothing = os.open(os.devnull, os.O_RDONLY)
         os.dup2(nothing, 0)
         os.dup2(log, 1)
@@ -115,15 +115,15 @@ class ForkServer:
             scenario=self._scenario,
             signer=self._signers[office],
             verifier=self._verifier,
-            folder=household.data_of(office),
+            folder=layout.data_of(office),
             broker=BrokerLogin(
-                BrokerAddress(birth.host, birth.port, secured=household.is_secured), household.credentials_of(office)
+                BrokerAddress(request.host, request.port, secured=layout.is_secured), layout.credentials_of(office)
             ),
             cipher=self._ciphers[office],
             waits=True,
-            recordings=None if household.recordings is None else Path(household.recordings),
+            recordings=None if layout.recordings is None else Path(layout.recordings),
             is_remembered=False,
-            start=birth.start,
+            start=request.start,
         )
 
         def write(line: str) -> None:
@@ -131,25 +131,25 @@ class ForkServer:
             with suppress(OSError):
                 os.write(log, line.encode())
 
-        if birth.told is not None:
-            self._tell_untold(office, birth.told)
-        identity = StoreIdentity(household.network, office, b"the key of a run")
+        if request.told is not None:
+            self._report_missed_events(office, request.told)
+        identity = StoreIdentity(layout.network, office, b"the key of a run")
         with configure_process():
-            asyncio.run(run_node(config, identity, Log(office, write), lambda _: None, is_new=birth.told is None))
+            asyncio.run(run_node(config, identity, Log(office, write), lambda _: None, is_new=request.told is None))
         return 0
 
-    def _tell_untold(self, office: OfficeId, told: Height) -> None:
+    def _report_missed_events(self, office: OfficeId, told: Height) -> None:
         office_config = office_configs(self._scenario, self._signers, self._verifier, None)[office]
-        blocks = blocks_of(records_in(self._household.data_of(office)))
+        blocks = blocks_of(records_in(self._layout.data_of(office)))
         events = replayed_events(office_config, blocks, told)
-        self._household.untold_of(office).write_bytes(msgpack.encode([packed(event) for event in events]))
+        self._layout.missed_events_of(office).write_bytes(msgpack.encode([packed(event) for event in events]))
 
 
-def _end_with(deed: Callable[[], int]) -> NoReturn:
+def _end_with(work: Callable[[], int]) -> NoReturn:
     """Leave a forked process with the code of its deed, and never go back to where it was forked."""
     code = 70
     try:
-        code = deed()
+        code = work()
     except IpchainError as error:
         code = 4
         os.write(2, f"{error}\n".encode())
@@ -159,24 +159,24 @@ def _end_with(deed: Callable[[], int]) -> NoReturn:
         os._exit(code)
 
 
-def _tell(word: str, *facts: str | int) -> None:
+def _report(word: str, *facts: str | int) -> None:
     """One short line, written at once: whole, also from a signal's handler."""
     os.write(1, " ".join(map(str, (word, *facts))).encode() + b"\n")
 
 
-def main(orders: IO[bytes]) -> None:
+def main(requests: IO[bytes]) -> None:
     """Heed orders until there are no more."""
-    nursery = ForkServer(json.decode(orders.readline(), type=RunLayout))
-    signal.signal(signal.SIGCHLD, nursery.reap)
+    server = ForkServer(json.decode(requests.readline(), type=RunLayout))
+    signal.signal(signal.SIGCHLD, server.reap)
     # What is loaded stays shared with every fork: the collector must not write on it.
     gc.collect()
     gc.freeze()
-    _tell("ready")
+    _report("ready")
     try:
-        for order in orders:
-            nursery.spawn(json.decode(order, type=SpawnRequest))
+        for order in requests:
+            server.spawn(json.decode(order, type=SpawnRequest))
     finally:
-        nursery.close()
+        server.close()
 
 
 if __name__ == "__main__":

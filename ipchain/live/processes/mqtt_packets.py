@@ -3,7 +3,7 @@
 The control packets of MQTT 3.1.1 (OASIS 2014): a first byte with type and flags, the length of the rest in one to four
 bytes (section 2.2), the rest. Only PUBLISH (3.3) is looked into; everything else goes by as it came.
 
-Not here: who stands there (`relay`), and what the frames in a PUBLISH are (`runtime.wire`).
+Not here: who stands there (`proxy`), and what the frames in a PUBLISH are (`runtime.wire`).
 """
 
 from collections.abc import Iterator
@@ -82,7 +82,7 @@ def _length(read: bytearray, start: int) -> tuple[int, int] | None:
     raise NoPacket(f"a packet's length has at most {_MOST_LENGTH_BYTES} bytes, this one goes on")
 
 
-def opened(packet: Packet) -> Publish:
+def parse_publish(packet: Packet) -> Publish:
     """What a PUBLISH holds. Raises NoPacket."""
     body = packet.body
     behind_topic = 2 + int.from_bytes(body[:2], "big")
@@ -98,7 +98,7 @@ def publish(topic: str, payload: bytes) -> bytes:
     """A PUBLISH that asks for no acknowledgement."""
     name = topic.encode()
     body = len(name).to_bytes(2, "big") + name + payload
-    return bytes((PUBLISH << 4,)) + _told_length(len(body)) + body
+    return bytes((PUBLISH << 4,)) + _encode_length(len(body)) + body
 
 
 def acknowledgement(number: int) -> bytes:
@@ -106,14 +106,14 @@ def acknowledgement(number: int) -> bytes:
     return b"\x40\x02" + number.to_bytes(2, "big")
 
 
-def for_ever(connect: Packet) -> bytes:
+def without_keep_alive(connect: Packet) -> bytes:
     """The CONNECT with a keep-alive of 0: the broker waits for this client however long it is silent (3.1.2.10)."""
     body = bytearray(connect.body)
     body[_KEEP_ALIVE] = b"\0\0"
     return connect.head + body
 
 
-def _told_length(length: int) -> bytes:
+def _encode_length(length: int) -> bytes:
     told = bytearray()
     while length > 0x7F:
         told.append(length & 0x7F | 0x80)

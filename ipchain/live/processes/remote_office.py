@@ -26,64 +26,64 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
-from ipchain.node.control_server import NAME as WINDOW
+from ipchain.node.control_server import NAME as CONTROL_SOCKET
 from ipchain.scenario_driver.faults import LEADING
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import BlockCommitted, Event, LeaderChosen, OfficeStarted, OfficeStopped, RoundEntered, SteppedDown
 
-_PATIENCE_S: Final = 120
+_START_TIMEOUT_S: Final = 120
 """For a new process to open its window, on a computer that is busy with everything else."""
 
-_ASK_AGAIN_S: Final = 0.01
-_LAST_WORDS: Final = 5
+_POLL_S: Final = 0.01
+_LAST_LOG_LINES: Final = 5
 
 _UNCOUNTED: Final = -1
 """Nobody can say how many records a killed process had not yet on its disk."""
 
 _STOPPED_BY_ITS_DISK: Final = 4
-"""How the process of an office ends whose store failed (`nursery`)."""
+"""How the process of an office ends whose store failed (`server`)."""
 
-Happens = Callable[[Micros, Event], None]
+RecordEvent = Callable[[Micros, Event], None]
 
 
 class OfficeFailed(ComputerError):
-    """The process of an office ended by itself. `born_at` is the loop's time of its birth."""
+    """The process of an office ended by itself. `spawned_at` is the loop's time of its birth."""
 
-    def __init__(self, office: OfficeId, code: int, log: Path, born_at: float) -> None:
+    def __init__(self, office: OfficeId, code: int, log: Path, spawned_at: float) -> None:
         said = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
-        last = "\n".join(said[-_LAST_WORDS:]) or "it said nothing"
+        last = "\n".join(said[-_LAST_LOG_LINES:]) or "it said nothing"
         super().__init__(f"the process of {office} ended by itself with code {code}; its last words:\n{last}")
-        self.born_at = born_at
+        self.spawned_at = spawned_at
 
 
 class RemoteOffice:
-    """The place of one office. `happens` is told its events, `failed` when a process ends that nobody killed."""
+    """The place of one office. `record` is told its events, `failed` when a process ends that nobody killed."""
 
     def __init__(
         self,
         office: OfficeId,
-        household: RunLayout,
-        begetter: ForkClient,
-        relay: BrokerProxy,
+        layout: RunLayout,
+        forks: ForkClient,
+        proxy: BrokerProxy,
         *,
         now: Callable[[], Micros],
-        happens: Happens,
+        record: RecordEvent,
         failed: Callable[[OfficeFailed], None],
     ) -> None:
         self.office: Final = office
-        self.data: Final = household.data_of(office)
+        self.data: Final = layout.data_of(office)
         self.known: set[str] = set()
         """References of requests that it took in, for good."""
         self.status: CoreStatus | None = None
         """What it last told of its core; None while it is down."""
-        self.goes = asyncio.Event()
+        self.unpaused = asyncio.Event()
         """Set while it is not frozen."""
-        self.goes.set()
-        self._household = household
-        self._begetter = begetter
-        self._relay = relay
+        self.unpaused.set()
+        self._layout = layout
+        self._forks = forks
+        self._proxy = proxy
         self._now = now
-        self._happens = happens
+        self._record = record
         self._failed = failed
         self._process: OfficeProcess | None = None
         self._killed: OfficeProcess | None = None
@@ -91,98 +91,98 @@ class RemoteOffice:
         self._is_over = False
         self._is_full = False
         self._errors: Sequence[ClockError] = ()
-        self._beginnings = 0
-        self._blows = 0
+        self._starts = 0
+        self._interruptions = 0
         """How often it was killed or frozen."""
         self._asked: list[tuple[Micros, int]] = []
         """Questions it has not answered yet: when, and after how many blows."""
-        self._told: list[Event] = []
+        self._reported: list[Event] = []
         """What it said since its last block, that block first."""
         self._height: Height = 0
-        self._window: asyncio.Future[ControlClient] = asyncio.get_running_loop().create_future()
+        self._control: asyncio.Future[ControlClient] = asyncio.get_running_loop().create_future()
 
     # ---- its lives -------------------------------------------------------------------------------
 
-    async def live(self) -> None:
+    async def run(self) -> None:
         """One process after the other, until the run ends."""
-        port = await self._relay.open()
-        birth = SpawnRequest(self.office, LOOPBACK, port)
+        port = await self._proxy.open()
+        request = SpawnRequest(self.office, LOOPBACK, port)
         while not self._is_over:
-            (self.data / WINDOW).unlink(missing_ok=True)  # the one before did not live to do it
-            self._process = process = await self._begetter.spawn(birth)
+            (self.data / CONTROL_SOCKET).unlink(missing_ok=True)  # the one before did not live to do it
+            self._process = process = await self._forks.spawn(request)
             process.ended.add_done_callback(partial(self._ended, process))
-            while not (process.ended.done() or (self.data / WINDOW).exists()):  # noqa: ASYNC110 - done by another process
-                await asyncio.sleep(_ASK_AGAIN_S)
+            while not (process.ended.done() or (self.data / CONTROL_SOCKET).exists()):  # noqa: ASYNC110 - done by another process
+                await asyncio.sleep(_POLL_S)
             if process.ended.done():
                 continue
-            async with connect(self.data, self._hear, patience_s=_PATIENCE_S) as window:
-                await window.follow()
-                self._tell_untold()
-                self._window.set_result(window)
-                await window.gone.wait()
+            async with connect(self.data, self._receive, patience_s=_START_TIMEOUT_S) as control:
+                await control.follow()
+                self._report_missed_events()
+                self._control.set_result(control)
+                await control.gone.wait()
             await process.ended
-            birth = SpawnRequest(self.office, LOOPBACK, port, start=birth.start + 1, told=self._height)
+            request = SpawnRequest(self.office, LOOPBACK, port, start=request.start + 1, told=self._height)
 
-    async def window(self) -> ControlClient:
+    async def control(self) -> ControlClient:
         """The window of its present life, or of the next one while it is down."""
-        return await asyncio.shield(self._window)
+        return await asyncio.shield(self._control)
 
     async def begin(self, clock: RunClock) -> None:
         """Let the present life begin, unless a crash comes first."""
-        self._beginnings = mine = self._beginnings + 1
-        window = await self.window()
-        await self.goes.wait()
-        if mine != self._beginnings:
+        self._starts = mine = self._starts + 1
+        control = await self.control()
+        await self.unpaused.wait()
+        if mine != self._starts:
             return
         self._killed_at = None
         self.status = CoreStatus("follower", 0, None, self._height)
-        self._relay.is_awake = True
+        self._proxy.is_running = True
         with suppress(OfficeGone):
-            await window.begin(clock)
+            await control.begin(clock)
             if self._errors:
-                await window.misread(self._errors)
+                await control.misread(self._errors)
 
     async def answers(self, now: Micros) -> bool:
         """Ask it something and wait; False when it is down or frozen, or was meanwhile."""
-        blows = self._blows
-        if self.status is None or not self.goes.is_set():
+        interruptions = self._interruptions
+        if self.status is None or not self.unpaused.is_set():
             return False
-        question = (now, blows)
+        question = (now, interruptions)
         self._asked.append(question)
         with suppress(OfficeGone):
-            await (await self.window()).standing()
+            await (await self.control()).standing()
         self._asked.remove(question)
-        return blows == self._blows
+        return interruptions == self._interruptions
 
     @property
-    def owes_since(self) -> Micros | None:
+    def unanswered_since(self) -> Micros | None:
         """When it was asked what it has not answered yet; None where it owes nothing, is down or is frozen."""
-        return next((at for at, blows in self._asked if blows == self._blows), None)
+        return next((at for at, interruptions in self._asked if interruptions == self._interruptions), None)
 
     def kill(self, now: Micros) -> None:
         """A crash."""
-        self._beginnings += 1
-        self._blows += 1
+        self._starts += 1
+        self._interruptions += 1
         if self._process is None or self.status is None:
             return
         self._killed, self._killed_at, self.status = self._process, now, None
-        self._relay.is_awake = False
-        self._window = asyncio.get_running_loop().create_future()
+        self._proxy.is_running = False
+        self._control = asyncio.get_running_loop().create_future()
         self._process.kill()
-        self._happens(now, OfficeStopped(self.office, _UNCOUNTED))
+        self._record(now, OfficeStopped(self.office, _UNCOUNTED))
 
-    def freeze(self) -> None:
+    def pause(self) -> None:
         """Let it stand still."""
-        self._blows += 1
-        self.goes.clear()
+        self._interruptions += 1
+        self.unpaused.clear()
         if self._process is not None and self.status is not None:
-            self._process.freeze()
+            self._process.pause()
 
-    def thaw(self) -> None:
+    def resume(self) -> None:
         """Let it go on."""
         if self._process is not None:
-            self._process.thaw()
-        self.goes.set()
+            self._process.resume()
+        self.unpaused.set()
 
     def fill_disk(self) -> None:
         """Let it write nothing more. It ends by itself at its next record, as on a disk that is full."""
@@ -201,15 +201,15 @@ class RemoteOffice:
         self._errors = errors
         if self.status is not None:
             with suppress(OfficeGone, RequestRefused):  # Declined: it has not begun yet, and is told when it does
-                await (await self.window()).misread(errors)
+                await (await self.control()).misread(errors)
 
     async def show_end(self, on: date) -> tuple[Event, ...]:
         """What it holds, where it is up; from then on it is not listened to any more."""
         if self.status is None:
             return ()
-        self.thaw()
-        shown = await (await self.window()).show_end(on)
-        self._happens = _unheard
+        self.resume()
+        shown = await (await self.control()).show_end(on)
+        self._record = _ignore
         return shown
 
     async def end(self) -> None:
@@ -224,12 +224,12 @@ class RemoteOffice:
         if self._is_full and process is self._process and ended.result() == _STOPPED_BY_ITS_DISK:
             self.kill(self._now())
         elif process is not self._killed:
-            log = self._household.log_of(self.office)
-            self._failed(OfficeFailed(self.office, ended.result(), log, process.born_at))
+            log = self._layout.log_of(self.office)
+            self._failed(OfficeFailed(self.office, ended.result(), log, process.spawned_at))
 
     # ---- what it tells ---------------------------------------------------------------------------
 
-    def _hear(self, word: Happened | Spoke | Heard) -> None:
+    def _receive(self, word: Happened | Spoke | Heard) -> None:
         if isinstance(word, Happened):
             self._take(word.at, unpacked(word.event))
 
@@ -240,26 +240,26 @@ class RemoteOffice:
         match event:
             case BlockCommitted():
                 self._height = event.height
-                self._told.clear()
+                self._reported.clear()
             case OfficeStarted():
                 self._height = event.height
             case LeaderChosen() | RoundEntered() | SteppedDown() if self.status is not None:
                 self.status = _after(self.status, event)
-        self._told.append(event)
-        self._happens(at, event)
+        self._reported.append(event)
+        self._record(at, event)
 
-    def _tell_untold(self) -> None:
+    def _report_missed_events(self) -> None:
         """What the process before this one could not say any more."""
-        left = self._household.untold_of(self.office)
+        left = self._layout.missed_events_of(self.office)
         if left.exists():
-            told = tuple(self._told)
+            told = tuple(self._reported)
             for event in map(unpacked, msgpack.decode(left.read_bytes())):
                 if event not in told:
                     self._take(0 if self._killed_at is None else self._killed_at, event)
             left.unlink()
 
 
-def _unheard(_at: Micros, _event: Event) -> None:
+def _ignore(_at: Micros, _event: Event) -> None:
     pass
 
 

@@ -2,7 +2,7 @@
 
 A scenario goes there as its text, like everywhere between processes.
 
-Not here: how they are carried out (`nursery`).
+Not here: how they are carried out (`server`).
 """
 
 from pathlib import Path
@@ -56,7 +56,7 @@ class RunLayout(Struct, frozen=True):
         """What an office shows the broker; None where that asks for nothing."""
         return credentials_of(self.broker, office) if self.is_secured else None
 
-    def untold_of(self, office: OfficeId) -> Path:
+    def missed_events_of(self, office: OfficeId) -> Path:
         """What it had not told when it was killed (`untold`), put there by its successor."""
         return Path(self.folder, office, "untold")
 

@@ -2,9 +2,9 @@
 
 The sibling of `ipchain.simulation.world` and `ipchain.live.in_process.world`: the same steps, load, faults and lanes,
 and a trace that the same checkers judge. Here every office is the program that real offices run, with its own keys,
-disk and connection. Nothing is left of it afterwards: processes, sockets and folders end with the run (`nursery`).
+disk and connection. Nothing is left of it afterwards: processes, sockets and folders end with the run (`server`).
 
-Not here: one office (`post`), the lines (`crossing`, `relay`), the order of events (`gathering`).
+Not here: one office (`remote`), the lines (`emulator`, `proxy`), the order of events (`merger`).
 """
 
 import asyncio
@@ -23,13 +23,13 @@ from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.lateness import LatenessMeter, allowed_us
-from ipchain.live.processes.broker_proxy import BrokerProxy, beyond
+from ipchain.live.processes.broker_proxy import BrokerProxy, endpoint_of
 from ipchain.live.processes.event_merger import EventMerger
 from ipchain.live.processes.fork_client import fork_server
-from ipchain.live.processes.link_emulator import LinkEmulator, Overheard
+from ipchain.live.processes.link_emulator import LinkEmulator, OnFrame
 from ipchain.live.processes.remote_office import OfficeFailed, RemoteOffice
 from ipchain.live.processes.run_layout import RunLayout
-from ipchain.live.schedule import RunSchedule, end_in_time
+from ipchain.live.schedule import RunSchedule, schedule_end
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.node.broker.server import running_broker
 from ipchain.node.clock import RunClock
@@ -71,17 +71,17 @@ from ipchain.trace.lateness import Lateness
 NETWORK: Final = "run"
 """How the offices call their network at the broker, which serves nobody else."""
 
-_PATIENCE_US: Final = 2 * SECOND
+_MERGE_DELAY_US: Final = 2 * SECOND
 """Real time that an event may take from its office into the trace."""
 
-_ASK_AGAIN_S: Final = 0.02
+_POLL_S: Final = 0.02
 _CLOSING_S: Final = 120
 
 
 class ProcessWorld:
     """One live run of one scenario. `run` plays it once; afterwards trace and ledgers can be read.
 
-    `speed` is how many seconds of the run a real one has. `overheard` is told everything that offices say. `secured`:
+    `speed` is how many seconds of the run a real one has. `on_frame` is told everything that offices say. `secured`:
     over TLS, with a certificate for every office, and topics bound to it. Every life is written down in the folder
     `recordings`, if there is one, to be replayed.
     """
@@ -96,32 +96,32 @@ class ProcessWorld:
         watchers: Callable[[Verifier], tuple[Watcher | Listeners, ...]] | tuple[Watcher | Listeners, ...] = (),
         keep_messages: bool = True,
         speed: Fraction = Fraction(1),
-        overheard: Overheard | None = None,
+        on_frame: OnFrame | None = None,
         secured: bool = False,
         recordings: Path | None = None,
     ) -> None:
         self.scenario = scenario
-        wires = topology_of(scenario)
-        self._offices = wires.offices
+        topology = topology_of(scenario)
+        self._offices = topology.offices
         # The offices are other processes: what they sign must be checked without them.
         _signers, self.verifier = signers_and_verifier(scenario, "ed25519")
         shown = watchers(self.verifier) if callable(watchers) else watchers
-        self.driver = ScenarioDriver(self, wires)
+        self.driver = ScenarioDriver(self, topology)
         self.trace = Trace(shown, keep_messages=keep_messages)
-        self.gathering = EventMerger(self.trace, self.driver.listeners, round(_PATIENCE_US * speed))
-        self._network = wires.make_network(scenario.seed)
-        self._timeliness = LatenessMeter(allowed_us(wires.links()))
+        self.merger = EventMerger(self.trace, self.driver.listeners, round(_MERGE_DELAY_US * speed))
+        self._network = topology.make_network(scenario.seed)
+        self._lateness = LatenessMeter(allowed_us(topology.links()))
         self._speed = speed
-        self._overheard = overheard
+        self._on_frame = on_frame
         self._secured = secured
         self._recordings = recordings
         self._ledgers: dict[OfficeId, tuple[BlockRecord, ...]] = dict.fromkeys(self._offices, ())
-        self._deeds: set[asyncio.Task[None]] = set()
+        self._tasks: set[asyncio.Task[None]] = set()
 
     @property
     def lateness(self) -> Lateness:
         """How late it was."""
-        return self._timeliness.lateness
+        return self._lateness.lateness
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Each office's own copy of the ledger as it lay on its disk: blocks with the proofs beside them."""
@@ -140,133 +140,133 @@ class ProcessWorld:
 
     async def _play(self, progress: ReportProgress | None) -> None:
         scenario = self.scenario
-        self.gathering.take(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
+        self.merger.add(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
         why = "interrupted"
         try:
-            async with AsyncExitStack() as ends:
+            async with AsyncExitStack() as cleanup:
                 loop = asyncio.get_running_loop()
                 self._over: asyncio.Future[str] = loop.create_future()
                 loop.set_exception_handler(lambda _loop, context: self._fail(_error_in(context)))
-                await self._assemble(ends)
+                await self._set_up(cleanup)
                 self._plan(progress)
                 why = await self._over_or_interrupted()
                 await self._close()
         except asyncio.CancelledError:
             why = "interrupted"  # before it began, or once more while it ended
-        self.trace.record(self.gathering.close(), RunEnded(why))
+        self.trace.record(self.merger.close(), RunEnded(why))
 
-    async def _assemble(self, ends: AsyncExitStack) -> None:
+    async def _set_up(self, cleanup: AsyncExitStack) -> None:
         """Broker, lines and offices; returns when all of them hear one another."""
         folder = Path(mkdtemp(prefix="ipchain-run-"))
-        ends.callback(shutil.rmtree, folder, ignore_errors=True)
-        household = RunLayout.of(self.scenario, NETWORK, folder, secured=self._secured, recordings=self._recordings)
-        begetter = await ends.enter_async_context(fork_server(household))
-        self._broker = broker = ends.enter_context(
-            running_broker(household.broker, NETWORK, self._offices, secured=self._secured)
+        cleanup.callback(shutil.rmtree, folder, ignore_errors=True)
+        layout = RunLayout.of(self.scenario, NETWORK, folder, secured=self._secured, recordings=self._recordings)
+        forks = await cleanup.enter_async_context(fork_server(layout))
+        self._broker = broker = cleanup.enter_context(
+            running_broker(layout.broker, NETWORK, self._offices, secured=self._secured)
         )
-        self.agenda = RunSchedule(_nothing, self._timeliness)
+        self.schedule = RunSchedule(_nothing, self._lateness)
         self.clock = RunClock.starting_now(self._speed)
-        self.crossing = LinkEmulator(
+        self.emulator = LinkEmulator(
             self._offices,
             self._network,
             {kind.code: kind.message.__name__ for kind in kinds_of(self.scenario.consensus.model)},
             self._now,
-            at=self.agenda.put,
-            leave=self.gathering.take,
-            was_late=self._timeliness.note,
-            overheard=self._overheard,
+            at=self.schedule.put,
+            record=self.merger.add,
+            was_late=self._lateness.note,
+            on_frame=self._on_frame,
         )
-        self.posts: dict[OfficeId, RemoteOffice] = {}
-        self._relays: list[BrokerProxy] = []
+        self.remotes: dict[OfficeId, RemoteOffice] = {}
+        self._proxies: list[BrokerProxy] = []
         self._has_broker_since = 0.0
         for office in self._offices:
-            relay = self.crossing.ears[office] = BrokerProxy(office, beyond(broker, office), self.crossing)
-            ends.push_async_callback(relay.close)
-            self._relays.append(relay)
-            self.posts[office] = RemoteOffice(
+            proxy = self.emulator.receivers[office] = BrokerProxy(office, endpoint_of(broker, office), self.emulator)
+            cleanup.push_async_callback(proxy.close)
+            self._proxies.append(proxy)
+            self.remotes[office] = RemoteOffice(
                 office,
-                household,
-                begetter,
-                relay,
+                layout,
+                forks,
+                proxy,
                 now=self._now,
-                happens=self.gathering.take,
+                record=self.merger.add,
                 failed=self._office_failed,
             )
-        ends.push_async_callback(self._stop_deeds)
-        ends.callback(self.agenda.close)
-        for post in self.posts.values():
-            self._spawn(post.live())
+        cleanup.push_async_callback(self._cancel_tasks)
+        cleanup.callback(self.schedule.close)
+        for remote in self.remotes.values():
+            self._spawn(remote.run())
         await self._or_failure(self._until_all_hear())
 
     async def _until_all_hear(self) -> None:
-        for post in self.posts.values():
-            window = await post.window()
-            while not (await window.standing()).hears:  # noqa: ASYNC110 - asked of another process
-                await asyncio.sleep(_ASK_AGAIN_S)
+        for remote in self.remotes.values():
+            control = await remote.control()
+            while not (await control.standing()).hears:  # noqa: ASYNC110 - asked of another process
+                await asyncio.sleep(_POLL_S)
 
     def _now(self) -> Micros:
         return self.clock.now()
 
     def _plan(self, progress: ReportProgress | None) -> None:
         """Moment 0 is now."""
-        end_in_time(self.scenario, self.agenda, self._timeliness, self._end)
-        watch_progress(self, progress, events=lambda: self.agenda.serial, stop=self._end)
-        self._settle_now_and_then(0)
-        self._ask_now_and_then(0)
+        schedule_end(self.scenario, self.schedule, self._lateness, self._end)
+        watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self._end)
+        self._flush_periodically(0)
+        self._ping_periodically(0)
         self.driver.begin()
         self.clock = RunClock.starting_now(self._speed)
-        for post in self.posts.values():
-            self._spawn(post.begin(self.clock))
-        self.agenda.begin(self.clock)
+        for remote in self.remotes.values():
+            self._spawn(remote.begin(self.clock))
+        self.schedule.begin(self.clock)
 
     async def _restart(self, due: Micros, office: OfficeId) -> None:
         """Let an office begin again."""
-        was_frozen = not self.posts[office].goes.is_set()
-        await self.posts[office].begin(self.clock)
+        was_frozen = not self.remotes[office].unpaused.is_set()
+        await self.remotes[office].begin(self.clock)
         if not was_frozen:
-            self._timeliness.note(due, self.clock.now())
+            self._lateness.note(due, self.clock.now())
 
-    def _settle_now_and_then(self, now: Micros) -> None:
-        self.gathering.settle(now)
-        self.agenda.put(now + self.gathering.patience_us, self._settle_now_and_then)
+    def _flush_periodically(self, now: Micros) -> None:
+        self.merger.flush(now)
+        self.schedule.put(now + self.merger.delay_us, self._flush_periodically)
 
-    def _ask_now_and_then(self, now: Micros) -> None:
+    def _ping_periodically(self, now: Micros) -> None:
         """An office that is slow to answer has no processor; then it is late with everything."""
         if now:
-            for post in self.posts.values():
-                if post.owes_since is not None:
-                    self._timeliness.note(post.owes_since, now)
-                self._spawn(self._ask(now, post))
-        self.agenda.put(now + self.gathering.patience_us // 4, self._ask_now_and_then)
+            for remote in self.remotes.values():
+                if remote.unanswered_since is not None:
+                    self._lateness.note(remote.unanswered_since, now)
+                self._spawn(self._ping(now, remote))
+        self.schedule.put(now + self.merger.delay_us // 4, self._ping_periodically)
 
-    async def _ask(self, now: Micros, post: RemoteOffice) -> None:
-        if await post.answers(now):
-            self._timeliness.note(now, self.clock.now())
+    async def _ping(self, now: Micros, remote: RemoteOffice) -> None:
+        if await remote.answers(now):
+            self._lateness.note(now, self.clock.now())
 
     # ---- DriverHost ------------------------------------------------------------------------------
 
     def record(self, now: Micros, event: Event) -> None:
         """Leave an event in the trace."""
-        self.gathering.take(now, event)
+        self.merger.add(now, event)
 
     def at(self, moment: Micros, action: Action) -> None:
         """Do this then, after what was planned for the same moment before."""
-        self.agenda.put(moment, action)
+        self.schedule.put(moment, action)
 
     def is_up(self, office: OfficeId) -> bool:
         """False between a crash and the restart."""
-        return self.posts[office].status is not None
+        return self.remotes[office].status is not None
 
     def is_free(self, office: OfficeId) -> bool:
         """True when it can answer: up, and not frozen."""
-        post = self.posts[office]
-        return post.status is not None and post.goes.is_set()
+        remote = self.remotes[office]
+        return remote.status is not None and remote.unpaused.is_set()
 
     def knows(self, office: OfficeId, reference: str) -> bool:
         """True when it said that it took in a request under this reference, and that this is durable."""
-        return reference in self.posts[office].known
+        return reference in self.remotes[office].known
 
-    def hand_in(
+    def submit(
         self,
         _now: Micros,
         office: OfficeId,
@@ -276,20 +276,20 @@ class ProcessWorld:
         taken: Taken,
     ) -> None:
         """The office says when it is durable. A frozen one takes it, and dates it, when it goes on."""
-        post, clock = self.posts[office], self.clock
+        remote, clock = self.remotes[office], self.clock
 
         async def file() -> None:
-            await post.goes.wait()
-            window = await post.window()
+            await remote.unpaused.wait()
+            control = await remote.control()
             try:
-                said = await window.hand_in(on(clock.now()), reference, request)
+                said = await control.hand_in(on(clock.now()), reference, request)
             except OfficeGone:
                 return  # whoever filed will ask again when the office is back
             except RequestRefused:
                 taken(clock.now(), False)
                 return
             if said.is_in:
-                post.known.add(reference)
+                remote.known.add(reference)
             taken(clock.now(), said.is_in)
 
         self._spawn(file())
@@ -304,11 +304,11 @@ class ProcessWorld:
 
     def ask(self, _now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
         """Answered by the office's own copy."""
-        post, clock = self.posts[office], self.clock
+        remote, clock = self.remotes[office], self.clock
 
         async def put() -> None:
             try:
-                reply = await (await post.window()).ask(question)
+                reply = await (await remote.control()).ask(question)
             except (OfficeGone, RequestRefused):
                 answered(clock.now(), None)
             else:
@@ -320,11 +320,11 @@ class ProcessWorld:
 
     def status(self, office: OfficeId) -> CoreStatus | None:
         """What the office last told of its core; None while it is down."""
-        return self.posts[office].status
+        return self.remotes[office].status
 
     def crash(self, now: Micros, office: OfficeId) -> None:
         """Kill its process."""
-        self.posts[office].kill(now)
+        self.remotes[office].kill(now)
 
     def restart(self, now: Micros, office: OfficeId) -> None:
         """Let its successor begin."""
@@ -332,34 +332,34 @@ class ProcessWorld:
 
     def pause(self, now: Micros, office: OfficeId) -> None:
         """Freeze its process."""
-        self.posts[office].freeze()
+        self.remotes[office].pause()
         self.record(now, OfficePaused(office))
 
     def resume(self, now: Micros, office: OfficeId) -> None:
         """Let its process go on."""
         # What waits for it lies in the buffers of the system, uncounted.
         self.record(now, OfficeResumed(office, 0))
-        self.posts[office].thaw()
+        self.remotes[office].resume()
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
         """The system lets its process write to no file."""
-        self.posts[office].fill_disk()
+        self.remotes[office].fill_disk()
 
     def make_room(self, _now: Micros, office: OfficeId) -> None:
         """It may write again, if it lives."""
-        self.posts[office].make_room()
+        self.remotes[office].make_room()
 
     def set_clock(self, _now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
         """Tell its process, and every later one."""
-        self._spawn(self.posts[office].set_clock(errors))
+        self._spawn(self.remotes[office].set_clock(errors))
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
         """From now on these lanes are in force."""
-        self.crossing.network.replace(links)
+        self.emulator.network.replace(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on closed lanes never arrive."""
-        self.crossing.drop_on_closed_links(now)
+        self.emulator.drop_on_closed_links(now)
 
     def start_broker(self, _now: Micros) -> None:
         """Start it again; the offices find it by themselves."""
@@ -368,19 +368,19 @@ class ProcessWorld:
     def stop_broker(self, _now: Micros) -> None:
         """Kill it, with everything that it had not passed on."""
         self._broker.kill()
-        for relay in self._relays:
-            relay.shut()
+        for proxy in self._proxies:
+            proxy.shut()
 
     async def _restart_broker(self) -> None:
         """Start it again; the offices find it by themselves."""
         await asyncio.to_thread(self._broker.start)
-        for relay in self._relays:
-            await relay.open()
+        for proxy in self._proxies:
+            await proxy.open()
         self._has_broker_since = asyncio.get_running_loop().time()
 
     def _office_failed(self, error: OfficeFailed) -> None:
         """Whoever was about to come in when the broker went has ended, and is begotten again."""
-        if self._broker.runs and error.born_at > self._has_broker_since:
+        if self._broker.runs and error.spawned_at > self._has_broker_since:
             self._fail(error)
 
     # ---- how it ends -----------------------------------------------------------------------------
@@ -393,25 +393,25 @@ class ProcessWorld:
 
     async def _close(self) -> None:
         """Let every office that is up show what it holds, kill them all, and look at their disks."""
-        self.agenda.close()
-        posts = self.posts.values()
+        self.schedule.close()
+        remotes = self.remotes.values()
         now = self.clock.now()
         today = self.driver.calendar.legal_date(now)
         self.driver.close(now)
         async with asyncio.timeout(_CLOSING_S):
-            shown = await asyncio.gather(*(post.show_end(today) for post in posts))
-            self.crossing.close()
+            shown = await asyncio.gather(*(remote.show_end(today) for remote in remotes))
+            self.emulator.close()
             end = self.clock.now()
-            await asyncio.gather(*(post.end() for post in posts))
+            await asyncio.gather(*(remote.end() for remote in remotes))
         events = [event for one in shown for event in one]
-        for post in posts:
-            records = records_in(post.data)
-            self._ledgers[post.office] = blocks_of(records)
-            if post.status is None:
-                down = OfficeAtEnd(post.office, None, records)
+        for remote in remotes:
+            records = records_in(remote.data)
+            self._ledgers[remote.office] = blocks_of(records)
+            if remote.status is None:
+                down = OfficeAtEnd(remote.office, None, records)
                 record_end_state(end, today, [down], (), lambda _now, event: events.append(event))
         for event in sorted(events, key=_place_at_end):
-            self.gathering.take(end, event)
+            self.merger.add(end, event)
 
     def _end(self, why: str) -> None:
         if not self._over.done():
@@ -423,21 +423,21 @@ class ProcessWorld:
 
     # ---- background tasks ------------------------------------------------------------------------
 
-    def _spawn(self, deed: Coroutine[None, None, None]) -> None:
+    def _spawn(self, work: Coroutine[None, None, None]) -> None:
         """Do this beside everything else; should it fail, the run fails."""
-        task = asyncio.get_running_loop().create_task(deed)
-        self._deeds.add(task)
+        task = asyncio.get_running_loop().create_task(work)
+        self._tasks.add(task)
         task.add_done_callback(self._done)
 
     def _done(self, task: asyncio.Task[None]) -> None:
-        self._deeds.discard(task)
+        self._tasks.discard(task)
         error = None if task.cancelled() else task.exception()
         if error is not None:
             self._fail(error)
 
-    async def _or_failure(self, deed: Coroutine[None, None, None]) -> None:
+    async def _or_failure(self, work: Coroutine[None, None, None]) -> None:
         """Do this, unless something else fails meanwhile."""
-        task = asyncio.get_running_loop().create_task(deed)
+        task = asyncio.get_running_loop().create_task(work)
         try:
             await asyncio.wait((task, asyncio.ensure_future(self._over)), return_when=asyncio.FIRST_COMPLETED)
             if not task.done():
@@ -446,11 +446,11 @@ class ProcessWorld:
         finally:
             task.cancel()
 
-    async def _stop_deeds(self) -> None:
-        deeds = tuple(self._deeds)
-        for deed in deeds:
-            deed.cancel()
-        await asyncio.gather(*deeds, return_exceptions=True)
+    async def _cancel_tasks(self) -> None:
+        tasks = tuple(self._tasks)
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
 
 
 def _place_at_end(event: Event) -> tuple[int, str]:
