@@ -1,1 +1,1 @@
-"""Who speaks: keys, signatures and the roster of offices."""
+"""Keys, signatures and the roster of offices."""

@@ -1,23 +1,19 @@
-"""Confidential contents of an entry: what lies on the ledger, and how anybody checks a text that is shown later.
+"""Confidential contents of an entry: their form on the ledger, and the check of a disclosed text.
 
-An entry can carry a text that only named offices may read: the royalty of a licence, the claims of an application that
-is not published. Everybody keeps the same bytes and learns from them who may read, when it was entered, and the length
-in steps of 256 bytes. They hold
+An entry can carry a text that only named offices may read, such as the royalty of a licence. All offices store the same
+bytes, which reveal the readers, the time of entry and the length in steps of 256 bytes. They consist of
 
-- a *commitment*, the digest of the text with a random salt. The salt has 256 bits, so that nobody finds a short text by
-  trying; whoever knows text and salt can show to anybody that this text was entered, and no other;
-- the text with its salt, padded and encrypted once under a key of its own;
-- that key, sealed for each office that may read.
+- a commitment: the digest of the text with a random 256-bit salt, which prevents guessing short texts. Text and salt
+  together prove which text was entered;
+- the text and its salt, padded and encrypted under a one-time key;
+- that key, sealed for each reader.
 
-Everything is bound to the entry it came with (`about`): an office that copies another one's contents into an entry of
-its own has copied noise.
+All parts are bound to their entry (`about`), so contents copied into another entry do not decrypt.
 
-Whence: commitment by a salted hash, as in Halevi and Micali, "Practical and provably-secure commitment schemes from
-collision-free hashing", 1996, in its random-oracle form. Padding: ISO/IEC 7816-4.
+Sources: Halevi and Micali, "Practical and provably-secure commitment schemes from collision-free hashing", 1996, in its
+random-oracle form; padding by ISO/IEC 7816-4. Trade-offs: docs/decisions/0016.
 
-Why on the ledger, and what that costs: docs/decisions/0016.
-
-Not here: the ciphers (`ipchain.node.keys.confidential`), to what an entry binds its contents (`ipchain.rights`).
+Not here: real ciphers (`ipchain.node.keys.confidential`), and the binding (`ipchain.rights.confidential_action`).
 """
 
 from collections.abc import Collection, Sequence
@@ -36,14 +32,14 @@ DOMAIN: Final = "contents"
 
 SALT_BYTES: Final = 32
 BUCKET_BYTES: Final = 256
-"""Lengths are seen in steps of this."""
+"""Texts are padded to a multiple of this size."""
 
 MOST_TEXT_BYTES: Final = 2_000
 """In UTF-8. A longer document is named in the text by its digest, and handed over by other means."""
 
 
 class Contents(Struct, frozen=True, array_like=True, tag=250):
-    """What everybody keeps: commitment (32 bytes), the sealed key for each reader by code, and the ciphertext."""
+    """The stored form: commitment (32 bytes), the sealed key for each reader, and the ciphertext."""
 
     commitment: bytes
     keys: tuple[tuple[OfficeId, bytes], ...]
@@ -51,12 +47,12 @@ class Contents(Struct, frozen=True, array_like=True, tag=250):
 
     @property
     def readers(self) -> tuple[OfficeId, ...]:
-        """Who may read."""
+        """The offices that may read the text."""
         return tuple(office for office, _ in self.keys)
 
 
 class Opening(Struct, frozen=True, array_like=True, tag=251):
-    """What opens a commitment: the text and its salt. Whoever may read has it, and can show it to others."""
+    """The text and its salt. A reader can show them to prove the commitment."""
 
     text: str
     salt: bytes
@@ -66,32 +62,31 @@ class Opening(Struct, frozen=True, array_like=True, tag=251):
 
 
 Unread = Literal["not-named", "unreadable", "not-as-committed"]
-"""Why an office does not read contents.
+"""Why an office cannot read contents.
 
-It is not among their readers; no key of its own opens them; or they hold another text than was committed to, which is
-the fault of the office that entered them.
+It is not a reader; none of its keys decrypts them; or the submitting office committed to a different text.
 """
 
 
 class TextCipher(Protocol):
-    """Seals and opens for one office. It holds the office's secret and shows it to nobody."""
+    """Encrypts and decrypts for one office, without exposing its secret key."""
 
     @property
     def office(self) -> OfficeId:
-        """Whose confidant it is."""
+        """The office that owns this cipher."""
         ...
 
     @property
     def readers(self) -> Collection[OfficeId]:
-        """For whom it can seal."""
+        """The offices for which it can encrypt."""
         ...
 
     def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
-        """The text for these offices alone, each of `readers`. `text` has at most `MOST_TEXT_BYTES`."""
+        """Encrypt a text of at most `MOST_TEXT_BYTES` for these readers."""
         ...
 
     def open(self, about: bytes, contents: Contents) -> Opening | Unread:
-        """What the contents of the entry `about` say to this office. Never raises."""
+        """Decrypt the contents of the entry `about`. Never raises."""
         ...
 
     def fits(self, about: bytes, contents: Contents, opening: Opening) -> bool:
@@ -100,12 +95,12 @@ class TextCipher(Protocol):
 
 
 def commitment_of(network: str, about: bytes, opening: Opening) -> bytes:
-    """32 bytes that say nothing of the text, and fit no other one."""
+    """Return 32 bytes that bind the text without revealing it."""
     return digest(domain(network, DOMAIN) + encode((about, opening)))
 
 
 def padded(opening: Opening) -> bytes:
-    """What is encrypted: a whole number of buckets."""
+    """Return the plaintext, padded to a whole number of buckets."""
     size = len(opening.text.encode())
     invariant(size <= MOST_TEXT_BYTES and len(opening.salt) == SALT_BYTES, "contents.size-in-bounds", size=size)
     raw = encode(opening) + b"\x80"
@@ -113,7 +108,7 @@ def padded(opening: Opening) -> bytes:
 
 
 def unpadded(raw: bytes) -> Opening:
-    """The other way round. Raises EncodingError for anything that `padded` does not make."""
+    """The inverse of `padded`. Raises EncodingError."""
     body, mark, _ = raw.rstrip(b"\0").rpartition(b"\x80")
     opening = decode(body, Opening)
     if not mark or len(opening.salt) != SALT_BYTES or len(opening.text.encode()) > MOST_TEXT_BYTES:
@@ -124,31 +119,25 @@ def unpadded(raw: bytes) -> Opening:
 
 
 def buckets_of(text: str) -> int:
-    """How many buckets everybody sees of a text, 1 to 8."""
+    """Return the padded length of a text in buckets, 1 to 8."""
     return len(padded(Opening(text, bytes(SALT_BYTES)))) // BUCKET_BYTES
 
 
 def stand_in(buckets: int) -> str:
-    """Some text that looks as long from outside."""
+    """Return a placeholder text of this padded length."""
     return "withheld".ljust(BUCKET_BYTES * (buckets - 1), ".")
-
-
-# Confidential contents in a simulation: unreadable by construction, and the same bytes for the same seed.
-#
-# What lies on the ledger is drawn from the run's chance and says nothing of the text but its length in buckets. The
-# text itself waits in a vault that opens for the named offices' own confidants. So a run with another text of the same
-# length leaves the same trace.
-#
-# Not here: contents for real (`ipchain.node.keys.confidential`).
 
 
 _SEALED_KEY_BYTES = 80
 _AROUND_CIPHERTEXT_BYTES = 40
-"""As long as for real: the nonce before it and the tag behind it."""
+"""The size of nonce and tag in the real cipher."""
 
 
 class IdealCiphers:
-    """Holds what was sealed in one run."""
+    """Simulated encryption for one run: the ledger gets seeded random bytes, and this object keeps the texts.
+
+    Only the ciphers of the named readers return a text. Another text of the same padded length gives the same trace.
+    """
 
     __slots__ = ("_held", "_offices", "_seed")
 
@@ -158,12 +147,12 @@ class IdealCiphers:
         self._held: dict[tuple[bytes, Contents], Opening] = {}
 
     def cipher(self, office: OfficeId) -> "IdealCipher":
-        """The only one who seals and opens for this office."""
+        """Return the cipher of this office."""
         return IdealCipher(office, self._offices, RandomStream(self._seed, f"contents:{office}"), self._held)
 
 
 class IdealCipher:
-    """A `contents.Confidant`, made by a vault."""
+    """A `TextCipher` made by `IdealCiphers`."""
 
     __slots__ = ("_held", "_random", "office", "readers")
 
@@ -180,7 +169,7 @@ class IdealCipher:
         self._held = held
 
     def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
-        """The text for these offices alone."""
+        """Store the text for these readers and return random contents."""
         invariant(self.readers.issuperset(readers), "contents.readers-have-keys", readers=readers)
         opening = Opening(text, self._drawn(SALT_BYTES))
         contents = Contents(
@@ -192,7 +181,7 @@ class IdealCipher:
         return contents
 
     def open(self, about: bytes, contents: Contents) -> Opening | Unread:
-        """What the contents say to this office."""
+        """Return the text if this office is a reader."""
         if self.office not in contents.readers:
             return "not-named"
         return self._held.get((about, contents), "unreadable")

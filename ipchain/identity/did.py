@@ -1,9 +1,8 @@
-"""Names for offices that mean the same everywhere: `did:ipchain:<network>:<office>`.
+"""Decentralized identifiers of offices, `did:ipchain:<network>:<office>`, and their DID documents.
 
-Whence: W3C, Decentralized Identifiers 1.0, for the form; the method is our own. Such a name is resolved from the
-consortium's own state, never by asking a network.
-
-Not here: the keys behind a name (`signer`, `history`).
+The form follows W3C Decentralized Identifiers 1.0, with JSON Web Keys (RFC 8037); the method is our own. A DID is
+resolved from the consortium's key history, never over a network. `versionId` is the height, so an old signature is
+checked against the document of its time.
 """
 
 import re
@@ -18,14 +17,16 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.names import Height, OfficeId
 
 NETWORK_NAME: Final = re.compile(r"[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?", re.ASCII)
-"""Names of networks also stand in topics and certificates. A simulated network has a slash in its name, so that no
-simulated signature counts on a real one."""
+"""Network names also appear in topics and certificates.
+
+A simulated network has a slash in its name, so its signatures are invalid on any real network.
+"""
 
 _DID: Final = re.compile(rf"did:ipchain:({NETWORK_NAME.pattern}):([A-Z]{{2}})", re.ASCII)
 
 
 def did_of(network: str, office: OfficeId) -> str:
-    """The name of an office of this network."""
+    """Return the DID of an office of this network."""
     did = f"did:ipchain:{network}:{office}"
     invariant(_DID.fullmatch(did) is not None, "did.well-formed", did=did)
     return did
@@ -37,27 +38,17 @@ def parts_of(did: str) -> tuple[str, OfficeId] | None:
     return (found[1], OfficeId(found[2])) if found else None
 
 
-# What stands behind an office's name at a height of the ledger: a DID document, made from the history of keys.
-#
-# Whence: W3C, Decentralized Identifiers 1.0, and its keys as JSON Web Keys (RFC 8037). `versionId` is the height, so
-# that an old signature is checked against the document of its time. Nothing is fetched: a name of another network or
-# method has no document here.
-#
-# Not here: the form of the names (`did`).
-
-
 _RELATIONSHIPS: Final = {
     KeyRole.CONSENSUS: "authentication",
     KeyRole.EVENT: "assertionMethod",
     KeyRole.RECOVERY: "capabilityInvocation",
     KeyRole.READING: "keyAgreement",
 }
-"""What the W3C calls the work of each key: to speak as the office, to state something for it, to change its keys, to
-write to it in confidence."""
+"""The W3C verification relationship of each key role."""
 
 
 class DidResolution(TypedDict):
-    """The answer to a name, in the words of the standard."""
+    """A resolution result, with the standard's field names."""
 
     didDocument: dict[str, object]
     didDocumentMetadata: dict[str, object]
@@ -88,6 +79,6 @@ def resolve(history: KeyHistory, office: OfficeId, height: Height) -> DidResolut
 
 
 def _jwk(role: KeyRole, key: bytes) -> dict[str, str]:
-    """The key as others use it: what is written to a reading key is encrypted for its X25519 form."""
+    """Return the JSON Web Key. A reading key is given in its X25519 form, which senders encrypt for."""
     curve, x = ("X25519", crypto_sign_ed25519_pk_to_curve25519(key)) if role is KeyRole.READING else ("Ed25519", key)
     return {"kty": "OKP", "crv": curve, "x": urlsafe_b64encode(x).rstrip(b"=").decode()}

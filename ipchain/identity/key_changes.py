@@ -1,11 +1,10 @@
-"""What is said to replace a key or to end it, and who has to sign that.
+"""Key rotations and revocations: their signatures, and their form as ledger entries.
 
-A rotation is signed by the new key, so that nobody enters a key that its office does not hold, and by the old one, or
-by the office's recovery key where the old one is lost or stolen. A revocation is signed by the recovery key, or by two
-thirds of the other offices where that is lost too. Either names the key it ends, so that an old one changes nothing
-when it is played again.
+A rotation is signed by the new key, as proof of possession, and by the old key or the recovery key. A revocation is
+signed by the recovery key or by two thirds of the other offices. Both name the key they end, so a replay has no effect.
+These signatures authorise the change, no matter which office submits it.
 
-Not here: whether the keys that signed may do so at a height (`history`).
+Not here: checking them (`key_history`), and applying the change (`ipchain.ledger.key_registry`).
 """
 
 from collections.abc import Mapping
@@ -24,7 +23,7 @@ from ipchain.names import Height, OfficeId
 
 @dataclass(frozen=True, slots=True)
 class RotateKey:
-    """From now on this office signs with `new` where it signed with `old`."""
+    """Replaces the office's key `old` with `new`."""
 
     office: OfficeId
     role: KeyRole
@@ -34,13 +33,13 @@ class RotateKey:
     purpose = ROTATE_PURPOSE
 
     def statement(self) -> bytes:
-        """What is signed."""
+        """Return the bytes to sign."""
         return encode((self.office, self.role.value, self.old, self.new))
 
 
 @dataclass(frozen=True, slots=True)
 class RevokeKey:
-    """`old` signs nothing any more. What it signed after the block `contested_after` can be contested."""
+    """Revokes the key `old`. Its signatures after the block `contested_after` can be contested."""
 
     office: OfficeId
     role: KeyRole
@@ -50,7 +49,7 @@ class RevokeKey:
     purpose = REVOKE_PURPOSE
 
     def statement(self) -> bytes:
-        """What is signed."""
+        """Return the bytes to sign."""
         return encode((self.office, self.role.value, self.old, self.contested_after))
 
 
@@ -69,20 +68,12 @@ class SignedChange:
 
 
 def signature_of(change: KeyChange, network: str, signer: OfficeId, secret: Secret) -> bytes:
-    """What one key says to a change. `signer` is the office whose key it is."""
+    """Sign a change with a key of the office `signer`."""
     return Ed25519Signer(signer, network, secret.expose()).sign(change.purpose, change.statement())
 
 
-# Changes of keys as entries of a ledger: one verb each, with the signatures that allow them inside.
-#
-# A transaction carries a word (`kind`) and bytes (`payload`), as for acts on rights and for motions. Whoever hands the
-# entry in adds nothing to it: what counts is who signed the change.
-#
-# Not here: whether a change is taken (`history`), and what follows from it (`ipchain.ledger.key_registry`).
-
-
 class KeyRotation(Struct, frozen=True, array_like=True, tag=258):
-    """`key_changes.RotateKey` with its signatures; an empty one was not made. `role` is a word of `KeyRole`."""
+    """`RotateKey` as a ledger entry. A missing signature is empty; `role` is a value of `KeyRole`."""
 
     office: OfficeId
     role: str
@@ -94,7 +85,7 @@ class KeyRotation(Struct, frozen=True, array_like=True, tag=258):
 
 
 class KeyRevocation(Struct, frozen=True, array_like=True, tag=259):
-    """`key_changes.RevokeKey` with its signatures. `by_others` stands in the order of the offices' codes."""
+    """`RevokeKey` as a ledger entry. `by_others` is sorted by office."""
 
     office: OfficeId
     role: str
@@ -107,21 +98,21 @@ class KeyRevocation(Struct, frozen=True, array_like=True, tag=259):
 KeyAct = KeyRotation | KeyRevocation
 
 VERBS: Final[dict[str, type[KeyAct]]] = {ROTATE_PURPOSE: KeyRotation, REVOKE_PURPOSE: KeyRevocation}
-"""The verb word of a transaction and the change it carries."""
+"""The type of change for each verb."""
 
 VERB_OF: Final[dict[type[KeyAct], str]] = {act: verb for verb, act in VERBS.items()}
-"""The other way round."""
+"""The inverse of `VERBS`."""
 
 _ROLES: Final = frozenset(role.value for role in KeyRole)
 
 
 def encode_key_act(act: KeyAct) -> tuple[str, bytes]:
-    """The verb word and the canonical bytes, as a transaction carries them."""
+    """Return the verb and the canonical payload."""
     return VERB_OF[type(act)], encode(act)
 
 
 def decode_key_act(kind: str, payload: bytes) -> KeyAct:
-    """The change that these bytes under this verb word are. Raises EncodingError for anything else."""
+    """Decode a key change. Raises EncodingError."""
     act = decode_under(kind, payload, VERBS)
     if act.role not in _ROLES:
         raise EncodingError(f"no such key: {act.role}")
@@ -131,7 +122,7 @@ def decode_key_act(kind: str, payload: bytes) -> KeyAct:
 
 
 def act_of_change(signed: SignedChange) -> KeyAct:
-    """The entry that says this change."""
+    """Convert a signed change to its ledger form."""
     change = signed.change
     if isinstance(change, RotateKey):
         return KeyRotation(
@@ -144,7 +135,7 @@ def act_of_change(signed: SignedChange) -> KeyAct:
 
 
 def change_of_act(act: KeyAct) -> SignedChange:
-    """The change that an entry says."""
+    """The inverse of `act_of_change`."""
     role = KeyRole(act.role)
     if isinstance(act, KeyRotation):
         rotation = RotateKey(act.office, role, act.old, act.new)

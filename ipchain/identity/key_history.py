@@ -1,13 +1,12 @@
-"""Which key signed for whom at which height: rotation and revocation as pure functions.
+"""The key of each office at each height, with rotation and revocation as pure functions.
 
-    history, reason = changed(history, signed_change, height, next_epoch)       # reason is empty when it was taken
+    history, reason = changed(history, signed_change, height, next_epoch)       # reason is empty on success
 
-The ledger's height is the only clock here, for all offices see the same one. A change entered at height h moves event
-and recovery keys from h + 1 on, and consensus keys with the next epoch, because a quorum must not change while it
-forms. What a key signed before stays valid; a revoked key signs nothing later. The height has to be proven, as it is
-for entries of a ledger: a thief can write any date on a loose sheet.
+Time is measured in heights, because all offices agree on them and a thief can backdate anything else. A change at
+height h applies to event and recovery keys from h + 1, and to consensus keys from the next epoch, because a quorum must
+not change while it forms. Earlier signatures stay valid.
 
-Not here: how a change reaches the ledger or a file, admitting and expelling offices (`governance`).
+Not here: how a change reaches the ledger or a file, and admitting or expelling offices (`governance`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -22,25 +21,21 @@ from ipchain.identity.office_signer import MembersVerifier, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import Height, OfficeId
 
-# Checks signatures in a network whose keys have changed: by the keys of now, or by all since a height.
-#
-# What is said now counts under today's keys alone. A proof about an old block is another matter: it was signed when the
-# block was decided, or since, for a laggard. So it counts under the keys of then and of any time after; a key that had
-# ended before the block counts for nothing there.
-#
-# Not here: which keys those are (`history`).
-
 
 @dataclass(frozen=True, slots=True)
 class KeyPeriod:
-    """A stretch of the ledger in which no key changed, from this height on."""
+    """A range of heights in which no key changed."""
 
     from_height: Height
     verifier: MembersVerifier
 
 
 class HistoricalVerifier:
-    """A `keys.Verifier`. The newest era comes first; `reach` of them count."""
+    """A `keys.Verifier` that accepts the keys of the newest `reach` periods, which come first.
+
+    New messages must use the current keys. The proof of an old block may have been signed at any time since, for a peer
+    that catches up. So it may use the keys of its own and of all later periods.
+    """
 
     __slots__ = ("_counted", "_periods")
 
@@ -50,13 +45,13 @@ class HistoricalVerifier:
         self._counted: Final = tuple(period.verifier for period in periods[:reach])
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True when one of the keys that count made this signature."""
+        """True if one of the accepted keys made this signature."""
         return any(verifier.verify(office, purpose, statement, signature) for verifier in self._counted)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """The places where none of them did."""
+        """Return the indices of the signatures that no accepted key made."""
         newest, *older = self._counted
         return tuple(
             place
@@ -65,7 +60,7 @@ class HistoricalVerifier:
         )
 
     def about(self, height: Height) -> "HistoricalVerifier":
-        """The eras from this height on; itself for what is new."""
+        """Return a verifier that accepts all periods from this height on."""
         reach = 1 + sum(period.from_height > height for period in self._periods[:-1])
         return self if reach == len(self._counted) else HistoricalVerifier(self._periods, reach)
 
@@ -74,7 +69,7 @@ Reason = Literal[
     "", "no-such-key", "key-replaced-before", "key-revoked-before", "key-known-before", "new-key-did-not-sign",
     "not-authorised", "contested-in-future",
 ]  # fmt: skip
-"""Why a change is not taken; empty when it is."""
+"""Why a change is refused; empty if it is accepted."""
 
 REASONS: Final[Mapping[Reason, str]] = MappingProxyType(
     {
@@ -92,9 +87,9 @@ REASONS: Final[Mapping[Reason, str]] = MappingProxyType(
 
 @dataclass(frozen=True, slots=True)
 class Tenure:
-    """One key in one role: from this height on, and until just before the other one; None: still.
+    """A key's validity in one role, from `from_height` up to but excluding `until_height` (None: open).
 
-    `succeeds`: the key before it agreed, so that the same computer goes on with all it remembers.
+    `succeeds`: the previous key signed the rotation, so the office keeps its store.
     """
 
     key: bytes
@@ -105,7 +100,7 @@ class Tenure:
     contested_after: Height | None = None
 
     def holds_at(self, height: Height) -> bool:
-        """True while the key signs."""
+        """True if the key is valid at this height."""
         return self.from_height <= height and (self.until_height is None or height < self.until_height)
 
 
@@ -117,7 +112,7 @@ class KeyHistory:
     tenures: Mapping[tuple[OfficeId, KeyRole], tuple[Tenure, ...]]
 
     def key_at(self, office: OfficeId, role: KeyRole, height: Height) -> bytes | None:
-        """The key that signs for the office at this height; None for strangers, and where it was revoked."""
+        """Return the office's key at this height; None for an unknown office or a revoked key."""
         tenures = self.tenures.get((office, role), ())
         return next((tenure.key for tenure in tenures if tenure.holds_at(height)), None)
 
@@ -127,12 +122,12 @@ class KeyHistory:
         return {office: key for office, key in keys.items() if key is not None}
 
     def is_without(self, office: OfficeId, role: KeyRole) -> bool:
-        """True once its newest key was revoked, and nothing has taken the place."""
+        """True if the office's newest key is revoked."""
         tenures = self.tenures.get((office, role), ())
         return bool(tenures) and tenures[-1].revoked
 
     def verifier_at(self, height: Height) -> HistoricalVerifier:
-        """Checks what is signed at this height, and by its `about` the proofs of earlier blocks."""
+        """Return the verifier for this height. Its `about` verifies proofs of earlier blocks."""
         ends = {one.until_height or 0 for tenures in self.tenures.values() for one in tenures}
         starts = sorted({0, *(end for end in ends if end <= height)}, reverse=True)
         return HistoricalVerifier(tuple(KeyPeriod(start, self._members_at(start)) for start in starts))
@@ -150,7 +145,7 @@ class KeyHistory:
 
 @dataclass(frozen=True, slots=True)
 class Renewal:
-    """A change of a key that a consortium file says, and the last block before it holds."""
+    """A key change from a consortium file, and the last block before it applies."""
 
     after: Height
     signed: SignedChange
@@ -179,9 +174,9 @@ def changed(history: KeyHistory, signed: SignedChange, height: Height, next_epoc
 
 
 def _ended(tenure: Tenure, change: KeyChange, since: Height) -> Tenure:
-    """The tenure of the key that a change ends; one that has ended does not end later."""
+    """End a tenure. One that has already ended is never extended."""
     until = since if tenure.until_height is None else min(since, tenure.until_height)
-    # A key that was replaced before its own time came has no time at all.
+    # A key that is replaced before it becomes valid gets an empty tenure.
     ended = replace(tenure, until_height=max(until, tenure.from_height))
     if isinstance(change, RevokeKey):
         return replace(ended, revoked=True, contested_after=change.contested_after)
@@ -196,7 +191,7 @@ def _fault_of(history: KeyHistory, signed: SignedChange, height: Height) -> Reas
         return "no-such-key"
     match change:
         case RotateKey():
-            # The newest one: it may be revoked, but nothing has come in its place.
+            # Only the newest key can be rotated, even if it is revoked.
             if named is not tenures[-1]:
                 return "key-replaced-before"
             if any(one.key == change.new for others in history.tenures.values() for one in others):
@@ -216,7 +211,7 @@ def _fault_of(history: KeyHistory, signed: SignedChange, height: Height) -> Reas
 
 
 def _by_old(history: KeyHistory, signed: SignedChange) -> bool:
-    """The key that ends agrees, and may still say so."""
+    """True if the old key signed the change and is not revoked."""
     change = signed.change
     revoked = any(one.revoked for one in history.tenures[change.office, change.role] if one.key == change.old)
     return not revoked and _signed(history, signed, change.office, change.old, signed.by_old)

@@ -1,9 +1,8 @@
-"""The event keys that an office holds: its first one, and those that came later.
+"""The signing keys that an office holds.
 
-Whoever runs the office puts keys on the ring and takes lost ones off; the office signs with the one that the ledger has
-for it. The ring outlives a crash, as files do.
+The host adds and removes keys; the office signs with the one that is valid on the ledger. The ring survives a crash.
 
-Not here: which key counts (`ipchain.ledger.key_registry`), key files (`ipchain.node.keys`).
+Not here: which key is valid (`ipchain.ledger.key_registry`), and key files (`ipchain.node.keys`).
 """
 
 from collections.abc import Callable, Collection
@@ -12,9 +11,9 @@ from ipchain.identity.keys import Signer
 
 
 class KeyRing:
-    """Hands by public key; None stands for the first one, which entries do not name.
+    """Signers by public key. None stands for the initial key, which entries do not name.
 
-    `every`: who signs with every other key, where a recorded life is lived again without any.
+    `every` signs for any other key; the replay of a recording uses it because it has no real keys.
     """
 
     __slots__ = ("_every", "_signers", "_watch")
@@ -25,24 +24,24 @@ class KeyRing:
         self._watch: Callable[[Signer], Signer] | None = None
 
     def signer_for(self, named: bytes | None) -> Signer | None:
-        """Who signs with this key; None when the office does not hold it, or is said to have none (an empty name)."""
+        """Return the signer of this key; None if the office does not hold it or `named` is empty."""
         signer = None if named == b"" else self._signers.get(named, self._every)
         return signer if signer is None or self._watch is None else self._watch(signer)
 
     def watched(self, watch: Callable[[Signer], Signer]) -> "KeyRing":
-        """The same keys, also those that come later, with every hand watched."""
+        """Return a live view of this ring that wraps each signer with `watch`."""
         seen = KeyRing(None, self._every)
         seen._signers, seen._watch = self._signers, watch
         return seen
 
     def put(self, key: bytes, signer: Signer) -> None:
-        """The office has this key from now on."""
+        """Add a key."""
         self._signers[key] = signer
 
     def unknown_to(self, ledger: Collection[bytes]) -> Signer | None:
-        """Who signs with a key that waits for the ledger to have it; None when none does."""
+        """Return the signer of a key that is not on the ledger yet, if there is one."""
         return next((signer for key, signer in self._signers.items() if key is not None and key not in ledger), None)
 
     def lose(self) -> None:
-        """All of them are gone. Others may have them now."""
+        """Remove all keys, as after a loss or theft."""
         self._signers.clear()

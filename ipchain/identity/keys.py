@@ -1,11 +1,9 @@
-"""Signing and checking: real Ed25519, and ideal signatures for fast simulation.
+"""Signing and verification: Ed25519 (RFC 8032), and ideal signatures for fast simulation.
 
-Ideal signatures are unforgeable by construction: only the holder of an office's `IdealSigner` can make
-them, and the shared `IdealNotary` remembers who signed what. They have the length of real ones, so a
-simulated message has the size of a real one, and results do not depend on which kind is used.
+Ideal signatures cannot be forged: only an office's `IdealSigner` makes them, and the shared `IdealSignatures` records
+each one. They are as long as real ones, so message sizes and results are the same with both.
 
-Every signature covers a domain: product, version, purpose and network, so that a signature never counts
-for another purpose or on another network (Source: RFC 8032 for Ed25519; domain separation as is usual).
+Every signature covers a domain (product, version, purpose and network) and is invalid in any other.
 
 Not here: key files, rotation and revocation.
 """
@@ -27,11 +25,11 @@ SEED_BYTES = 32
 
 
 class Signer(Protocol):
-    """The hand of one office. It signs statements of this office only."""
+    """Signs statements for one office."""
 
     @property
     def office(self) -> OfficeId:
-        """Whose hand it is."""
+        """The office that it signs for."""
         ...
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
@@ -39,7 +37,7 @@ class Signer(Protocol):
         ...
 
     def about(self, height: Height) -> "Signer":
-        """Whose signatures count for the block at this height: its own, unless the office changes its key."""
+        """Return the signer for the block at this height: self, unless the office changes its key."""
         ...
 
 
@@ -53,21 +51,21 @@ class Verifier(Protocol):
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """The places at which `verify` is False; empty when every office signed this one statement. Never raises.
+        """Return the indices of invalid signatures of one statement. Never raises.
 
-        `signatures[i]` is said to be of `offices[i]`; both have the same length.
+        `signatures[i]` claims to be from `offices[i]`; both have the same length.
         """
         ...
 
     def about(self, height: Height) -> "Verifier":
-        """Who checks proofs about the block at this height: itself, unless keys have changed since."""
+        """Return the verifier for the block at this height: self, unless keys have changed."""
         ...
 
 
 def forged_one_by_one(
     verifier: Verifier, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
 ) -> tuple[int, ...]:
-    """`Verifier.forged` where no quicker way is known than to check each."""
+    """Implement `Verifier.forged` by verifying each signature."""
     return tuple(
         place
         for place, (office, signature) in enumerate(zip(offices, signatures, strict=True))
@@ -76,12 +74,12 @@ def forged_one_by_one(
 
 
 def domain(network: str, purpose: str) -> bytes:
-    """What stands before every signed statement. The encoding carries lengths, so parts cannot run together."""
+    """Return the prefix of every signed statement. The encoding includes lengths, so it is unambiguous."""
     return encode(("ipchain", 1, purpose, network))
 
 
 class _Domains(dict[str, bytes]):
-    """The domains of one network by purpose, of which the code knows a few."""
+    """A cache of one network's domains, by purpose."""
 
     def __init__(self, network: str) -> None:
         super().__init__()
@@ -106,7 +104,7 @@ class Ed25519Signer:
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """An Ed25519 signature over domain and statement."""
-        # The binding itself: `SigningKey.sign` wraps the same call in what costs a tenth as much again.
+        # Call the binding directly: `SigningKey.sign` adds 10 % overhead.
         return Signature(crypto_sign(self._domains[purpose] + statement, self._secret)[:SIGNATURE_BYTES])
 
     def about(self, height: Height) -> "Ed25519Signer":
@@ -130,7 +128,7 @@ class Ed25519Verifier:
         self._keys = {office: VerifyKey(key) for office, key in public_keys.items()}
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """False for strangers, wrong lengths and wrong signatures alike."""
+        """False for an unknown office, a wrong length or a wrong signature."""
         key = self._keys.get(office)
         if key is None or len(signature) != SIGNATURE_BYTES:
             return False
@@ -163,10 +161,9 @@ MadeSignatures = dict[tuple[str, bytes], tuple[bytes, dict[OfficeId, Signature]]
 
 
 class IdealSignatures:
-    """Remembers every ideal signature of one run and checks against that memory.
+    """Records every ideal signature of one run and verifies against that record.
 
-    A consortium signs the same statement many times over, so the memory goes by statement, and the signatures
-    of a whole quorum are compared at once.
+    Many offices sign the same statement, so signatures are grouped by statement and a quorum is compared at once.
     """
 
     __slots__ = ("_made", "_network")
@@ -176,18 +173,18 @@ class IdealSignatures:
         self._made: MadeSignatures = {}
 
     def signer(self, office: OfficeId) -> "IdealSigner":
-        """The one hand of this office. Whoever holds it, and nobody else, can sign for the office."""
+        """Return the signer of this office."""
         return IdealSigner(office, self._network, self._made)
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True when the office's hand made this signature for exactly these three."""
+        """True if the office's signer made this signature for this purpose and statement."""
         known = self._made.get((purpose, statement))
         return known is not None and known[1].get(office) == signature
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """All at once when all are right, as they nearly always are."""
+        """Compare all signatures at once, and one by one only on a mismatch."""
         known = self._made.get((purpose, statement))
         made = known[1] if known is not None else {}
         right = tuple(map(made.get, offices))
@@ -196,17 +193,17 @@ class IdealSignatures:
         return tuple(place for place, pair in enumerate(zip(right, signatures, strict=True)) if pair[0] != pair[1])
 
     def about(self, height: Height) -> "IdealSignatures":
-        """Itself: ideal signatures never change hands."""
+        """Return self: ideal keys never change."""
         return self
 
 
 def _half(told: bytes) -> bytes:
-    """Half of an ideal signature: the digest of who signs for what, or of what is signed."""
+    """Return half of an ideal signature: the digest of signer and purpose, or of the statement."""
     return hashlib.blake2b(told, digest_size=SIGNATURE_BYTES // 2).digest()
 
 
 class IdealSigner:
-    """The hand of one office in a simulation with ideal signatures: it alone writes what the notary remembers."""
+    """One office's signer of ideal signatures."""
 
     __slots__ = ("_halves", "_made", "_network", "office")
 
@@ -218,7 +215,7 @@ class IdealSigner:
         """By purpose: this office's half of every signature."""
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
-        """A signature the notary remembers."""
+        """Make a signature and record it."""
         known = self._made.get((purpose, statement))
         if known is None:
             known = self._made[purpose, statement] = (_half(statement), {})
@@ -233,7 +230,7 @@ class IdealSigner:
         return signature
 
     def about(self, height: Height) -> "IdealSigner":
-        """Itself: ideal signatures never change hands."""
+        """Return self: ideal keys never change."""
         return self
 
 

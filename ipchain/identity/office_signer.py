@@ -1,10 +1,8 @@
-"""The hand of an office with a key for each kind of work, and who checks what such hands sign.
+"""A signer and a verifier that select an office's key by the purpose of the signature.
 
-Both stand behind the interfaces of `keys`: whoever asks for a signature names its purpose, and the purpose chooses
-the key. The recovery key is no part of the hand, for it is not on the computer that runs the office; nor is
-the reading key, for it signs nothing there.
+The signer holds the consensus and event keys. The recovery key is kept offline, and the reading key only decrypts.
 
-Not here: which purpose belongs to which key (`purposes`), key files (`ipchain.node.keys`).
+Not here: the key of each purpose (`purposes`), and key files (`ipchain.node.keys`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -69,14 +67,14 @@ class OfficeSigner:
         return self
 
     def __repr__(self) -> str:
-        return f"OfficeHand({self.office}, secrets not shown)"
+        return f"OfficeSigner({self.office}, secrets not shown)"
 
     def __reduce__(self) -> str:
-        raise TypeError("a hand is never pickled or copied")
+        raise TypeError("a signer is never pickled or copied")
 
 
 class MembersVerifier:
-    """Checks what the hands of the members sign, each purpose against its key alone. A `keys.Verifier`."""
+    """A `keys.Verifier` that checks each purpose against the member's key for that purpose."""
 
     __slots__ = ("_verifiers",)
 
@@ -87,15 +85,15 @@ class MembersVerifier:
         }
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """False for strangers, other keys, wrong lengths and wrong signatures alike."""
+        """False for an unknown office, another key, a wrong length or a wrong signature."""
         return self._verifiers[role_of(purpose)].verify(office, purpose, statement, signature)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """The places of the wrong ones."""
+        """Return the indices of invalid signatures."""
         return self._verifiers[role_of(purpose)].forged(purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "MembersVerifier":
-        """Itself: these keys never change. Where they do, there is `periods`."""
+        """Return self. `key_history.HistoricalVerifier` handles changing keys."""
         return self

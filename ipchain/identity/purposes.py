@@ -1,13 +1,10 @@
-"""Which key of an office signs what. Never one key for two kinds of work.
+"""The roles of an office's four keys, and the role that signs for each purpose.
 
-An office has four keys. The *consensus* key speaks for the process in the protocol; the *event* key speaks for the
-office towards the register; the *recovery* key lies off line and can only replace or revoke the others. So a stolen
-event key cannot vote, and a stolen consensus key cannot sell a mark. The *reading* key opens confidential contents, and
-signs nothing but its own card and its own end.
+The consensus key signs protocol messages and the event key signs entries, so a stolen event key cannot vote and a
+stolen consensus key cannot sell a mark. The recovery key stays offline and only replaces or revokes the others. The
+reading key decrypts confidential contents and signs only its public-key file and its own rotation.
 
-Every purpose that is signed anywhere stands in one of the two tables below; another one is our own bug.
-
-Not here: the keys of transport encryption, which belong to the broker's certificates.
+Every purpose is in one of the two tables below. Not here: the broker's TLS keys.
 """
 
 from collections.abc import Mapping
@@ -42,7 +39,7 @@ ROLE_OF_PURPOSE: Final[Mapping[str, KeyRole]] = MappingProxyType(
 """Purposes that an office signs while it runs."""
 
 PUBLIC_KEYS_PURPOSE: Final = "public-keys"
-"""For an office's card, which each of its keys signs for itself."""
+"""Each key signs the office's public-key file, as proof of possession."""
 
 ROTATE_PURPOSE: Final = "rotate-key"
 REVOKE_PURPOSE: Final = "revoke-key"
@@ -52,7 +49,7 @@ OF_NAMED_KEYS: Final = frozenset({PUBLIC_KEYS_PURPOSE, ROTATE_PURPOSE, REVOKE_PU
 
 
 def role_of(purpose: str) -> KeyRole:
-    """The key that signs for this purpose. Raises InvariantViolation for one that nobody assigned."""
+    """Return the role that signs for this purpose. Raises InvariantViolation for an unknown purpose."""
     role = ROLE_OF_PURPOSE.get(purpose)
     if role is None:
         raise InvariantViolation("keys.purpose-has-a-key", purpose=purpose)

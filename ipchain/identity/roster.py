@@ -1,11 +1,10 @@
-"""Who sits in the consortium, with what weight, from which height.
+"""The members of the consortium and their weights, by height.
 
-The members agree on blocks. Observers take part without a vote: they hear everything, read the ledger, and can be
-admitted later. `roster.at(height - 1)` are those who agree on the block of this height. As long as they stay the same,
-it is one epoch; votes of another epoch are votes of other members, whatever their names are. A member that signs with
-another key begins an epoch too.
+Members decide blocks. Observers receive everything, have no vote and can be admitted later. `roster.at(height - 1)`
+decides the block at `height`. An epoch lasts while the members and their keys stay the same; a vote is valid only in
+its epoch.
 
-Not here: what decides who sits (`ipchain.governance`), and from which block on (`ipchain.office.epochs`).
+Not here: membership decisions (`ipchain.governance`), and when they apply (`ipchain.office.epochs`).
 """
 
 from bisect import bisect_right
@@ -84,29 +83,29 @@ class Roster:
         self._memberships: list[Membership] = [first]
 
     def at(self, height: Height) -> Membership:
-        """Who sits at this height (>= 0)."""
+        """Return the membership at this height (>= 0)."""
         return self._memberships[bisect_right(self._from_heights, height) - 1]
 
     @property
     def newest(self) -> Membership:
-        """Who sits after all changes that are settled so far."""
+        """The membership after all known changes."""
         return self._memberships[-1]
 
     def epoch_at(self, height: Height) -> int:
-        """How often the members or their keys have changed up to this height: 0 for those who began."""
+        """Return the number of changes of members or keys up to this height."""
         return bisect_right(self._from_heights, height) - 1
 
     def since(self, height: Height) -> Height:
-        """From which height on those sit who sit at this one."""
+        """Return the first height of this height's epoch."""
         return self._from_heights[self.epoch_at(height)]
 
     def until(self, height: Height) -> Height | None:
-        """From which height on others sit than at this one; None while no change is settled."""
+        """Return the first height of the next epoch; None if no change is known."""
         following = self.epoch_at(height) + 1
         return self._from_heights[following] if following < len(self._from_heights) else None
 
     def change(self, from_height: Height, membership: Membership) -> None:
-        """From this height (>= 1) on these members sit. It lies above every earlier change, or replaces the newest."""
+        """Set the membership from this height (>= 1) on. The height follows all earlier changes or equals the last."""
         invariant(from_height >= max(1, self._from_heights[-1]), "roster.changes-in-order", from_height=from_height)
         if from_height == self._from_heights[-1]:
             self._memberships[-1] = membership

@@ -12,17 +12,17 @@ from typing import NoReturn
 
 
 class Secret:
-    """Some secret bytes. Whoever wants them says so: `expose`."""
+    """Secret bytes, readable only through `expose`."""
 
     __slots__ = ("_value",)
-    # A dictionary of secrets would compare them in no constant time.
+    # Dictionary lookups do not take constant time.
     __hash__ = None  # type: ignore[assignment]
 
     def __init__(self, value: bytes) -> None:
         self._value = value
 
     def expose(self) -> bytes:
-        """The bytes themselves, for a cipher or a signer, and for nothing that is kept or shown."""
+        """Return the bytes for a cipher or signer. Never store or display them."""
         return self._value
 
     def __eq__(self, other: object) -> bool:

@@ -1,1 +1,1 @@
-"""A ledger of anything: signed transactions, blocks, Merkle proofs, the chain. It knows no patents."""
+"""A generic ledger: signed transactions, blocks, Merkle proofs and the chain. It does not interpret entries."""

@@ -1,7 +1,7 @@
-"""Batches, which consensus orders, and blocks, which the chain keeps.
+"""Batches, which consensus orders, and blocks, which the chain stores.
 
-The certificate of a block lies beside it, never inside its hash: two offices may hold different valid
-quorums for the same block, and equal histories must have equal hashes.
+A block's hash does not cover its proof: two offices may hold different valid quorums for one block, and equal histories
+must have equal hashes.
 """
 
 from msgspec import Struct
@@ -14,9 +14,9 @@ from ipchain.names import Digest, Height, Micros, OfficeId
 
 
 class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
-    """What one decision of the consortium orders; empty for a no-op or a null request.
+    """The entries of one consensus decision; empty for a no-op or a null request.
 
-    `proposer` is the office that put it together, `proposed_at` its moment in the run.
+    `proposer` built the batch at the time `proposed_at`.
     """
 
     proposer: OfficeId
@@ -25,7 +25,7 @@ class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
 
     @cached_field
     def digest(self) -> Digest:
-        """SHA-256 over proposer, moment and the Merkle root of the entries. Signatures are not in it."""
+        """SHA-256 over proposer, time and the Merkle root of the entries. It does not cover signatures."""
         return batch_digest(self.proposer, self.proposed_at, self.entries_root)
 
     @cached_field
@@ -52,26 +52,26 @@ class Header(Struct, frozen=True, array_like=True, tag=4, dict=True):
 
     @cached_field
     def digest(self) -> Digest:
-        """The block's name."""
+        """The block's hash."""
         return digest_of(self)
 
     @cached_field
     def names(self) -> tuple[str, str, str, str]:
-        """Block, block before, batch and state in hexadecimal: written once for all who share the block."""
+        """The hexadecimal digests of block, previous block, batch and state."""
         return self.digest.hex(), self.previous.hex(), self.batch.hex(), self.state_root.hex()
 
 
 class Block(Struct, frozen=True, array_like=True, tag=5):
-    """A header and the batch it heads."""
+    """A header and its batch."""
 
     header: Header
     batch: Batch
 
 
 def batch_digest(proposer: OfficeId, proposed_at: Micros, entries_root: Digest) -> Digest:
-    """What names a batch; who has only the root of the entries (a certificate) can recompute it."""
+    """Compute a batch's digest from the Merkle root alone, as the verifier of a certificate must."""
     return digest_of((proposer, proposed_at, entries_root))
 
 
 GENESIS: Digest = digest_of(("ipchain", "genesis"))
-"""The name of what lies before the first block."""
+"""The `previous` hash of the first block."""

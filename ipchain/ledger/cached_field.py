@@ -1,7 +1,6 @@
-"""What follows from a frozen value, worked out when it is first asked for and kept beside it.
+"""A cached property for frozen structs.
 
-The standard library's `cached_property` does the same, but up to Python 3.11 it takes a lock each time, for threads
-that a ledger never shares a value with; that cost as much as the digests themselves.
+Up to Python 3.11, `functools.cached_property` takes a lock, which costs as much as computing a digest.
 """
 
 from collections.abc import Callable
@@ -28,12 +27,12 @@ class cached_field(Generic[Value]):  # noqa: N801 - reads as the property that i
     def __get__(self, struct: object | None, kind: type) -> Self | Value:
         if struct is None:
             return self
-        # From now on the value is found first: it has no setter.
+        # This descriptor has no setter, so later lookups find the instance attribute first.
         value = struct.__dict__[self._name] = self._work(struct)
         return value
 
 
 def with_cached(struct: Struct, **values: object) -> Struct:
-    """The same struct, with values of `once` that whoever made it had at hand."""
+    """Fill cached fields with values that the caller already has, and return the struct."""
     struct.__dict__.update(values)
     return struct

@@ -1,7 +1,6 @@
-"""The chain: append, fork check, replay; and what a state machine over it must offer.
+"""The chain of blocks: append, fork check and replay.
 
-It need not hold every block in memory: who keeps the older ones elsewhere lets go of them here and says how to read
-them again.
+The owner may evict older blocks from memory if it supplies a function that reads them back.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -15,7 +14,7 @@ Receipt_co = TypeVar("Receipt_co", covariant=True)
 
 
 class StateMachine(Protocol[Receipt_co]):
-    """What the blocks mean. Execution is deterministic and never refuses a block: refusals are receipts."""
+    """Executes blocks deterministically. It never rejects a block; a refused entry gets a receipt."""
 
     @property
     def root(self) -> Digest:
@@ -28,7 +27,7 @@ class StateMachine(Protocol[Receipt_co]):
 
 
 BuiltBlocks = dict[tuple[Digest, Digest, Digest], Block]
-"""Blocks by (name of the block before, batch, state root): all that a block is made of."""
+"""A cache of blocks by (previous hash, batch digest, state root), which determine a block."""
 
 
 def _no_archive(height: Height) -> Block:
@@ -36,7 +35,7 @@ def _no_archive(height: Height) -> Block:
 
 
 class Chain:
-    """The blocks one office holds, from height 1 without a gap. `older` reads those that memory let go of."""
+    """The blocks of one office, from height 1 without a gap. `older` reads evicted blocks."""
 
     __slots__ = ("_blocks", "_built", "_first", "_older", "head")
 
@@ -48,11 +47,11 @@ class Chain:
     ) -> None:
         self._blocks: list[Block] = []
         self._first: Height = 1
-        """Height of the oldest block in memory; the newest one always is."""
+        """Height of the oldest block in memory. The newest block is never evicted."""
         self._older = older
         self._built = built
         self.head: Digest = GENESIS
-        """Name of the newest block."""
+        """Hash of the newest block."""
         for block in blocks:
             self.append(block)
 
@@ -79,11 +78,7 @@ class Chain:
         )
 
     def extend(self, batch: Batch, state_root: Digest) -> Block:
-        """Make the next block of this batch, append it and return it.
-
-        Everything in a header follows from the block before, the batch and the state: who shares `built` with
-        others need not build, nor keep, an equal block twice.
-        """
+        """Build the next block from this batch, append it and return it. Chains that share `built` share blocks."""
         parts = (self.head, batch.digest, state_root)
         block = None if self._built is None else self._built.get(parts)
         if block is None:
@@ -120,7 +115,7 @@ class Chain:
         return self._blocks[height - self._first] if height >= self._first else self._older(height)
 
     def evict(self, up_to: Height) -> None:
-        """Hold the blocks up to this height no longer: from now on they are read. up_to < self.height."""
+        """Drop the blocks up to this height from memory; up_to < self.height."""
         invariant(up_to < self.height, "chain.holds-its-newest-block", up_to=up_to, height=self.height)
         if up_to >= self._first:
             del self._blocks[: up_to + 1 - self._first]
@@ -131,7 +126,7 @@ class Chain:
 
 
 def replay(blocks: Iterable[Block], machine: StateMachine[object]) -> None:
-    """Execute every block again and compare the roots on the way: the state has no other writer."""
+    """Execute every block again and check each state root."""
     for block in blocks:
         machine.apply(block.header.height, block.batch)
         invariant(

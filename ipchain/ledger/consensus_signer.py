@@ -1,15 +1,10 @@
-"""Which key speaks for whom in the protocol, block by block, as it follows from the ledger.
+"""Signs and verifies protocol messages with the consensus key that is valid at each height.
 
-An office begins with one consensus key. A change of it is an entry; it holds from the next epoch on, because a quorum
-must not change while it forms. So every vote is about a block of one epoch, and one key counts for it. What was signed
-under the old key about older blocks stays proof; under the old key nobody can say anything about a later one.
+A change of a consensus key is a ledger entry. It applies from the next epoch on, because a quorum must not change while
+it forms. Signatures of the old key stay valid for older blocks and are invalid for later ones. `first` verifies the
+initial keys.
 
-    hand = SeatHand(first, ring, keys)              # signs with the key that counts for the block
-    verifier = SeatVerifier(first, keys)            # believes that key alone
-
-`first` stands for the keys with which the offices began, for as long as the ledger has changed none.
-
-Not here: what allows a change (`ipchain.identity.key_history`), when an epoch begins (`ipchain.office.epochs`).
+Not here: authorising a change (`ipchain.identity.key_history`), and the start of epochs (`ipchain.office.epochs`).
 """
 
 from collections.abc import Sequence
@@ -22,7 +17,7 @@ from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import Height, OfficeId, Signature
 
 UNSIGNED: Final = Signature(bytes(SIGNATURE_BYTES))
-"""What stands under the words of an office that has no key. Nobody believes it, and nobody hears it."""
+"""The placeholder signature of an office without a key. Messages that carry it are never sent."""
 
 
 class ConsensusSigner:
@@ -38,22 +33,22 @@ class ConsensusSigner:
 
     @property
     def has_key(self) -> bool:
-        """True when the office holds the key that counts."""
+        """True if the office holds the valid key."""
         return self._signer() is not None
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
-        """The signature; an empty one where the office has no key."""
+        """Sign a statement; `UNSIGNED` if the office has no key."""
         signer = self._signer()
         return UNSIGNED if signer is None else signer.sign(purpose, statement)
 
     def about(self, height: Height) -> "ConsensusSigner":
-        """The hand that signs for the block at this height."""
+        """Return the signer for the block at this height."""
         return ConsensusSigner(self.office, self._ring, self._keys, height)
 
     def newest(self) -> Signer | None:
-        """Who signs with the newest key that the office holds and nobody has ended, also when it does not vote yet.
+        """Return the signer of the office's newest unrevoked key; None if it holds none.
 
-        It may be one that waits for the ledger to have it. None: nobody has a reason to believe the office.
+        The key may not be valid for votes yet, or not be on the ledger yet.
         """
         ever = self._keys.history.tenures.get((self.office, KeyRole.CONSENSUS), ())
         known = ever[-1] if ever and not ever[-1].revoked else None
@@ -66,10 +61,7 @@ class ConsensusSigner:
 
 
 class ConsensusVerifier:
-    """A `keys.Verifier`, of what members say and of all else.
-
-    Without `height` it is about the block that comes next on the ledger.
-    """
+    """A `keys.Verifier` that follows changes of consensus keys. Without `height` it verifies for the next block."""
 
     __slots__ = ("_first", "_height", "_keys")
 
@@ -79,7 +71,7 @@ class ConsensusVerifier:
         self._height = height
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True when the key that counts made this signature."""
+        """True if the valid key made this signature."""
         keys = self._keys
         if office not in keys.consensus_key_changed_at or role_of(purpose) is not KeyRole.CONSENSUS:
             return self._first.verify(office, purpose, statement, signature)
@@ -89,13 +81,13 @@ class ConsensusVerifier:
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """All at once while no key of theirs has changed."""
+        """Verify in bulk unless one of these offices has changed its key."""
         if self._keys.consensus_key_changed_at.keys().isdisjoint(offices):
             return self._first.forged(purpose, statement, offices, signatures)
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
-        """Who checks what is said about the block at this height."""
+        """Return the verifier for the block at this height."""
         first = self._first.about(height)
         if first is self._first and not self._keys.consensus_key_changed_at:
             return self
@@ -103,9 +95,9 @@ class ConsensusVerifier:
 
 
 class KeysUsed:
-    """A `keys.Verifier` that believes every key an office ever had, and remembers which one it was.
+    """A `keys.Verifier` that accepts any key an office ever had, and records which one signed.
 
-    For those who watch: what counts is decided by `SeatVerifier`. `awaited` is a key that the ledger will have.
+    It serves observation only; `ConsensusVerifier` decides validity. `awaited` is a key not yet on the ledger.
     """
 
     __slots__ = ("_awaited", "_first", "_keys", "seen")
@@ -117,7 +109,7 @@ class KeysUsed:
         self.seen: dict[OfficeId, bytes] = {}
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True when any of them made this signature."""
+        """True if any of the office's keys made this signature."""
         ever = self._keys.all_consensus_keys(office)
         for key in (*self._awaited, *reversed(ever[1:]), None):
             if _is_signed(self._first, self._keys, key, office, purpose, statement, signature):
@@ -128,11 +120,11 @@ class KeysUsed:
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """One by one, to see each key."""
+        """Verify one by one, to record each key."""
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "KeysUsed":
-        """Itself."""
+        """Return self."""
         return self
 
 

@@ -1,10 +1,7 @@
-"""A set of digests that only grows, for what must be recognised for ever.
+"""A compact, append-only set of digests: 33 bytes each, where a Python set takes 130.
 
-One takes 33 bytes, where a set of Python takes 130.
-
-The newest are in an ordinary set. When they are many they go into buckets by their first bits: a bucket is one string
-of bytes, in which a digest is looked for as it is. Digests are spread evenly, so all buckets are about as long; when
-they have grown, each is split in sixteen, so that hardly any digest is moved more than once.
+The newest digests are in an ordinary set. The others are concatenated in buckets, chosen by their first bits. Digests
+are uniform, so buckets have similar lengths. Full buckets are split in sixteen, so few digests move more than once.
 """
 
 from typing import Final
@@ -12,7 +9,7 @@ from typing import Final
 from ipchain.names import Digest
 
 NEWEST: Final = 128
-"""So many are held as objects."""
+"""The capacity of the ordinary set."""
 
 _BYTES: Final = 32
 _SPLIT_BITS: Final = 4
@@ -21,19 +18,19 @@ _FULL: Final = 64
 
 
 class DigestSet:
-    """SHA-256 digests. An office asks for one far more often than it adds one."""
+    """A set of SHA-256 digests, optimised for lookups."""
 
     __slots__ = ("_bits", "_buckets", "_count", "_missed", "_newest")
 
     def __init__(self) -> None:
         self._newest: set[Digest] = set()
         self._bits = 0
-        """Of a digest, so many say which bucket it is in."""
+        """The number of leading bits that select a bucket."""
         self._buckets: list[bytes] = [b""]
         self._count = 0
         """Digests in the buckets."""
         self._missed: object = None
-        """What was looked for last and is not here: mostly it is added next."""
+        """The last digest that was not found. It is usually added next."""
 
     def __contains__(self, digest: object) -> bool:
         if digest in self._newest or (self._count > 0 and isinstance(digest, bytes) and self._is_packed(digest)):
@@ -45,7 +42,7 @@ class DigestSet:
         return self._count + len(self._newest)
 
     def add(self, digest: Digest) -> None:
-        """From now on it is in the set."""
+        """Add a digest."""
         if digest is not self._missed and digest in self:
             return
         self._missed = None
@@ -56,7 +53,7 @@ class DigestSet:
     def _is_packed(self, digest: bytes) -> bool:
         bucket = self._buckets[int.from_bytes(digest[:4], "big") >> (32 - self._bits)]
         at = bucket.find(digest)
-        while at % _BYTES and at > 0:  # across the border of two others
+        while at % _BYTES and at > 0:  # a match that straddles two digests
             at = bucket.find(digest, at + 1)
         return at >= 0
 
@@ -71,7 +68,7 @@ class DigestSet:
         self._newest.clear()
 
     def _split(self) -> None:
-        """A few bits more decide, so that every bucket becomes several that lie side by side."""
+        """Split each bucket into adjacent ones by using more leading bits."""
         self._bits += _SPLIT_BITS
         beside, last = 32 - self._bits, (1 << _SPLIT_BITS) - 1
         buckets: list[bytes] = []

@@ -1,17 +1,13 @@
-"""Which key signs for whom, as it follows from the ledger: a replica that every office keeps for itself.
+"""The valid keys of all offices, replicated from the ledger.
 
-An office begins with one event key. A change of it is an entry; entered in block h, it holds from block h + 1 on, for
-all offices alike. What was signed before stays as it is. An entry of a later block under a key that has ended changes
-nothing, and its receipt says why; the office signs it again with the key that holds now.
+A change of an event key is an entry; in block h, it applies from block h + 1. Earlier signatures stay valid. A later
+entry under the old key is refused, and its office signs it again. A change of a consensus key applies from the next
+epoch on (`consensus_signer`).
 
-    reason = book.fault(content, height)          # does the key of this entry count in the block at `height`?
+A consortium file can also change keys while the offices are stopped (`Renewal`). Such a change is applied after its
+block unless the ledger already has it, so a replay gives the same history.
 
-Consortium files may have renewed keys too, while the offices stood still (`Renewal`). Each such change is entered here
-when its block has passed, unless the ledger had it already, so that a ledger read again gives the same history.
-
-A change of a consensus key is an entry too, and holds from the next epoch on. `seat_keys` says what follows from it.
-
-Not here: what allows a change (`ipchain.identity.key_history`).
+Not here: authorising a change (`ipchain.identity.key_history`).
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -30,20 +26,19 @@ KEY_REPLACED: Final = "key-replaced"
 KEY_REVOKED: Final = "key-revoked"
 
 KEY_FAULTS: Final = frozenset({KEY_UNKNOWN, KEY_TOO_EARLY, KEY_REPLACED, KEY_REVOKED})
-"""Why the key of an entry does not count. The sentences stand with those of the registers (`rights.reasons`)."""
+"""The reasons for which an entry's key is invalid. `rights.reasons` has their sentences."""
 
 BY_FILE: Final = "key-by-file"
-"""Why a change of a consensus key is refused where no epoch begins: it belongs into the consortium file."""
+"""The model has no epochs, so a consensus key can change only in the consortium file."""
 
 NextEpoch = Callable[[Height], Height]
-"""The first block that members may agree on who were decided in the block at this height; always above it."""
+"""Maps the height of a membership decision to the first height of its epoch, which is always greater."""
 
 
 class KeyRegistry:
-    """One office's replica. `height` is the last block that it knows of; the rest is to read.
+    """One office's replica. Its owner sets `height` to the last block; the other attributes are read-only.
 
-    Without `next_epoch` no consensus key can change. Every block and entry reads the public attributes,
-    so they are no properties.
+    Without `next_epoch` no consensus key can change. The attributes are not properties because every entry reads them.
     """
 
     __slots__ = (
@@ -61,7 +56,7 @@ class KeyRegistry:
         self, first: KeyHistory, renewals: Sequence[Renewal] = (), next_epoch: NextEpoch | None = None
     ) -> None:
         self.history = first
-        """All keys, with their times."""
+        """All keys and their periods of validity."""
         self._renewals = list(renewals)
         self._next_epoch = next_epoch
         self._since: dict[OfficeId, Height] = {}
@@ -70,15 +65,12 @@ class KeyRegistry:
         self.event_keys_unchanged = True
         """True while no entry has changed an event key: every entry is signed with the first one."""
         self.consensus_key_changed_at: dict[OfficeId, Height] = {}
-        """From which block on these offices have another consensus key than at first, or none."""
+        """For each office that changed or lost its consensus key, the height of the first change."""
         self._reading_key_changed: set[OfficeId] = set()
-        """Whose reading key has changed here."""
+        """The offices whose reading key has changed."""
 
     def fault(self, content: Transaction, height: Height) -> str:
-        """Why the key that signed this entry does not count in the block at this height; empty when it does.
-
-        Whether it signed is another question, which the entry answers itself.
-        """
+        """Return why the entry's key is invalid at this height; empty if valid. Does not verify the signature."""
         named = isinstance(content, KeyedTransaction)
         since = self._since.get(content.office)
         if since is None:
@@ -100,26 +92,26 @@ class KeyRegistry:
         return self.fault(content, self.height + 1)
 
     def named_key(self, office: OfficeId) -> bytes | None:
-        """The key that the office's next entry has to name: None for its first one, nothing when it has none."""
+        """Return the key for the office's next entry: None means the initial key, empty bytes mean no key."""
         if office not in self._since:
             return None
         self._enter_renewals(self.height + 1)
         return self.history.key_at(office, KeyRole.EVENT, self.height + 1) or b""
 
     def judge(self, signed: SignedChange, height: Height) -> tuple[KeyHistory, str]:
-        """The history after this change in the block at `height`, or why it is not taken."""
+        """Return the history after this change in the block at `height`, or the reason for refusing it."""
         self._enter_renewals(height)
         begins = self.begins(signed.change.role, height)
         return (self.history, BY_FILE) if begins is None else changed(self.history, signed, height, begins)
 
     def begins(self, role: KeyRole, height: Height) -> Height | None:
-        """The first block for which a change counts that is entered at `height`; None where none can be entered."""
+        """Return the first height at which a change entered at `height` applies; None if it cannot be entered."""
         if role is KeyRole.CONSENSUS:
             return None if self._next_epoch is None else self._next_epoch(height)
         return height + 1
 
     def take(self, history: KeyHistory, signed: SignedChange, height: Height) -> Height:
-        """`judge` found that this is the history from now on. Returns the first block for which the change counts."""
+        """Adopt the history that `judge` returned. Returns the first height at which the change applies."""
         self.history = history
         office, role = signed.change.office, signed.change.role
         begins = self.begins(role, height)
@@ -141,13 +133,13 @@ class KeyRegistry:
         return signed_with(key, self.history.network, office, purpose, statement, signature)
 
     def is_signed_with(self, key: bytes, content: Transaction) -> bool:
-        """True for an entry under this event key of its office; asked of offices whose key has changed."""
+        """True if the entry is signed with this event key. Only for offices whose key has changed."""
         since = self._since.get(content.office)
         tenure = None if since is None else self._named_by(content, since)
         return tenure is not None and tenure.key == key
 
     def readers(self, first: Mapping[OfficeId, bytes]) -> Mapping[OfficeId, bytes]:
-        """For which keys a text is sealed from now on; `first` are those of offices whose key has not changed here."""
+        """Return the current reading keys; `first` has the initial ones."""
         if not self._reading_key_changed:
             return first
         self._enter_renewals(self.height + 1)
@@ -168,11 +160,11 @@ class KeyRegistry:
         return self.history.key_at(office, KeyRole.CONSENSUS, height) or b""
 
     def all_consensus_keys(self, office: OfficeId) -> tuple[bytes, ...]:
-        """All that this office was known to have."""
+        """Return every consensus key that this office ever had."""
         return tuple(one.key for one in self.history.tenures.get((office, KeyRole.CONSENSUS), ()))
 
     def _named_by(self, content: Transaction, since: Height) -> Tenure | None:
-        """The time of the key that signed; without a name, that of the last one before keys were named."""
+        """Return the tenure of the entry's key. An entry that names none uses the last key before `since`."""
         tenures = self.history.tenures[content.office, KeyRole.EVENT]
         if isinstance(content, KeyedTransaction):
             if content.network != self.history.network:
@@ -183,12 +175,12 @@ class KeyRegistry:
     def _enter_renewals(self, height: Height) -> None:
         while self._renewals and self._renewals[0].after < height:
             after, signed = self._renewals[0].after, self._renewals.pop(0).signed
-            # Refused where the ledger has had it: a file may say again what offices entered themselves.
+            # A file may repeat a change that the ledger already has; `changed` then refuses it.
             self.history, _ = changed(self.history, signed, after, after + 1)
 
 
 def brings_its_key(content: Transaction, signed: SignedChange) -> bool:
-    """True when a rotation is handed in under the very key that it brings, for the office may have no other."""
+    """True if a rotation is signed with its own new key, which is allowed because the office may have no other."""
     change = signed.change
     return (
         isinstance(content, KeyedTransaction)

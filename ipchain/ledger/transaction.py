@@ -1,12 +1,11 @@
-"""The signed envelope of every entry: which office hands it in, its number, what it asks for.
+"""A ledger entry: a transaction signed by the office that submits it.
 
-The ledger does not know what an action means: `kind` is a word and `payload` are canonical bytes that
-the floor above decodes. The office's signature covers the body; the digest of the body is the entry's name.
+The ledger does not interpret it: `kind` is a verb and `payload` holds canonical bytes for a higher layer. The signature
+covers the body, and the digest of the body identifies the entry.
 
-An office begins with one event key, and its entries need not name it. An entry that is signed with a later key names
-that key in its body. So whether the signature is right follows from the entry alone, also for an office that does not
-know yet that the key has changed; and whether the key counted in a block follows from the ledger alone (`key_book`),
-for the body is under the block's digest and a signature is not.
+An entry signed with the office's initial event key names no key; any other names its key in the body. So an office can
+verify the signature before it learns of the key change. Whether the key was valid follows from the ledger alone
+(`key_registry`), because a block's digest covers bodies but not signatures.
 """
 
 from typing import Final
@@ -22,11 +21,11 @@ PURPOSE = "transaction"
 
 
 class Transaction(Struct, frozen=True, array_like=True, tag=1):
-    """What an office asks the consortium to enter.
+    """An office's request to the consortium.
 
-    `number` counts the office's own submissions from 1; (office, number) is used once.
-    `legal_date` is the calendar date at the office, as proleptic ordinal (`date.toordinal`).
-    `reference` is the request it answers to (a step's id, or a load's id and count); shown, never judged.
+    `number` counts the office's submissions from 1; each (office, number) is used once.
+    `legal_date` is the calendar date at the office (`date.toordinal`).
+    `reference` identifies the client's request, such as a step's id. Execution ignores it.
     """
 
     office: OfficeId
@@ -38,7 +37,7 @@ class Transaction(Struct, frozen=True, array_like=True, tag=1):
 
 
 class KeyedTransaction(Transaction, frozen=True, array_like=True, tag=7):
-    """One that is signed with a later event key of its office: `key`, 32 bytes, in the network of this name."""
+    """A transaction signed with a later event key: `key`, 32 bytes, in the named network."""
 
     network: str
     key: bytes
@@ -65,32 +64,32 @@ class SignedTransaction(Struct, frozen=True, array_like=True, tag=2, dict=True):
 
     @cached_field
     def digest(self) -> Digest:
-        """SHA-256 of the body: the entry's name."""
+        """SHA-256 of the body, which identifies the entry."""
         return digest(self.body)
 
     @cached_field
     def name(self) -> str:
-        """The digest in hexadecimal, as traces show it: written once for all who hold this very object."""
+        """The digest in hexadecimal, as traces show it."""
         return self.digest.hex()
 
 
 _KEYED: Final = encode(KeyedTransaction(OfficeId(""), 0, 0, "", "", b"", "", b""))[:2]
-"""How the bytes of one begin: so many fields, and its tag."""
+"""The first bytes of an encoded `KeyedTransaction`: field count and tag."""
 
 
 def transaction_of(body: bytes) -> Transaction:
-    """What the body of an entry says. Raises EncodingError when it is no transaction."""
+    """Decode the body of an entry. Raises EncodingError."""
     return decode(body, KeyedTransaction if body[:2] == _KEYED else Transaction)
 
 
 def sign(transaction: Transaction, signer: Signer) -> SignedTransaction:
-    """The envelope, signed by the office that hands it in."""
+    """Encode and sign a transaction."""
     body = encode(transaction)
     return with_cached(SignedTransaction(body, signer.sign(PURPOSE, body)), content=transaction)
 
 
 def sign_under(key: bytes | None, network: str, content: Transaction, signer: Signer) -> SignedTransaction:
-    """The envelope under this event key of its office; None: under its first one, which is not named."""
+    """Sign a transaction and name the event key in it; None stands for the initial key, which is not named."""
     if key is None:
         return sign(content, signer)
     fields = {field: getattr(content, field) for field in Transaction.__struct_fields__}
@@ -98,9 +97,9 @@ def sign_under(key: bytes | None, network: str, content: Transaction, signer: Si
 
 
 def is_signed_by_its_office(entry: SignedTransaction, verifier: Verifier) -> bool:
-    """True when the office named inside signed it, with the key named inside if there is one.
+    """True if the entry's office signed it, with the named key if there is one. The body must decode.
 
-    Whether that key counts is another question (`key_book`). The body must decode (see `content`).
+    `key_registry` decides whether that key is valid.
     """
     content = entry.content
     if type(content) is KeyedTransaction:

@@ -25,7 +25,7 @@ class ConfidentialRequest(Struct, frozen=True, array_like=True, tag=12):
     text: str
 
     def __repr__(self) -> str:
-        return f"Confided({self.verb}, for {', '.join(self.readers)}, text not shown)"
+        return f"ConfidentialRequest({self.verb}, for {', '.join(self.readers)}, text not shown)"
 
 
 def confidential_request(action: Action, readers: Sequence[OfficeId], text: str) -> ConfidentialRequest:

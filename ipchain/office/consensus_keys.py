@@ -56,7 +56,7 @@ class ConsensusKeys:
         return core if self._signer is None else KeyedCore(core, self)
 
     def votes_counted(self, height: Height, batch: Batch, proof: Proof | None, roster: Roster) -> Sequence[Effect]:
-        """With which keys the votes were made that decided a block; told as soon as one has changed."""
+        """Report the keys of the votes that decided a block, once any consensus key has changed."""
         if not self.keys.consensus_key_changed_at:
             return NOTHING
         seen = KeysUsed(self._first, self.keys)
@@ -66,7 +66,7 @@ class ConsensusKeys:
         return (Observe(VotesCounted(self.signer.office, height, keys)),)
 
     def without_unsigned(self, effects: Sequence[Effect]) -> Sequence[Effect]:
-        """What is left of this when nobody would believe the office."""
+        """Drop the messages that peers would reject because the office has no valid key."""
         if self._signer is None or self._signer.has_key:
             return effects
         waits = self._signer.newest() is not None
@@ -124,7 +124,7 @@ class KeyedCore:
 
 
 def changed_consensus_keys(happened: Sequence[Occurrence], keys: KeyRegistry) -> Mapping[OfficeId, bytes]:
-    """The consensus keys that a block has changed, as they are from the next epoch on; empty for none."""
+    """Return the consensus keys that a block changed, valid from the next epoch. Empty bytes mean no key."""
     return {
         one.change.office: keys.consensus_key(one.change.office, one.from_height) or b""
         for one in happened

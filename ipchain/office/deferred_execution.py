@@ -27,7 +27,7 @@ class DeferredExecutionOffice(Office):
     def __init__(self, config: OfficeConfig, after_us: Micros) -> None:
         self._after_us = after_us
         self._deferred: Sequence[Effect] = NOTHING
-        """A decision, and what the core wanted after it."""
+        """A commit and the effects that follow it."""
         super().__init__(config)
 
     def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
@@ -53,7 +53,7 @@ class DeferredExecutionOffice(Office):
         return [*first, *effects] if first else effects
 
     def _defer_commit(self, effects: Sequence[Effect]) -> Sequence[Effect]:
-        """What is done at once: all of it, unless a decision can wait for an answer."""
+        """Return the effects to apply now, holding back a commit that can wait."""
         kinds = [type(effect) for effect in effects]
         if Commit not in kinds:
             return effects
@@ -65,7 +65,7 @@ class DeferredExecutionOffice(Office):
         return [*effects[:place], SetTimer(EXECUTE_TIMER, self._after_us)]
 
     def _run_deferred(self, now: Micros) -> Sequence[Effect]:
-        """Carry out what was put off."""
+        """Apply the deferred effects."""
         if not self._deferred:
             return NOTHING
         effects, self._deferred = self._deferred, NOTHING

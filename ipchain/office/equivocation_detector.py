@@ -44,7 +44,7 @@ class Notes(Struct, frozen=True, array_like=True, gc=False, tag=17):
 
 
 def current_members(settings: Settings, office: Office) -> MembersRef:
-    """Who agrees on this office's next block, as their statements name them."""
+    """Return the members that decide this office's next block, as signed statements refer to them."""
     roster, height = office.roster, office.height
     return MembersRef(roster.epoch_at(height), model_of(settings).message_table.among(settings, roster.at(height)))
 

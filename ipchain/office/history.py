@@ -111,10 +111,7 @@ def _weight(block: Block) -> int:
 
 
 class CoreRecords(Sequence[Record]):
-    """Those among the records of a disk that are its core's own, in the order of writing.
-
-    They are looked up where they lie when somebody reads them, and gone after `evict`.
-    """
+    """A lazy view of the consensus core's records on a disk, in write order. It is empty after `evict`."""
 
     __slots__ = ("_places", "_records")
 
@@ -127,7 +124,7 @@ class CoreRecords(Sequence[Record]):
         self._places.append(place)
 
     def evict(self) -> None:
-        """Everybody has taken from them what he needs."""
+        """Release the records once the core has replayed them."""
         self._records, self._places = (), array("Q")
 
     def __len__(self) -> int:

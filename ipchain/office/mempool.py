@@ -28,7 +28,7 @@ BATCH_BYTES: Final = 160 * 1024
 """The size limit of a batch. It leaves room for a proof in the same message."""
 
 _OVERHEAD_BYTES: Final = 80
-"""The signature of an entry, and what keeps it apart from the next one."""
+"""The size of an entry's signature and framing."""
 
 NEW = "new"
 KNOWN = "known"
@@ -80,7 +80,7 @@ class Mempool:
         self._noted = own if settled is None else None
         self._settled: Container[Digest] = own if settled is None else settled
         self._own_key_verified = False
-        """True once the others' eyes were seen to take a signature of this office's own hand."""
+        """True once the verifier has accepted a signature of this office."""
 
     def __len__(self) -> int:
         return len(self._waiting)

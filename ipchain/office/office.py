@@ -221,7 +221,7 @@ class Office:
         return [Persist(SubmissionRecord(entry)), *self._relay(now, (entry,))]
 
     def _receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """What the core's fast path let through."""
+        """Handle a message that the core's fast path did not consume."""
         if type(message) is Relay:
             return self._receive_relay(now, message)
         effects = self._core.receive(now, sender, message)
@@ -286,7 +286,7 @@ class Office:
         return [*refused, *self._apply_effects(now, self._core.request(now))]
 
     def _relay(self, now: Micros, entries: Sequence[SignedTransaction]) -> list[Effect]:
-        """Tell everyone what waits here, and again later as long as it does."""
+        """Broadcast entries, start the retransmission timer and notify the core."""
         return [
             *self.consensus_keys.without_unsigned((Broadcast(Relay(tuple(entries[:RELAY_AT_MOST]))),)),
             *self._retransmission.ensure_running(self._own.count),
@@ -294,7 +294,7 @@ class Office:
         ]
 
     def _schedule_answers(self) -> list[Effect]:
-        """What it owes an answer to, it answers when it has looked at it."""
+        """Set a review timer for each answer that the office owes."""
         return [SetTimer(REVIEW_TIMER + reference, self._config.review_us) for reference in self._obligations]
 
     def _answer(self, now: Micros, reference: str) -> Sequence[Effect]:
@@ -306,7 +306,7 @@ class Office:
         return self.hand_in(now, self._registers.today, reference, action)
 
     def _schedule_close(self, poll: Poll, ends_in_us: Micros) -> list[Effect]:
-        """See to it that a vote ends, in its turn after the end."""
+        """Set the timer at which it is this office's turn to close a vote."""
         turn_us = closing_turn_us(self._me, poll)
         if turn_us is None or poll.status != "open":
             return []
@@ -325,7 +325,7 @@ class Office:
         return [*self.hand_in(now, self._registers.today, reference, Close(motion)), look_again]
 
     def _apply_effects(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
-        """The core's effects for the host: a decision becomes a durable block and what its execution shows."""
+        """Replace each `Commit` among the core's effects with a block to persist and its trace events."""
         if Commit not in map(type, effects):
             return effects  # the common case
         applied: list[Effect] = []
@@ -385,7 +385,7 @@ class Office:
         return effects
 
     def _handle_outcome(self, height: Height, one: Occurrence) -> list[Effect]:
-        """Something about the consortium's decisions or its keys, and what the office does about it."""
+        """Report a governance event or a key change, and react to it."""
         if isinstance(one, KeyChangeApplied):
             changed = key_changed(self._me, one, self._keys, self._decisions.chain)
             gone = self._mempool.drop_invalid()
@@ -398,7 +398,7 @@ class Office:
         return effects
 
     def _replay_block(self, record: BlockRecord) -> None:
-        """A block from the own disk: execute it again, and see that it gives the state that was recorded."""
+        """Execute a block from disk and check that it gives the recorded state."""
         receipts, happened = self._state.apply(record.header.height, record.batch, self._decisions)
         invariant(
             self._state.root == record.header.state_root,
@@ -413,7 +413,7 @@ class Office:
             self._epochs.follow(record.header.height, members, changed_consensus_keys(happened, self._keys))
 
     def _mark_committed(self, batch: Batch, receipts: Sequence[Receipt]) -> list[str]:
-        """The entries wait no longer. Returns the references of what the office now owes an answer to."""
+        """Remove committed entries from the queues. Returns the references of the answers that the office now owes."""
         self._mempool.settle(batch)
         self._own.settle(batch, receipts)
         owed: list[str] = []

@@ -43,14 +43,14 @@ class RetransmissionTimer:
         self._newest = 0
 
     def ensure_running(self, newest: int) -> Sequence[Effect]:
-        """See to it that the timer runs. `newest` is the number of the office's newest entry."""
+        """Start the timer unless it is running. `newest` is the number of the office's newest entry."""
         if self._is_running:
             return NOTHING
         self._is_running, self._newest = True, newest
         return (SetTimer(RELAY_TIMER, self._after_us),)
 
     def expired(self, waiting: Sequence[SignedTransaction]) -> Sequence[SignedTransaction]:
-        """A turn has ended: those that waited all through it."""
+        """End the period and return the entries that waited throughout it."""
         self._is_running = False
         return [entry for entry in waiting if entry.content.number <= self._newest]
 
@@ -92,7 +92,7 @@ class OwnEntries:
 
     @property
     def signer(self) -> Signer | None:
-        """Who signs for the register now; None while the office does not hold the key that counts."""
+        """The signer of entries; None while the office does not hold the valid key."""
         return self._ring.signer_for(self._keys.named_key(self._me))
 
     def sign(self, legal_day: int, reference: str, kind: str, payload: bytes) -> SignedTransaction | None:

@@ -58,12 +58,12 @@ KEY: Final = "key"
 """`Receipt.kind` of an entry that changes a key."""
 
 NON_RIGHT_VERBS: Final = frozenset({*VERBS, *KEY_VERBS})
-"""Verbs of entries that are about no right."""
+"""The verbs of governance and key changes."""
 
 
 @dataclass(frozen=True, slots=True)
 class KeyChangeApplied:
-    """A change of a key was taken in; it holds from this height on."""
+    """An accepted key change and the height from which it is valid."""
 
     change: KeyChange
     from_height: Height
@@ -182,7 +182,7 @@ class State:
 
 
 def needs_dispatch(batch: Batch) -> bool:
-    """False when all entries are on rights, and name no key. Asked of every block, so it looks at verbs and types."""
+    """False if all entries are about rights and name no key. Runs for every block, so it decodes no payload."""
     try:
         for entry in batch.entries:
             content = entry.content

@@ -1,13 +1,10 @@
-"""What an office can ask the ledger to enter: one action per verb, and their canonical bytes.
+"""The actions on rights, one per verb, and their canonical encoding.
 
-A transaction of the ledger carries a word (`kind`) and bytes (`payload`); here they become an action and
-back. Actions hold plain values only (codes, names, whole numbers), so that their bytes are canonical.
-A share is two whole numbers, a term three (years, months, days); what they may be is judged at execution,
-not here: bytes that decode are an action, and an action that asks for nonsense gets a receipt.
+A transaction carries a verb (`kind`) and bytes (`payload`). Actions hold only strings and integers, so their encoding
+is canonical: a share is two integers, a term three. Values are validated at execution, where an invalid action is
+refused with a receipt. An action may carry confidential contents (`confidential_action`), which do not affect it.
 
-An action may have confidential contents enclosed (`enclosed`); it is the same action with and without.
-
-Not here: who may do what (`judge` and the rules it calls), and what that changes.
+Not here: the rules (`judge`).
 """
 
 from typing import Final
@@ -21,7 +18,7 @@ from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, Confidential
 
 
 class Register(Struct, frozen=True, array_like=True, tag=70):
-    """File a right at the signing office. `kind` is a word of `profile.Kind`; `priority_of` may be empty."""
+    """File a right at the signing office. `kind` is a value of `legal_profile.Kind`; `priority_of` may be empty."""
 
     right: RightId
     kind: str
@@ -131,7 +128,7 @@ class Correct(Struct, frozen=True, array_like=True, tag=79):
 
 
 class Freeze(Struct, frozen=True, array_like=True, tag=80):
-    """Stop dealings with the right, such as by a court's order. `by` says on whose word, empty for the office's own."""
+    """Stop dealings with the right. `by` names who ordered it, such as a court; empty for the office itself."""
 
     right: RightId
     by: str
@@ -147,7 +144,7 @@ class Unfreeze(Struct, frozen=True, array_like=True, tag=81):
 
 
 class Record(Struct, frozen=True, array_like=True, tag=83):
-    """Enter in the signing office's register whom the right belongs to now, after a sale at another office."""
+    """Record in the signing office's register a change of owner that another office entered."""
 
     right: RightId
 
@@ -183,19 +180,19 @@ VERBS: Final[dict[str, type[Action]]] = {
     "freeze": Freeze,
     "unfreeze": Unfreeze,
 }
-"""The verb word of a transaction (`Transaction.kind`) and the action it carries."""
+"""The action type for each verb (`Transaction.kind`)."""
 
 VERB_OF: Final[dict[type[Action], str]] = {action: verb for verb, action in VERBS.items()}
-"""The other way round."""
+"""The inverse of `VERBS`."""
 
 
 def encode_action(action: Action) -> tuple[str, bytes]:
-    """The verb word and the canonical bytes, as a transaction carries them."""
+    """Return the verb and the canonical payload."""
     return VERB_OF[type(action)], encode(action)
 
 
 def decode_action(kind: str, payload: bytes) -> Action:
-    """The action that these bytes under this verb word are. Raises EncodingError for anything else."""
+    """Decode an action. Raises EncodingError."""
     if payload.startswith(CONFIDENTIAL_PREFIX):
         enclosing = decode(payload, ConfidentialAction)
         if enclosing.verb != kind:

@@ -22,12 +22,10 @@ LONGEST_TERM: Final = Term(years=1_000, months=12_000, days=400_000)
 
 
 def latest_day(start: date, at: Micros) -> int:
-    """The latest date, as an ordinal, that counts in a block of this ledger time; `start` is that of moment 0.
+    """Return the latest legal date, as an ordinal, for entries of a block with the ledger time `at`.
 
-    Offices that run for themselves count their moments from 1970, and then `start` means nothing. The time itself tells
-    which it is, so that all who execute a block agree.
-
-    It is the day after the block's: somewhere on earth that has begun, and clocks differ. It may lie past `LAST_DAY`.
+    It is the day after the block's, to allow for time zones and clock errors, and may exceed `LAST_DAY`. A scenario run
+    counts time from `start`, a deployed office from 1970. The size of `at` tells which, so all replicas agree.
     """
     first = start if at < _NO_RUN_IS_AS_LONG else _EPOCH
     return first.toordinal() + at // DAY + 1

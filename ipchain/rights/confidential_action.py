@@ -1,9 +1,8 @@
-"""An action with confidential contents enclosed: how an entry carries them, and to what they are bound.
+"""An action with confidential contents, and the binding of the contents to their entry.
 
-The verb of the entry stays that of the action, so whoever reads the registers need not know that there is more. The
-contents change nothing on a register: they are evidence of what was agreed, for those who may read it.
+The entry keeps the action's verb. The contents change no register; they are evidence for their readers.
 
-Not here: what contents are, and how they are read (`ipchain.identity.confidential`).
+Not here: encryption and commitments (`ipchain.identity.confidential`).
 """
 
 from typing import Final
@@ -26,7 +25,7 @@ class ConfidentialAction(Struct, frozen=True, array_like=True, tag=82):
 
 
 CONFIDENTIAL_PREFIX: Final = encode(ConfidentialAction("", b"", Contents(b"", (), b"")))[:2]
-"""How the canonical bytes of such a payload begin, and no action's do."""
+"""The first bytes of such a payload. No plain action starts with them."""
 
 
 class BoundContents(Struct, frozen=True):
@@ -37,17 +36,17 @@ class BoundContents(Struct, frozen=True):
 
 
 def about(office: OfficeId, reference: str, verb: str, action: bytes) -> bytes:
-    """To what contents are bound. An office uses a reference once."""
+    """Return the bytes that bind contents to their entry. An office uses each reference once."""
     return encode((office, reference, verb, action))
 
 
 def confidential_action_in(payload: bytes) -> ConfidentialAction | None:
-    """The action and its contents; None where an action came alone. Raises EncodingError."""
+    """Decode an action with contents; None for a plain action. Raises EncodingError."""
     return decode(payload, ConfidentialAction) if payload.startswith(CONFIDENTIAL_PREFIX) else None
 
 
 def confidential_contents_of(entry: SignedTransaction) -> BoundContents | None:
-    """The contents that an entry carries; None where it has none, or says nothing."""
+    """Return the contents of an entry; None if it has none or is unreadable."""
     try:
         content = entry.content
         enclosing = confidential_action_in(content.payload)

@@ -1,7 +1,7 @@
-"""Dealings with a right: assignment of the whole, of a share, of some goods; and licences.
+"""Dealings with a right: assignments (whole, by share or by goods) and licences.
 
-Record title is what the ledger says; what an entry does in law is the register's own affair (profile `effect`)
-and never changes the record. A licence on record follows the right to its new owner.
+These rules change the record title. The legal effect of an entry (`legal_effect`) never changes the record. A recorded
+licence follows the right to its new owner.
 """
 
 from fractions import Fraction
@@ -57,7 +57,7 @@ def assign(act: Assign, case: Case, right: Right, part: Part) -> Ruling:
 
 
 def record(case: Case, right: Right, part: Part) -> Ruling:
-    """This register takes over what others have entered about the title. Nothing changes hands."""
+    """Record here the changes of owner that other registers entered. The title stays the same."""
     if part.frozen_by:
         return Refused("frozen")
     if case.office not in right.unrecorded_at:
@@ -110,14 +110,14 @@ def license_use(act: License, case: Case, right: Right, part: Part) -> Ruling:
 
 
 def _refusal_of_contract(signed_on: int, case: Case) -> str:
-    """The reason code for which the day of the contract cannot be; empty when it can, or when none is stated."""
+    """Return why the contract date is invalid; empty if it is valid or absent."""
     if signed_on and not is_ordinal(signed_on):
         return "date-impossible"
     return "contract-later" if signed_on > case.today.toordinal() else ""
 
 
 def _refusal_of_goods(act: License, case: Case, right: Right) -> str:
-    """The reason code for which a licence cannot cover these goods. What the profile does not say is not forbidden."""
+    """Return why a licence cannot cover these goods. A partial licence is allowed unless the profile forbids it."""
     if not set(act.part_of) <= set(right.scope):
         return "goods-outside-right"
     partial = case.law.licence.partial_goods

@@ -1,4 +1,4 @@
-"""An entry of a block, read as far as its bytes allow. Reading never raises: what is no action says so."""
+"""Parses a ledger entry as far as its bytes allow, without raising."""
 
 from msgspec import Struct
 
@@ -10,11 +10,9 @@ from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX
 
 
 class ParsedEntry(Struct, frozen=True):
-    """What an entry says. `action` None: the bytes are no action. `legal_date` is an ordinal, judged later.
+    """The fields of an entry. `legal_date` is an ordinal that is not validated yet.
 
-    `is_confidential`: confidential contents came with it.
-
-    `number` 0 and an empty `signer` mean that not even the envelope could be read.
+    `action` is None if the payload is unreadable. `number` is 0 and `signer` empty if the transaction is unreadable.
     """
 
     entry: Digest
@@ -29,7 +27,7 @@ class ParsedEntry(Struct, frozen=True):
 
 
 def read(entry: SignedTransaction) -> ParsedEntry:
-    """The entry's envelope and action."""
+    """Parse the entry's transaction and action."""
     try:
         content = entry.content
     except EncodingError:

@@ -1,8 +1,8 @@
-"""How rights come onto registers: filing, extension to further offices, and their answers.
+"""The rules for filing a right, extending it to further offices, and their answers.
 
-Each office writes only its own register: an extension records the wish at the office of origin, and every
-designated office takes the right into its own register, or refuses, by an entry of its own. The same holds
-when a right was divided at one office: the others divide their own parts by their own answers.
+Each office writes only its own register. An extension records the request at the office of origin, and each designated
+office accepts or refuses with an entry of its own. When one office divides a right, the others divide their parts the
+same way.
 """
 
 from msgspec.structs import replace
@@ -22,7 +22,7 @@ _NICE_CLASSES = range(1, 46)
 
 
 def register(act: Register, case: Case) -> Ruling:
-    """A right is filed at the signing office, which is its office of origin."""
+    """File a right at the signing office, which becomes its office of origin."""
     kind = _KINDS.get(act.kind)
     if kind is None:
         return Refused("kind-not-kept")
@@ -78,7 +78,7 @@ def answer(act: Answer, case: Case, right: Right) -> Ruling:
 
 
 def obstacle(law: OfficeLaw, right: Right, asked: Designation) -> str:
-    """The reason code for which the office's law cannot take the right in; empty when it can."""
+    """Return why the office's law cannot accept the right; empty if it can."""
     if reason := law.refusal_of(right.kind):
         return reason
     partial = law.transfer.partial_goods

@@ -1,4 +1,4 @@
-"""From an action to a ruling: what every act has in common is checked here, the rest by the act's own rule."""
+"""Judges an action: runs the checks that all actions share, then the rule for its verb."""
 
 from typing import assert_never
 
@@ -36,11 +36,11 @@ EVENT_OF: dict[type[Action], Event] = {
     Freeze: Event.FREEZE,
     Unfreeze: Event.UNFREEZE,
 }
-"""The event whose row an act needs. Oppose and decide are missing: their rules say why they cannot be."""
+"""The life-cycle event that each action needs. Oppose and decide check this themselves, for more specific reasons."""
 
 
 def judge(act: Action, case: Case) -> Ruling:
-    """Whether the entry stands, and what it makes of the right. Pure: the case and its ledger stay as they are."""
+    """Return the refusal, or the right after the action. Changes nothing."""
     if isinstance(act, Register):
         return filing.register(act, case)
     right = case.ledger.right(RightId(act.right))
@@ -91,7 +91,7 @@ def _by_rule(
 
 
 def _add_to_history(ruling: Ruling, case: Case) -> Ruling:
-    """An entry that stands joins the record of the right it changed."""
+    """Append an accepted entry to the history of its right."""
     if isinstance(ruling, Refused):
         return ruling
     return Entered(ruling.right.entered(case.at), ruling.outcome, ruling.divided)

@@ -1,7 +1,6 @@
-"""Which law applies: an office's profile made ready for use, one value per kind of right.
+"""An office's legal profile reduced to the values that the rules use, by kind of right.
 
-A kind that the office keeps but whose term or opposition rule the profile does not state has no law here,
-and filings of it are refused with that reason: nothing is assumed in silence.
+If the profile lacks the term or the opposition rule of a kind, filings of that kind are refused; there is no default.
 """
 
 from collections.abc import Mapping
@@ -84,7 +83,7 @@ class OfficeLaw:
 
 
 def office_law(profile: LegalProfile) -> OfficeLaw:
-    """The profile, ready for use."""
+    """Extract the values of a profile."""
     return OfficeLaw(
         office=profile.office,
         kept=frozenset(profile.kinds),

@@ -1,13 +1,12 @@
-"""What a recorded act does in law at one office: a pure function of the act, the office's profile and the route.
+"""The legal effect of a recorded act at one office, as a pure function of act, profile and route.
 
-Record title is what the ledger says; effect is what one law makes of it. There is no rule here about offices:
-each class of effect (`profile.Effect`) has one rule, and which class applies is the profile's word. Where a
-profile says nothing, the answer is unknown, never no. An act can reach an office on three routes: by an entry in
-its own register; by an entry at the International Bureau, which counts only where the profile says so (Madrid
-system); or not at all, when it was entered in another office's register only.
+Each class of effect (`legal_profile.Effect`) has one rule, and the office's profile selects the class. Where the
+profile is silent the answer is unknown, never no. An act reaches an office through its own register, through the
+International Bureau (Madrid system, if the profile says so), or not at all.
 
-Source of the classes and of every value: nodes/offices/*.yaml, each with its own source (nodes/README.md).
-Not here: which acts are on record and whom they concern (`recorded`), and whether the entry is allowed (`judge`).
+Sources: nodes/offices/*.yaml.
+
+Not here: which acts concern an office (`recorded_dealings`), and whether an entry is allowed (`judge`).
 """
 
 from collections.abc import Callable, Mapping
@@ -55,7 +54,7 @@ class Dealing:
 
 @dataclass(frozen=True, slots=True)
 class Ground:
-    """One leaf of the profile on which an answer rests, with everything that the office's file says of it."""
+    """A fact of the profile that an answer relies on. `leaf` is its path in the office file."""
 
     leaf: str
     value: str

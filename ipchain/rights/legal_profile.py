@@ -1,10 +1,8 @@
-"""What one office's law says, as data: every value with its source, its date and how sure we are.
+"""One office's law as data. Every value has a source, a date and a confidence.
 
-Nothing here is global: opposition, licence effect, transfer effect and terms come from the office
-(`nodes/offices/*.yaml`). Four effect classes cover every office looked at: constitutive, against third
-parties, race-notice, none. Values model public sources for simulation; they are not legal advice.
+All values come from the office's file (`nodes/offices/*.yaml`). They model public sources and are not legal advice.
 
-Not here: what follows from these values for one act (`effect`), and what they let a register take (`law`).
+Not here: their effect on an act (`legal_effect`), and their use by the registers (`law`).
 """
 
 from collections.abc import Mapping
@@ -29,7 +27,7 @@ class Confidence(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Fact(Generic[Value_co]):
-    """One legal value and what it rests on. `note` says what is doubtful."""
+    """A legal value and its source. `note` states doubts and details."""
 
     value: Value_co
     source: str

@@ -16,7 +16,7 @@ from ipchain.names import Digest, OfficeId, PartyId
 from ipchain.rights.calendar import ends_by, spans_overlap
 
 NO_ENTRY = Digest(b"")
-"""The entry of a licence that stands on no ledger."""
+"""The `entry` of a licence that is not on a ledger."""
 
 
 class Licence(Struct, frozen=True, array_like=True):

@@ -19,7 +19,7 @@ from ipchain.errors import invariant
 
 
 class State(Enum):
-    """Where a right stands in one register, in the words that users read. NONE: it has no entry there."""
+    """The status of a right in one register, as users see it. NONE: the register does not have the right."""
 
     NONE = ""
     FILED = "filed"
@@ -44,7 +44,7 @@ class State(Enum):
 
 
 class Phase(Enum):
-    """What a state means for dealings: not there, asked for, protected, over."""
+    """The groups of states that matter for dealings."""
 
     ABSENT = "absent"
     PENDING = "pending"
@@ -108,7 +108,7 @@ BY_DATE: Final = (Event.WINDOW_PASSED, Event.RENEWAL_MISSED, Event.TERM_PASSED, 
 
 
 class Role(Enum):
-    """Whose act an event is."""
+    """The actor of an event."""
 
     APPLICANT = "applicant"
     OWNER = "owner"

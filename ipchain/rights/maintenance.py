@@ -1,4 +1,4 @@
-"""What keeps, ends and tests a right in one register: renewal, surrender, opposition, decision, correction, orders."""
+"""The rules for renewal, surrender, opposition, decision, correction and freezing in one register."""
 
 from msgspec.structs import replace
 
@@ -35,7 +35,7 @@ def surrender(act: Surrender, case: Case, right: Right, part: Part) -> Ruling:
 
 
 def oppose(act: Oppose, case: Case, right: Right, part: Part) -> Ruling:
-    """Somebody objects within the window that this register's law gives. The office decides by an entry to come."""
+    """Oppose a right within the register's window. The office decides with a later entry."""
     law = case.law.kinds.get(right.kind)
     if law is None or not part.is_live:
         return Refused("life-cycle")
@@ -66,7 +66,7 @@ def decide(act: Decide, case: Case, right: Right, part: Part) -> Ruling:
 
 
 def correct(act: Correct, case: Case, right: Right) -> Ruling:
-    """An entry of this office is put right: nothing is deleted, both entries stay on the right's record."""
+    """Correct an entry of this office. Both entries stay in the right's history."""
     corrected = _named(act, case, right)
     if corrected is None:
         return Refused("entry-unknown")

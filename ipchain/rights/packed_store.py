@@ -1,9 +1,7 @@
-"""The rights and dealings of registers that have grown large: the newest rights as they are, the others as bytes.
+"""Compact storage for large registers: recent rights as objects, older rights and dealings as bytes.
 
-A right with which nobody deals takes a third of the memory as bytes, and is made again when somebody asks for it.
-Offices that share their executions in one process (`memory`) share the rights too, so that packing would gain nothing.
-
-Not here: who writes a right (`register`).
+A packed right takes a third of the memory and is unpacked on access. Offices that share executions in a simulation
+share their rights too, and do not pack them.
 """
 
 from collections.abc import Iterator, MutableMapping, Sequence
@@ -27,25 +25,25 @@ from ipchain.rights.right import Right
 from ipchain.rights.title import WHOLE
 
 NEWEST: Final = 64
-"""So many rights that were written last stay as they are, and twice as many at most."""
+"""Between this many recently written rights and twice as many stay unpacked."""
 
 
 class PackedRights(MutableMapping[RightId, Right]):
-    """Rights by name, in the order of entry. None ever leaves."""
+    """Rights by name, in order of entry. Rights are never removed."""
 
     __slots__ = ("_rights", "_unpacked")
 
     def __init__(self) -> None:
         self._rights: dict[RightId, Right | bytes] = {}
         self._unpacked: dict[RightId, None] = {}
-        """Those that are no bytes, the last written at the end."""
+        """The names of unpacked rights, least recently written first."""
 
     def __getitem__(self, name: RightId) -> Right:
         held = self._rights[name]
         return unpacked(held) if isinstance(held, bytes) else held
 
     def get(self, name: RightId, default: Any = None) -> Any:
-        """The same, or `default` where there is none. The register asks this several times for each entry."""
+        """Faster than the inherited `get`; the register calls it several times per entry."""
         held = self._rights.get(name, default)
         return unpacked(held) if isinstance(held, bytes) else held
 
@@ -83,7 +81,7 @@ class Dealings(Sequence[Act]):
         self._acts: list[bytes] = []
 
     def append(self, act: Act) -> None:
-        """The newest one."""
+        """Append a dealing."""
         self._acts.append(_ENCODER.encode(tuple(getattr(act, field.name) for field in fields(act))))
 
     def __len__(self) -> int:
@@ -102,7 +100,7 @@ class Dealings(Sequence[Act]):
 
 
 def packed(right: Right) -> bytes:
-    """All of a right, as bytes for this process alone."""
+    """Encode a right. The format is private to this process."""
     whole = list(astuple(right))
     parts = whole[_PARTS] = []
     for part in right.parts:
@@ -113,7 +111,7 @@ def packed(right: Right) -> bytes:
 
 
 def unpacked(right: bytes) -> Right:
-    """The right that `packed` made these bytes of."""
+    """The inverse of `packed`."""
     read = _DECODER.decode(right)
     parts = tuple(Part(*_with(part, cycle=_CYCLES[part.cycle])) for part in read.parts)
     return Right(*_with(read, parts=parts))

@@ -1,9 +1,8 @@
-"""A part: one right in one office's register, with its state and its dates.
+"""A part: one right in one office's register, with its state and dates.
 
-A part moves by rows of its life-cycle table only: by acts (`moved`), or by the calendar (`as_of`). Windows and
-terms are half-open: on the day that ends them they are over. An opposition window runs from the day the part
-is published or, after grant, from the day of grant; protection counts from the filing date. A part remembers since
-when it has stood in each of its states (`stays`), for those who ask when its status was settled (`settling`).
+A part changes state only as its life-cycle table allows, through actions (`moved`) or dates (`as_of`). Windows and
+terms exclude their end date. An opposition window runs from publication, or from the grant. The term runs from filing
+or from registration, as the office's law says.
 """
 
 from datetime import date
@@ -20,7 +19,7 @@ from ipchain.rights.lifecycle import PHASE, Event, LifeCycle, Phase, State
 
 
 class Stay(Struct, frozen=True, array_like=True):
-    """A state and the legal date from which on the part stood in it."""
+    """A state and the legal date on which the part entered it."""
 
     state: State
     since: date

@@ -1,7 +1,4 @@
-"""Why an entry was refused: one closed table of codes, each with its sentence.
-
-A receipt carries the code, people read the sentence. A code that is not in this table never leaves the register.
-"""
+"""The reason codes for refused entries, each with its sentence. Receipts carry no other codes."""
 
 from collections.abc import Mapping
 from types import MappingProxyType

@@ -1,8 +1,7 @@
-"""What became of one entry: a receipt, never an exception.
+"""The result of executing one entry.
 
-Outcomes: `final` the entry stands on the ledger; `refused` it changed nothing, `reason` says why (see
-`reasons`); `pending` it stands and needs a further decision that this ledger will bring; `repeated` the
-same entry was executed before and changed nothing now.
+Outcomes: `final`, accepted; `refused`, with a code of `reasons`; `pending`, accepted and awaiting a decision;
+`repeated`, executed before and ignored now.
 """
 
 from typing import Literal

@@ -1,11 +1,10 @@
-"""The dealings on record, whom each concerns, and what it does there.
+"""The recorded dealings, the offices that each concerns, and its legal effect there.
 
-An office keeps a list of the assignments, licences and extensions that its copy of the ledger executed, refused ones
-too. At any legal date it can say of each what it does under its own law (`effect`); it never speaks for another
-office. A licence concerns its territory; an assignment every office where the right lived when it was executed; an
-extension the offices that were asked. The International Bureau has no territory, so no act has effect there.
+An office lists all executed assignments, licences and extensions, including refused ones, and states their effect under
+its own law only. A licence concerns its territory, an assignment every office where the right was live, an extension
+the designated offices. The International Bureau has no territory.
 
-Not here: the classes of effect and their rules (`effect`), and when a status is settled (`settling`).
+Not here: the rules of effect (`legal_effect`), and when a status is settled (`settling`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -115,7 +114,7 @@ def _concerns(act: Act, right: Right, office: OfficeId) -> bool:
         return office in action.territory
     if not isinstance(action, Assign) or office == INTERNATIONAL_BUREAU:
         return False
-    # What a deal is about is decided on its day: a part that came or went later does not count.
+    # Only parts that were live on the day of the deal count.
     part = right.part(office, act.executed_on)
     return part is not None and _lived(part, act.executed_on)
 
@@ -156,7 +155,7 @@ def _of_dealing(
     by_entry: Mapping[Digest, str],
 ) -> EffectView:
     route = _route(entry, office)
-    # Also of a dealing that was refused, with whatever date its bytes hold.
+    # A refused dealing may carry an invalid date.
     contract_on = date.fromordinal(action.signed_on) if is_ordinal(action.signed_on) else act.asked_on
     entered_on = None if act.refusal else entry.executed_on
     verb = "license" if isinstance(action, License) else "assign"

@@ -1,19 +1,16 @@
-"""The registers of all offices as one state machine over the ledger.
+"""The registers of all offices, as one state machine over the ledger.
 
-Every office's node holds a replica of every register and executes the same entries in the same order. A right
-has one title and one part per register; an entry is signed by the office that hands it in, and writes only
-that office's part, beside the title. Nothing that stands in a block can stop execution: each entry gets a
-receipt, and what cannot be done is refused with a reason code.
+Every office holds a replica of every register and executes the same entries in the same order. A right has one title
+(its owners) and one part per register. An entry changes only the title and the part of the office that signed it.
+Execution never fails: each entry gets a receipt, with a reason code if it is refused.
 
-The root is a running digest: for each entry that is executed for the first time, SHA-256 over (root before,
-height, index, entry, outcome, reason, legal date, the rights it wrote). Repeated entries and empty blocks leave
-it as it is, so equal histories have equal roots. What the calendar alone brings about is no entry: it follows
-from the dates in the root and the legal date.
+The root is a running SHA-256 over (previous root, height, index, entry, outcome, reason, legal date, rights written).
+Repeated entries and empty blocks leave it unchanged. Changes caused by dates alone, such as expiry, are computed when
+read.
 
-Other entries may share the ledger. Their numbers are used up here (`use_number`), so that an office uses each of
-its numbers once, and what came of them is taken into the root (`mix_into_root`): it may decide who can write here.
+Governance and key entries share the entry numbers (`use_number`) and the root (`mix_into_root`).
 
-Not here: whose signature an entry bears and whether it may enter the ledger at all; the office checks that.
+Not here: signatures and admission, which the office checks.
 """
 
 from collections.abc import Mapping, MutableMapping, Sequence
@@ -41,21 +38,13 @@ from ipchain.rights.ruling import Case, Refused, Ruling
 from ipchain.rights.settling import LifeView
 from ipchain.rights.view import EntryAt, RightView
 
-# What executing an entry gave before: execution is a pure function, so its result may be looked up.
-#
-# A root commits to the whole history, so equal roots mean equal states; the same entry at the same place on an
-# equal state gives the same receipt, the same rights and the same next root. A simulation, in which many
-# offices execute the same ledger in one process, shares one memory among them. An office whose state differs
-# has another root and executes for itself. A run with and without memory leaves the same trace (tested).
-
-
 ExecutionKey = tuple[Digest, Height, int, Digest, int]
 """(root before, height, index, entry, latest day): everything that an execution depends on."""
 
 
 @dataclass(frozen=True, slots=True)
 class CachedExecution:
-    """One execution: what was read, the receipt, the rights as written; date and root of the state afterwards."""
+    """The result of one execution, with the legal date and the root after it."""
 
     parsed: ParsedEntry
     receipt: Receipt
@@ -65,16 +54,14 @@ class CachedExecution:
 
 
 ExecutionMemory = dict[ExecutionKey, CachedExecution]
-"""Shared by the offices of one run; empty at its start."""
+"""A cache of executions that the offices of one simulation share.
 
-
-# The numbers under which an office has handed in entries: each is used once, for ever.
-#
-# An office counts from 1, so nearly always "all up to here" says everything; what is beyond a gap is kept one by one.
+Execution is pure and the root covers the whole history, so equal keys give equal results.
+"""
 
 
 class UsedNumbers:
-    """One office's."""
+    """The entry numbers that one office has used: a range from 1, plus single numbers beyond a gap."""
 
     __slots__ = ("_beyond", "_up_to")
 
@@ -83,7 +70,7 @@ class UsedNumbers:
         self._beyond: set[int] = set()
 
     def use(self, number: int) -> bool:
-        """Use a number; False when it was used before. Any number may stand in an entry, also one below 1."""
+        """Mark a number as used; False if it already was. Any integer is allowed."""
         if 1 <= number <= self._up_to or number in self._beyond:
             return False
         self._beyond.add(number)
@@ -94,7 +81,7 @@ class UsedNumbers:
 
 
 class Registers:
-    """Every office's replica of every register: executes ledger entries, one receipt each, and never raises."""
+    """One replica of all registers. It executes entries, returns a receipt for each, and never raises."""
 
     __slots__ = (
         "_acts",
@@ -119,7 +106,7 @@ class Registers:
         memory: ExecutionMemory | None = None,
         laws: Mapping[OfficeId, OfficeLaw] | None = None,
     ) -> None:
-        """`laws` are those of the profiles, where they were worked out before."""
+        """`laws` is `laws_of(profiles)`, if the caller has it cached."""
         self._memory = memory
         self._profiles = profiles
         self._acts: list[Act] | Dealings = Dealings() if memory is None else []
@@ -127,13 +114,13 @@ class Registers:
         self._laws = laws or laws_of(profiles)
         self._root = digest_of(("ipchain", "rights"))
         self._today = date.min
-        # With a memory, offices share rights and digests: packed, each would have its own.
+        # Offices that share the cache also share rights and digests; packing would copy them.
         self._rights: MutableMapping[RightId, Right] = PackedRights() if memory is None else {}
         self.executed: Final[DigestSet | set[Digest]] = DigestSet() if memory is None else set()
-        """Every entry that was executed; for others to ask."""
+        """The digests of all executed entries. Read-only."""
         self._numbers = {office: UsedNumbers() for office in self._laws}
         self.latest_day = LAST_DAY.toordinal()
-        """No entry counts as dated later (`calendar.latest_day`). Set for each block by whoever knows its time."""
+        """The upper bound of entry dates (`calendar.latest_day`). The caller sets it for each block."""
         self._taken: DigestSet | set[Digest] = DigestSet() if memory is None else set()
         self._awaiting: dict[OfficeId, dict[RightId, None]] = {office: {} for office in self._laws}
         self._suspended: tuple[OfficeId, ...] = ()
@@ -153,10 +140,7 @@ class Registers:
         return [self.execute(height, index, entry) for index, entry in enumerate(batch.entries)]
 
     def view(self, right: RightId, on: date) -> RightView | None:
-        """What this copy says of the right on that legal date, or None when it does not know the right.
-
-        A date before `today` is read as `today`: the registers show what is and what the calendar will bring.
-        """
+        """Return a right as of a legal date, but no earlier than `today`; None if it is unknown."""
         held = self._rights.get(right)
         return None if held is None else view_of(held, max(on, self._today), self._laws)
 
@@ -165,15 +149,15 @@ class Registers:
         return tuple(self._rights)
 
     def effects(self, office: OfficeId, on: date) -> tuple[EffectView, ...]:
-        """What every dealing on record, refused ones too, does at this office under its own law, by this copy.
+        """Return the legal effect at this office of every dealing, including refused ones, in ledger order.
 
-        In the order of the ledger; a date before `today` is read as `today`.
+        A date before `today` counts as `today`.
         """
         return effects_at(office, tuple(self._acts), self._rights, self._profiles[office], max(on, self._today))
 
     @property
     def confidential_entries(self) -> Mapping[tuple[OfficeId, str], EntryAt]:
-        """Where entries with confidential contents stand, refused ones too, by office and reference."""
+        """The positions of entries with confidential contents, including refused ones, by office and reference."""
         return self._confidential_entries
 
     def life(self, right: RightId, office: OfficeId, on: date) -> LifeView | None:
@@ -186,7 +170,7 @@ class Registers:
         return tuple(self._awaiting.get(office, ()))
 
     def answer_by_law(self, office: OfficeId, right: RightId) -> Answer:
-        """What the office's own law makes it answer to a designation; without one, a refusal that says so."""
+        """Return the answer to a designation that the office's law requires."""
         held = self._rights.get(right)
         asked = held.designation(office) if held is not None else None
         reason = "not-designated" if held is None or asked is None else obstacle(self._laws[office], held, asked)
@@ -203,7 +187,7 @@ class Registers:
         return digest_of((office, kind.value, number)) not in self._taken
 
     def execute(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
-        """One entry: looked up where this very execution was done before, judged and written otherwise."""
+        """Execute one entry, using the shared cache if possible."""
         if self._memory is None or entry.digest in self.executed:
             return self._judge_and_write(height, index, read(entry))[0]
         key = (self._root, height, index, entry.digest, self.latest_day)
@@ -218,14 +202,14 @@ class Registers:
     # ---- other entries of the same ledger --------------------------------------------------------
 
     def use_number(self, entry: Digest, office: OfficeId, number: int) -> str:
-        """Take in an entry that is about something else: `repeated`, the code for which it is refused, or nothing."""
+        """Use up the number of a governance or key entry. Returns `repeated`, a reason code, or empty on success."""
         if entry in self.executed:
             return "repeated"
         self.executed.add(entry)
         return self._refusal_of_number(office, number)
 
     def reject_signature(self, height: Height, index: int, entry: SignedTransaction, reason: str) -> Receipt:
-        """Refuse an entry that is not signed as it must be. It was nobody's, so its number stays free."""
+        """Refuse an entry whose key is invalid. Its number stays free, because the office may not have sent it."""
         parsed = read(entry)
         status = self._status(parsed)
         if parsed.entry in self.executed:
@@ -236,14 +220,14 @@ class Registers:
         return receipt
 
     def mix_into_root(self, root: Digest, suspended: tuple[OfficeId, ...]) -> None:
-        """Something else came to the state of this root; `suspended` are the offices whose entries are refused now."""
+        """Mix the digest of other state into the root, and set the offices whose entries are refused."""
         self._root = digest_of((self._root, root))
         self._suspended = suspended
 
     # ---- execution ------------------------------------------------------------------------------
 
     def _apply_cached(self, known: CachedExecution, height: Height, index: int) -> Receipt:
-        """What was found out on an equal state holds on this one."""
+        """Apply a cached execution."""
         parsed = known.parsed
         self.executed.add(parsed.entry)
         if parsed.signer in self._laws:
@@ -275,7 +259,7 @@ class Registers:
         return receipt, written
 
     def _refusal_of_envelope(self, parsed: ParsedEntry) -> str:
-        """The reason code for which the entry is not judged at all, else empty; from here on its number is used."""
+        """Check office, number and date, and return a reason code or empty. Uses the number and advances `today`."""
         if not parsed.signer:
             return "unreadable"
         refusal = self._refusal_of_number(parsed.signer, parsed.number)
@@ -290,7 +274,7 @@ class Registers:
         return "" if parsed.action is not None else "unreadable"
 
     def _dated(self, parsed: ParsedEntry) -> date:
-        """The entry's date, but none that had not begun: one wrong year would end every term at every office."""
+        """Return the entry's date, capped at `latest_day`: one wrong year would end every term at every office."""
         return date.fromordinal(min(parsed.legal_date, self.latest_day))
 
     def _refusal_of_number(self, office: OfficeId, number: int) -> str:
@@ -302,7 +286,7 @@ class Registers:
         return judge(action, Case(at.office, self._laws[at.office], self._laws, self, self._today, at))
 
     def _write(self, written: Sequence[Right], parsed: ParsedEntry) -> None:
-        """Put the rights into the state; this is its only writer."""
+        """Store the rights and update the indexes. No other method writes rights."""
         for right in written:
             before = self._rights.get(right.id)
             self._rights[right.id] = right
@@ -313,7 +297,7 @@ class Registers:
             self._taken.add(digest_of((parsed.signer, written[0].kind.value, action.number)))
 
     def _index_act(self, parsed: ParsedEntry, receipt: Receipt, height: Height, index: int) -> None:
-        """Keep dealings for those who ask what they do in law, and letters. They rule nothing."""
+        """Index dealings and confidential entries for queries. Execution does not read these indexes."""
         if parsed.is_confidential:
             at = EntryAt(height, index, parsed.entry, parsed.signer)
             self._confidential_entries.setdefault((parsed.signer, parsed.reference), at)
@@ -361,7 +345,7 @@ class Registers:
         )
 
     def _update_root(self, at: EntryAt, receipt: Receipt, written: Sequence[Right]) -> None:
-        """Take the entry and all that it wrote into the root."""
+        """Hash the entry and the rights that it wrote into the root."""
         self._root = digest_of(
             (
                 self._root,

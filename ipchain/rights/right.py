@@ -22,7 +22,7 @@ Plain = str | int | bytes | bool | tuple["Plain", ...]
 
 
 _FILED = RightId("")
-"""What a right is divided from when it was filed as it is."""
+"""The `divided_from` of a right that was filed directly."""
 
 
 class Designation(Struct, frozen=True, array_like=True):
@@ -85,7 +85,7 @@ class Right(Struct, frozen=True):
         return tuple(part for stored in self.parts if (part := as_of(stored, on)).is_live)
 
     def designation(self, office: OfficeId) -> Designation | None:
-        """What this office was asked and has not answered; None when nothing."""
+        """Return this office's unanswered designation, if any."""
         for asked in self.awaiting:
             if asked.office == office:
                 return asked
@@ -165,11 +165,8 @@ def _plain_date(day: date | None) -> int:
     return 0 if day is None else day.toordinal()
 
 
-# From a right to what users see of it on one legal date.
-
-
 def view_of(right: Right, on: date, laws: Mapping[OfficeId, OfficeLaw]) -> RightView:
-    """The right on the legal date, with the calendar's doings up to it; licences with their legal effect."""
+    """Return the right as users see it on a legal date."""
     parts = tuple(as_of(part, on) for part in right.parts)
     live = frozenset(part.office for part in parts if part.is_live)
     licences = tuple(_licence_view(licence, on, live, laws) for licence in right.licences)

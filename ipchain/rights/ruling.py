@@ -1,4 +1,4 @@
-"""How an act is judged: what the rules may look at (`Case`), and what they answer (`Ruling`)."""
+"""The input (`Case`) and the result (`Ruling`) of the rules."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -14,7 +14,7 @@ from ipchain.rights.view import EntryAt
 
 
 class Ledger(Protocol):
-    """What a rule may ask of the state beside the right it is about."""
+    """The queries that a rule may make on the registers."""
 
     def right(self, name: RightId) -> Right | None:
         """The right of this name, or None."""
@@ -26,7 +26,7 @@ class Ledger(Protocol):
 
 
 class Case(Struct, frozen=True):
-    """One entry before the rules: which office, under whose law, on which legal date, at which place."""
+    """The context of one entry: its office, the law, the registers, the legal date and its ledger position."""
 
     office: OfficeId
     law: OfficeLaw
@@ -43,7 +43,7 @@ class Refused(Struct, frozen=True):
 
 
 class Entered(Struct, frozen=True):
-    """The entry stands: the right afterwards, and the right that was split off, if any."""
+    """The entry is accepted: the right afterwards, and the right that was split off, if any."""
 
     right: Right
     outcome: Literal["final", "pending"] = "final"

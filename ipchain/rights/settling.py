@@ -1,11 +1,9 @@
-"""When a right's status in one register is settled: registered or refused for good, and nobody may oppose any more.
+"""The date on which a right's status is settled: it is registered or refused, and can no longer be opposed.
 
-Offices differ in the order of things. Where opposition comes before registration, the day of registration settles
-the status; where it comes after, the right is registered from the first day and settled only when the window has
-closed without, or an opposition was decided; where there is none, both fall on one day. So "registered" and
-"opposed" mean different things at different offices.
+With opposition before registration, or none, that is the day of registration. With opposition after registration, it is
+the end of the window or the decision on an opposition.
 
-Not here: what ends a right later (renewal missed, surrender): that is a new status, not an open one.
+Not here: a later expiry or surrender, which is a new status.
 """
 
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""What a copy of the ledger says of one right on one legal date: plain values for clerks, traces and reports."""
+"""A right as of one legal date, as plain values for queries, traces and reports."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -10,7 +10,7 @@ from ipchain.rights.legal_profile import Effect, Kind
 
 
 class EntryAt(Struct, frozen=True, array_like=True):
-    """Where an effective entry stands on the ledger, and which office handed it in."""
+    """The ledger position of an entry, and the office that submitted it."""
 
     height: Height
     index: int

@@ -52,7 +52,7 @@ def misdate(monkeypatch):
 
     def begin(day, *, unasked=False):
         def signed(self, legal_date, reference, *rest):
-            if self.hand.office == "QX":
+            if self.signer.office == "QX":
                 legal_date, reference = day, f"{reference}{'-unasked' if unasked else ''}"
             return sign(self, legal_date, reference, *rest)
 
