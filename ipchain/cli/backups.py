@@ -1,8 +1,8 @@
-"""`ipchain node backup` and `restore`: an office's records as one file, and back in the place of a store that is gone.
+"""`ipchain node backup` and `restore`.
 
-A copy brings back what the office recorded, never its vote: it may have spoken since.
+A backup restores an office's records but not its right to vote, because it may have voted since.
 
-Not here: how a store is copied (`runtime.storage`), what a restored one may do (`durability.recovery`).
+Not here: copying a store (`node.storage`), what a restored one may do (`recovery.diagnosis`).
 """
 
 import asyncio
@@ -39,11 +39,11 @@ def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = N
         raise UsageError(f"there is no folder {to.absolute().parent}; make it first, or name another one")
 
     async def ask() -> None:
-        async with connect(place) as caller:
-            runs = (await caller.standing()).office
+        async with connect(place) as client:
+            runs = (await client.standing()).office
             if runs != office:
                 raise UsageError(f"in {place} runs {runs}, not {office}")
-            await caller.copy(to)
+            await client.copy(to)
 
     try:
         asyncio.run(ask())
@@ -64,7 +64,7 @@ def restore(
     folder: Folder = None,
     data: Data = None,
 ) -> Exit:
-    """Put a backup in the place of a store that is gone."""
+    """Restore a lost store from a backup."""
     file, home = read_consortium(consortium), _home_of(office, folder)
     place = data or home / "data"
     if office not in file.members:

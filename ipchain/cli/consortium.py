@@ -36,7 +36,7 @@ def make(
     out: Annotated[Path, flag("--out", "-o", help="The file to write.")] = Path("consortium.yaml"),
     force: Force = False,
 ) -> Exit:
-    """Gather the offices' cards and the scenario into one file, to be copied to every office."""
+    """Combine the offices' public keys and the scenario into the consortium file."""
     read = [read_card(path) for path in cards]
     if others := [card for card in read if card.network != read[0].network]:
         raise UsageError(f"the cards are of different networks: '{read[0].network}' and '{others[0].network}'")
@@ -80,7 +80,7 @@ def show(
     *,
     card: Annotated[Path | None, flag("--card", help="Also say whether the keys of this card are in it.")] = None,
 ) -> Exit:
-    """Say who is in a consortium file, and the fingerprint that all offices must have alike."""
+    """Show the members and the fingerprint, which must be the same at every office."""
     read = read_consortium(file)
     own = read_card(card) if card is not None else None
     _tell(read)

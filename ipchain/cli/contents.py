@@ -1,4 +1,4 @@
-"""`ipchain contents`: read a confidential text at the own office, and check one that somebody shows."""
+"""`ipchain contents`: reads a confidential text, and verifies a disclosed one."""
 
 import asyncio
 import os
@@ -89,7 +89,7 @@ def verify(
     ] = None,
     folder: Folder = None,
 ) -> Exit:
-    """Say whether a text that somebody shows is the one that was entered."""
+    """Verify that a disclosed text is the one that was entered."""
     if (consortium is None) == (office is None):
         raise UsageError("say who checks it: --consortium FILE, or --office CODE")
     try:
@@ -111,7 +111,7 @@ def verify(
 
 
 def _asked(office: str, folder: Path | None, question: Question) -> Answer:
-    """What the office says at its window."""
+    """Query the office on its control socket."""
     data = (folder or Path("network") / "offices" / office) / "data"
 
     async def ask() -> Answer:
@@ -133,7 +133,7 @@ def _whence(shown: Disclosure) -> str:
 
 
 def _write(path: Path, content: bytes) -> None:
-    """For the eyes of its owner alone, and never over another file."""
+    """Create a new file with mode 0600."""
     try:
         descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
     except FileExistsError:

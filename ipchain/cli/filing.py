@@ -1,8 +1,8 @@
-"""`ipchain node file`: have a running office enter something on rights, and say what became of it.
+"""`ipchain node file`: submits an action to a running office and reports the outcome.
 
-The law of the offices judges it, and its sentence is shown.
+An action is typed with the ledger's names (`rights.actions`): `register right=mark-1 kind=trade-mark owner=ann`.
 
-Not here: what the words of the command mean (`act_words`); votes, keys and confidential texts.
+Not here: whether the law allows it (`rights`); votes, keys and confidential texts.
 """
 
 import asyncio
@@ -15,7 +15,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
-from ipchain.cli.running_office import PATIENCE_S, Data, Folder, Running, answered, check_who_is_there, data_of
+from ipchain.cli.running_office import TIMEOUT_S, Data, Folder, Running, answered, check_office, data_of
 from ipchain.cli.showing import share
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
@@ -26,12 +26,6 @@ from ipchain.rights.actions import VERBS, Action
 from ipchain.rights.reasons import REASONS
 from ipchain.trace import AdmissionRefused, EntryExecuted
 
-# An act on a right as it is typed: `register right=mark-1 kind=trade-mark owner=ann`.
-#
-# Acts and their details have the names that they have on the ledger (`rights.actions`). Whatever cannot be meant is
-# answered with what to write.
-#
-# Not here: whether the law allows the act.
 
 
 _NEEDED: Final[Mapping[str, tuple[str, ...]]] = {
@@ -43,11 +37,11 @@ _NEEDED: Final[Mapping[str, tuple[str, ...]]] = {
     "oppose": ("by",),
     "decide": ("upheld",),
 }
-"""Beside `right`. What else is missing is empty, or whole: all goods, the whole right, for as long as it lasts."""
+"""Required besides `right`. Other fields default to empty: all goods, the whole right, its whole term."""
 
 
 def action_of(act: str, details: tuple[str, ...]) -> Action:
-    """The action that these words say. Raises UsageError with what to write."""
+    """Parse an action. Raises UsageError with what to write."""
     kind = VERBS.get(act)
     if kind is None:
         raise UsageError(f"there is no act '{act}'; write one of {', '.join(VERBS)}")
@@ -136,9 +130,9 @@ def file(
     folder: Folder = None,
     data: Data = None,
 ) -> Exit:
-    """Have a running office enter something on a right, and say what became of it.
+    """Submit an action on a right to a running office, and print the outcome.
 
-    Exit code 1: it was refused; 3: taken in, and not final yet.
+    Exit code 1: refused; 2: mistyped, nothing was submitted; 3: stored, but not final yet.
     """
     action = action_of(act, details)
     if reference is not None and not reference.isprintable():
@@ -147,15 +141,15 @@ def file(
     place = data_of(office, folder, data)
 
     async def enter() -> Exit:
-        fate = _Fate(name)
-        async with connect(place, fate) as caller:
-            await check_who_is_there(caller, office, place)
-            return await _entered(caller, office, action, on or datetime.now(UTC).date(), fate)
+        outcome = _Outcome(name)
+        async with connect(place, outcome) as client:
+            await check_office(client, office, place)
+            return await _entered(client, office, action, on or datetime.now(UTC).date(), outcome)
 
     try:
         return answered(office, enter())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {PATIENCE_S} s. {_AGAIN} --reference {name}") from None
+        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {_AGAIN} --reference {name}") from None
     except KeyboardInterrupt:
         print(visible_text(f"{office} may have taken it in. {_AGAIN} --reference {name}"))
         raise
@@ -168,8 +162,8 @@ _REFUSED: Final[Mapping[str, str]] = {
 }
 
 
-class _Fate:
-    """What the office tells of one entry."""
+class _Outcome:
+    """Collects the office's events about one entry."""
 
     def __init__(self, reference: str) -> None:
         self.reference: Final = reference
@@ -177,9 +171,9 @@ class _Fate:
         self.refused = ""
         self.is_known = asyncio.Event()
 
-    def __call__(self, word: Happened | Spoke | Heard) -> None:
-        """One word of the office."""
-        event = unpacked(word.event) if isinstance(word, Happened) else None
+    def __call__(self, notification: Happened | Spoke | Heard) -> None:
+        """Handle one notification."""
+        event = unpacked(notification.event) if isinstance(notification, Happened) else None
         if isinstance(event, EntryExecuted) and event.reference == self.reference:
             self.executed = event
             self.is_known.set()
@@ -187,38 +181,38 @@ class _Fate:
             self.refused = event.reason
 
 
-async def _known_or_gone(caller: ControlClient, fate: _Fate) -> None:
-    """Wait until the entry is final, the office gone, or patience over."""
-    ends = [asyncio.ensure_future(one.wait()) for one in (fate.is_known, caller.gone)]
-    await asyncio.wait(ends, timeout=PATIENCE_S, return_when=asyncio.FIRST_COMPLETED)
+async def _known_or_gone(client: ControlClient, outcome: _Outcome) -> None:
+    """Wait until the entry is final, the office stops, or the timeout passes."""
+    ends = [asyncio.ensure_future(one.wait()) for one in (outcome.is_known, client.gone)]
+    await asyncio.wait(ends, timeout=TIMEOUT_S, return_when=asyncio.FIRST_COMPLETED)
     for end in ends:
         end.cancel()
 
 
-async def _entered(caller: ControlClient, office: str, action: Action, on: date, fate: _Fate) -> Exit:
+async def _entered(client: ControlClient, office: str, action: Action, on: date, outcome: _Outcome) -> Exit:
     try:
-        async with asyncio.timeout(PATIENCE_S):
-            await caller.follow()
-            taken = await caller.hand_in(on, fate.reference, action)
+        async with asyncio.timeout(TIMEOUT_S):
+            await client.follow()
+            taken = await client.hand_in(on, outcome.reference, action)
     except OfficeGone:
         said = f"{office} ended before it answered, and may have taken it in. Start it."
-        raise ComputerError(f"{said} {_AGAIN} --reference {fate.reference}") from None
+        raise ComputerError(f"{said} {_AGAIN} --reference {outcome.reference}") from None
     if taken.was_in:
         print(
             visible_text(
-                f"{office} took in '{fate.reference}' before, and takes each name in once: nothing new is entered."
+                f"{office} took in '{outcome.reference}' before, and takes each name in once: nothing new is entered."
             )
         )
         return Exit.HELD
     if not taken.is_in:
-        print(visible_text(f"{office} did not take it in: {_REFUSED.get(fate.refused, fate.refused)}"))
+        print(visible_text(f"{office} did not take it in: {_REFUSED.get(outcome.refused, outcome.refused)}"))
         return Exit.NOT_HELD
-    await _known_or_gone(caller, fate)
-    done = fate.executed
+    await _known_or_gone(client, outcome)
+    done = outcome.executed
     if done is None:
-        if caller.gone.is_set():
+        if client.gone.is_set():
             print(
-                visible_text(f"{office} has it for good, and ended. Start it, and it goes on with '{fate.reference}'.")
+                visible_text(f"{office} has it for good, and ended. Start it, and it goes on with '{outcome.reference}'.")
             )
         else:
             print(visible_text(f"{office} has it for good, and goes on asking the others; it is not final yet."))

@@ -1,8 +1,9 @@
-"""`ipchain node rotate`, `revoke` and `agree`: replace a key, end one, and help another office to end one.
+"""`ipchain node rotate`, `revoke`, `agree` and `enter`: replace and revoke keys.
 
-Each leaves a small file that says the change and carries the signatures; `ipchain consortium renew` puts it in force.
-With `--at-window` a running office enters the change on the ledger instead (`key_handover`), where the ledger can have
-it: of consensus keys where votes are signed by themselves, of all others always.
+A command writes the signed change to a file, which `ipchain consortium renew` applies. With `--at-window` a running
+office enters it on the ledger instead; for consensus keys only under protocols with signed votes.
+
+An interruption loses nothing: the new key is on disk before it is announced, and the office stores the entry.
 """
 
 import asyncio
@@ -36,23 +37,19 @@ from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.report.visible_text import visible_text
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
-# A change of a key on the ledger for a running office: handed in at its window, and followed until it counts.
-#
-# Nothing is lost when this is cut short: the new key is in its file before anybody hears of it, and the office keeps
-# the entry that it took in. What the change says and who signs it: `key_changes`.
 
 
-PATIENCE_S: Final = 60
-"""So long the entry may take before the command leaves it to the offices."""
+TIMEOUT_S: Final = 60
+"""How long the command waits for the entry to become final."""
 
-Said = TypeVar("Said")
+Reply = TypeVar("Said")
 
 
 def key_at(window: Path, office: OfficeId, role: KeyRole) -> bytes:
     """The newest key of an office, by the ledger of the one that runs in this folder."""
 
-    async def ask(caller: ControlClient, _told: "Fate") -> bytes:
-        return (await caller.key_of(office, role)).key
+    async def ask(client: ControlClient, _told: "Fate") -> bytes:
+        return (await client.key_of(office, role)).key
 
     return _at(window, ask)
 
@@ -81,14 +78,14 @@ def rotate_at(
     if recovery is not None:
         signed = SignedChange(change, by_new=by_new, by_recovery=agreed)
 
-    async def hand_over(caller: ControlClient, told: Fate) -> Exit:
+    async def hand_over(client: ControlClient, told: Outcome) -> Exit:
         if role is KeyRole.RECOVERY:
             print(visible_text(f"the new recovery key lies in {folder}; keep it off line"))
-        elif (await caller.standing()).office == office:
-            await caller.take_key(new, role)
+        elif (await client.standing()).office == office:
+            await client.take_key(new, role)
         else:
             print(visible_text(f"{office} holds the new key from its next start on"))
-        entered = await _enter(caller, told, network, signed)
+        entered = await _enter(client, told, network, signed)
         if role is KeyRole.CONSENSUS and recovery is not None and told.ended.is_set():
             note_entered(folder, public_half(new))
         return entered
@@ -106,10 +103,10 @@ def recovery_key(
 
 def enter_at(window: Path, network: str, signed: SignedChange) -> Exit:
     """Enter a change that is signed already."""
-    return _at(window, lambda caller, told: _enter(caller, told, network, signed))
+    return _at(window, lambda client, told: _enter(client, told, network, signed))
 
 
-class Fate:
+class Outcome:
     """What becomes of the entry, by the events of the office: the last block of the old key, or why not."""
 
     def __init__(self) -> None:
@@ -118,11 +115,11 @@ class Fate:
         self.height = 0
         self.reason = ""
 
-    def __call__(self, word: Happened | Spoke | Heard) -> None:
-        """One word of the office."""
-        if not isinstance(word, Happened) or not self.reference:
+    def __call__(self, notification: Happened | Spoke | Heard) -> None:
+        """Handle one notification."""
+        if not isinstance(notification, Happened) or not self.reference:
             return
-        event = unpacked(word.event)
+        event = unpacked(notification.event)
         if isinstance(event, EntryExecuted) and event.reference == self.reference:
             self.height, self.reason = event.height, event.reason
             if event.reason:
@@ -132,24 +129,24 @@ class Fate:
             if not self.height:
                 self.reason = event.reason
         elif isinstance(event, KeyChanged) and self.height:
-            # Told right behind the entry that changed it.
+            # This event directly follows the entry that changed the key.
             self.height = event.height
             self.ended.set()
             if event.contested:
                 print(visible_text(f"contested since the theft: {', '.join(one[:12] for one in event.contested)}"))
 
 
-async def _enter(caller: ControlClient, told: Fate, network: str, signed: SignedChange) -> Exit:
+async def _enter(client: ControlClient, told: Outcome, network: str, signed: SignedChange) -> Exit:
     act = act_of_change(signed)
     key = act.old.hex()[:12]
     told.reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
-    has_ended = not (await caller.key_of(act.office, KeyRole(act.role))).counts
-    await caller.follow()
-    taken = await caller.hand_in(datetime.now(UTC).date(), told.reference, act)
+    has_ended = not (await client.key_of(act.office, KeyRole(act.role))).counts
+    await client.follow()
+    taken = await client.hand_in(datetime.now(UTC).date(), told.reference, act)
     if not taken.is_in:
         raise UsageError(f"the office does not take this change in: {_words(told.reason)}")
     try:
-        async with asyncio.timeout(PATIENCE_S):
+        async with asyncio.timeout(TIMEOUT_S):
             await told.ended.wait()
     except TimeoutError:
         print(visible_text("the office has the change; it counts from the block after the one that takes it"))
@@ -175,11 +172,11 @@ def _words(reason: str) -> str:
     return next((words for code, words in REASONS.items() if code == reason), reason)
 
 
-def _at(window: Path, deed: Callable[[ControlClient, Fate], Awaitable[Said]]) -> Said:
-    async def do() -> Said:
-        told = Fate()
-        async with connect(window, told) as caller:
-            return await deed(caller, told)
+def _at(window: Path, exchange: Callable[[ControlClient, Outcome], Awaitable[Reply]]) -> Reply:
+    async def do() -> Reply:
+        told = Outcome()
+        async with connect(window, told) as client:
+            return await exchange(client, told)
 
     try:
         return asyncio.run(do())
@@ -219,7 +216,7 @@ def rotate(
     force: Force = False,
     passphrase: Passphrase = ASKED,
 ) -> Exit:
-    """Make a new key that will replace one. The old key agrees, or the recovery key where the old one is lost."""
+    """Replace a key. The old key signs the change, or the recovery key if the old one is lost."""
     file = read_consortium(consortium)
     member, which, old = _named(file, office, role)
     folder = keys or Path(member) / "keys"
@@ -264,7 +261,7 @@ def revoke(
     force: Force = False,
     passphrase: Passphrase = ASKED,
 ) -> Exit:
-    """End a key that was stolen. Without the recovery key, two thirds of the other offices have to agree."""
+    """Revoke a stolen key. Without the recovery key, two thirds of the other offices must agree."""
     file = read_consortium(consortium)
     member, which, old = _named(file, office, role)
     if at_window is not None:

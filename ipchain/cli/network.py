@@ -1,6 +1,6 @@
-"""`ipchain network`: the broker between offices that are processes, and everything an office needs to reach it.
+"""`ipchain network`: runs the broker of real offices, and issues their TLS certificates.
 
-Not here: what is in the folder (`runtime.network.folder`), the offices themselves (`ipchain node`).
+Not here: the folder's contents (`node.local_network.folder`), running one office (`node_run`).
 """
 
 import shlex
@@ -18,18 +18,18 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.did import NETWORK_NAME
 from ipchain.names import OfficeId
 from ipchain.node.broker import process
-from ipchain.node.broker.errors import BrokerProblem, NoEntry, NoMembers
+from ipchain.node.broker.errors import BrokerProblem, BrokerUnreachable, ConnectFailed
 from ipchain.node.broker.probe import SLOW_US
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import credentials_of
-from ipchain.node.control_messages import NodeStatus as OfficeStanding
+from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.brokers import bring_up, prepare, round_us, runs, take_down, take_down_unlisted
 from ipchain.node.local_network.brokers import revoke as end_certificate
-from ipchain.node.local_network.folder import CONSORTIUM, Site, has_test_keys, settle, with_test_keys
-from ipchain.node.local_network.health import PATIENCE_S, examined
-from ipchain.node.local_network.offices import command_of, how_they_stand, start_offices, started_elsewhere
-from ipchain.node.local_network.state import Region, Standing, standing_in, taking_turns
+from ipchain.node.local_network.folder import CONSORTIUM, Site, has_test_keys, set_up, with_test_keys
+from ipchain.node.local_network.health import TIMEOUT_S, check_health
+from ipchain.node.local_network.offices import command_of, office_statuses, start_offices, started_elsewhere
+from ipchain.node.local_network.state import NetworkState, Region, locked, require_state
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.loader import load
 
@@ -78,33 +78,33 @@ def up(
         bool, flag("--no-start", help="Make everything, but leave it to others to start the broker.")
     ] = False,
 ) -> Exit:
-    """Make certificates and keys, start the broker, and say how to reach it. It stays until 'ipchain network down'."""
+    """Create certificates and keys, and start the broker. It runs until 'ipchain network down'."""
     if port is not None and not 0 < port < 1 << 16:
         raise UsageError(f"there is no port {port}; name one from 1 to 65535, or leave --port out")
     if offices and no_start:
         raise UsageError("offices do not start without their broker; leave --offices or --no-start out")
     apart = tuple(tuple(office.strip() for office in group.split(",")) for group in region or ())
-    with _writing(folder), taking_turns(folder):
+    with _writing(folder), locked(folder):
         site = Site(address, listen, port, make, apart)
-        standing = settle(folder, _consortium(folder, scenario, name, consortium), site)
+        state = set_up(folder, _consortium(folder, scenario, name, consortium), site)
         if no_start:
-            for words in prepare(folder, standing):
-                print(visible_text(f"{standing.network} is ready. Its broker is started by: {shlex.join(words)}"))
-            _tell_offices(folder, standing)
+            for arguments in prepare(folder, state):
+                print(visible_text(f"{state.network} is ready. Its broker is started by: {shlex.join(arguments)}"))
+            _tell_offices(folder, state)
             return Exit.HELD
-        standing = bring_up(folder, standing)
-        rounds = {one: round_us(folder, standing, one) for one in standing.regions}
+        state = bring_up(folder, state)
+        rounds = {one: round_us(folder, state, one) for one in state.regions}
         if offices:
-            standing = start_offices(folder, standing)
+            state = start_offices(folder, state)
     for one, took_us in rounds.items():
-        place = standing.place(one)
-        print(visible_text(f"{standing.network} is up: {standing.make} at {place}, {_milliseconds(took_us)} a round"))
+        place = state.place(one)
+        print(visible_text(f"{state.network} is up: {state.make} at {place}, {_milliseconds(took_us)} a round"))
     if max(rounds.values()) > SLOW_US:
         print("That is slow: the broker holds small packets back. Mosquitto wants 'set_tcp_nodelay true'.")
     if offices:
-        print(visible_text(f"All offices run and hear one another: {', '.join(standing.offices)}"))
+        print(visible_text(f"All offices run and hear one another: {', '.join(state.offices)}"))
     else:
-        _tell_offices(folder, standing)
+        _tell_offices(folder, state)
     print(visible_text(f"Is it well?  ipchain network status{_of(folder)}"))
     print(visible_text(f"End it:      ipchain network down{_of(folder)}"))
     return Exit.HELD
@@ -112,62 +112,62 @@ def up(
 
 @network.command
 def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
-    """Say what runs. Exit code 1 when a broker does not answer, or an office is gone or not well."""
-    standing = standing_in(folder)
-    lives = {name: process.lives(started) for name, started in standing.processes.items()}
-    # Where ours has ended, an office that answers was started by somebody else.
-    answering = [office for office, stand in how_they_stand(folder, standing).items() if stand is not None]
+    """Check brokers, certificates and this folder's offices. Exit code 1 if one of them has a problem."""
+    state = require_state(folder)
+    lives = {name: process.is_running(started) for name, started in state.processes.items()}
+    # An office that answers although our process has exited was started another way.
+    answering = [office for office, status in office_statuses(folder, state).items() if status is not None]
     lives = {name: is_up for name, is_up in lives.items() if is_up or name not in answering}
-    answers = {region: _answer(folder, standing, region) for region in standing.regions}
-    # Where something is gone, waiting for the rest would change nothing.
+    answers = {region: _answer(folder, state, region) for region in state.regions}
+    # If a process is missing, waiting for the others cannot change the result.
     is_whole = all(lives.values()) and all(took_us is not None for took_us, _ in answers.values())
-    stands, ails = examined(lambda: how_they_stand(folder, standing), PATIENCE_S if is_whole else 0)
-    mute = [office for office, stand in stands.items() if stand is None and lives.get(office)]
-    is_well = is_whole and not any(ails.values()) and not mute
+    statuses, problems = check_health(lambda: office_statuses(folder, state), TIMEOUT_S if is_whole else 0)
+    mute = [office for office, status in statuses.items() if status is None and lives.get(office)]
+    is_well = is_whole and not any(problems.values()) and not mute
     if output.json:
         told = {
-            "network": standing.network,
+            "network": state.network,
             "brokers": [
                 {
-                    "program": standing.make,
-                    "address": str(standing.place(region)),
+                    "program": state.make,
+                    "address": str(state.place(region)),
                     "offices": region.offices,
                     "round_us": took_us,
                     "reason": reason,
                 }
                 for region, (took_us, reason) in answers.items()
             ],
-            "processes": {name: {"pid": standing.processes[name].pid, "lives": lives[name]} for name in lives},
+            "processes": {name: {"pid": state.processes[name].pid, "lives": lives[name]} for name in lives},
             "offices": {
-                office: told and {**msgspec.structs.asdict(told), "ailment": ails[office]}
-                for office, told in stands.items()
+                office: told and {**msgspec.structs.asdict(told), "ailment": problems[office]}
+                for office, told in statuses.items()
             },
         }
         print(msgspec.json.encode(told).decode())
     elif not (is_well and output.quiet):
         for region, (took_us, reason) in answers.items():
             answer = reason if took_us is None else f"answers, {_milliseconds(took_us)} a round"
-            print(visible_text(f"{standing.network}: {standing.make} at {standing.place(region)}: {answer}"))
+            print(visible_text(f"{state.network}: {state.make} at {state.place(region)}: {answer}"))
             for name in (region.name, *region.offices):
                 office = OfficeId(name)
-                stand = ", does not answer" if office in mute else _stands(stands.get(office), ails.get(office))
-                print(visible_text(f"  {name:<8} {_process(standing, lives, name)}{stand}"))
+                status = ", does not answer" if office in mute else _stands(statuses.get(office), problems.get(office))
+                print(visible_text(f"  {name:<8} {_process(state, lives, name)}{status}"))
     return Exit.HELD if is_well else Exit.NOT_HELD
 
 
 @network.command
 def down(*, folder: Folder = HERE) -> Exit:
-    """End everything that was started from this folder. Keys, certificates and data stay."""
+    """Stop every process that was started from this folder. Keys, certificates and data stay."""
     try:
-        standing = standing_in(folder)
+        state = require_state(folder)
     except BrokerProblem:
-        with taking_turns(folder):
+        with locked(folder):
             print(f"Found by their command lines and ended: {take_down_unlisted(folder)} processes.")
         raise
-    with _writing(folder), taking_turns(folder):
-        ended = take_down(folder, standing_in(folder))
-        others = started_elsewhere(folder, standing_in(folder))
-    print(visible_text(f"{standing.network} is down; ended: {', '.join(ended) or 'nothing, as nothing ran'}"))
+    with _writing(folder), locked(folder):
+        ended = take_down(folder, require_state(folder))
+        others = started_elsewhere(folder, require_state(folder))
+    print(visible_text(f"{state.network} is down; ended: {', '.join(ended) or 'nothing, as nothing ran'}"))
     if others:
         print(visible_text(f"Not started from here, and still running: {', '.join(others)}"))
     print(visible_text(f"Its folder stays: 'ipchain network up{_of(folder)}' goes on with it."))
@@ -182,17 +182,17 @@ def revoke(
     *,
     folder: Folder = HERE,
 ) -> Exit:
-    """Let nobody in any more with the office's present certificate, and make it a new one."""
-    standing_in(folder)
-    with _writing(folder), taking_turns(folder):
-        standing = end_certificate(folder, standing_in(folder), OfficeId(office))
+    """Revoke an office's TLS certificate and issue a new one."""
+    require_state(folder)
+    with _writing(folder), locked(folder):
+        state = end_certificate(folder, require_state(folder), OfficeId(office))
     print(visible_text(f"the old certificate of {office} opens nothing any more"))
     print(
         visible_text(
             f"its new one is in {credentials_of(folder, OfficeId(office)).folder}; take it there by a safe way"
         )
     )
-    if any(runs(standing, region.name) for region in standing.regions):
+    if any(runs(state, region.name) for region in state.regions):
         print("The broker was started again; the other offices come back by themselves.")
     else:
         print("Start the broker again: only then is whoever came in with the old one out.")
@@ -200,7 +200,7 @@ def revoke(
 
 
 def _consortium(folder: Path, scenario: str | None, name: str | None, file: Path | None) -> ConsortiumFile | None:
-    """Who takes part, from a scenario or a file; None for whoever is in the folder."""
+    """The consortium of a scenario or a file; None for the one in the folder."""
     if file is not None:
         if scenario is not None or name is not None:
             raise UsageError("--consortium says already what is played and what the network is called; give it alone")
@@ -216,7 +216,7 @@ def _consortium(folder: Path, scenario: str | None, name: str | None, file: Path
 
 @contextmanager
 def _writing(folder: Path) -> Iterator[None]:
-    """A disk that is full or closed to us is named together with what helps."""
+    """Report a full disk or missing permission with its remedy."""
     try:
         yield
     except OSError as error:
@@ -227,39 +227,39 @@ def _writing(folder: Path) -> Iterator[None]:
         ) from error
 
 
-def _tell_offices(folder: Path, standing: Standing) -> None:
-    idle = [office for office in standing.offices if not runs(standing, office)]
+def _tell_offices(folder: Path, state: NetworkState) -> None:
+    idle = [office for office in state.offices if not runs(state, office)]
     if not idle:
         return
-    if has_test_keys(folder, standing):
+    if has_test_keys(folder, state):
         print("Run each office in a terminal of its own, or all of them here with --offices:")
     else:
         print(visible_text(f"Every office needs {folder / CONSORTIUM} and its own {folder / 'offices/*/credentials'}."))
         print("With these in its folder, beside its keys, each runs there by:")
     for office in idle:
-        print(visible_text(f"  ipchain {shlex.join(command_of(folder, standing, office))}"))
+        print(visible_text(f"  ipchain {shlex.join(command_of(folder, state, office))}"))
 
 
-def _answer(folder: Path, standing: Standing, region: Region) -> tuple[int | None, str]:
+def _answer(folder: Path, state: NetworkState, region: Region) -> tuple[int | None, str]:
     """How long the broker takes for a round, or why it does not answer."""
     try:
-        return round_us(folder, standing, region), ""
-    except NoMembers:
+        return round_us(folder, state, region), ""
+    except BrokerUnreachable:
         return None, f"nobody listens there: it is down; 'ipchain network up{_of(folder)}' starts it, or its service"
-    except NoEntry as error:
+    except ConnectFailed as error:
         return None, error.reason
 
 
-def _process(standing: Standing, lives: Mapping[str, bool], name: str) -> str:
+def _process(state: NetworkState, lives: Mapping[str, bool], name: str) -> str:
     if name not in lives:
         return "not started from here"
-    return f"process {standing.processes[name].pid}{'' if lives[name] else ', which has ended'}"
+    return f"process {state.processes[name].pid}{'' if lives[name] else ', which has ended'}"
 
 
-def _stands(office: OfficeStanding | None, ails: str | None) -> str:
+def _stands(office: NodeStatus | None, problems: str | None) -> str:
     if office is None:
         return ""
-    return f", {office.role or 'waiting'}, height {office.height}, {ails or 'hears the broker'}"
+    return f", {office.role or 'waiting'}, height {office.height}, {problems or 'hears the broker'}"
 
 
 def _milliseconds(us: int) -> str:

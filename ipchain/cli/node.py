@@ -1,4 +1,4 @@
-"""`ipchain node`: one office for real, on this computer. `keygen` makes its keys, `rotate` and `revoke` end them."""
+"""`ipchain node`: the command group for one real office, with `keygen` and `reseal`."""
 
 from pathlib import Path
 from typing import Annotated
@@ -45,7 +45,7 @@ def keygen(
     keys: Annotated[Path | None, flag("--keys", help="The folder for the keys; OFFICE/keys when left out.")] = None,
     passphrase: Passphrase = ASKED,
 ) -> Exit:
-    """Make the keys of an office, sealed with a passphrase, and the card with the public ones."""
+    """Create an office's keys, encrypted with a passphrase, and a file with the public keys."""
     code = next((one for one in (*known_codes(), *INVENTED_CODES) if one == office), None)
     if code is None:
         raise UsageError(f"there is no office code '{shortened(office)}'; see 'ipchain list offices'")
@@ -72,7 +72,7 @@ def reseal(
     keys: Keys = None,
     passphrase: Passphrase = ASKED,
 ) -> Exit:
-    """Put an office's keys under a new passphrase. The keys stay what they are."""
+    """Change the passphrase of an office's keys."""
     _check_network(network)
     folder = keys or Path(office) / "keys"
     old = passphrase.read()

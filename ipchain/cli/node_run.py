@@ -1,6 +1,6 @@
-"""`ipchain node OFFICE`: run one office for real until it is asked to end.
+"""`ipchain node OFFICE`: runs one real office until it is stopped.
 
-Not here: how it lives (`ipchain.node`), its keys (`ipchain.cli.node`).
+Not here: the node itself (`ipchain.node`).
 """
 
 import asyncio
@@ -39,7 +39,7 @@ EXITS: Final = (
 
 
 FAILPOINT: Final = "IPCHAIN_FAILPOINT"
-"""Where an office with test keys drops dead; heeded of no other office."""
+"""Names a crash point. Only an office with test keys obeys it."""
 
 
 def run(
@@ -70,8 +70,8 @@ def run(
     test_keys: Annotated[bool, flag("--test-keys", help="Open keys without a passphrase; for brokers here.")] = False,
     passphrase: Passphrase = ASKED,
 ) -> Exit:
-    """Run one office until it is asked to end (SIGTERM, Ctrl-C)."""
-    # What a crash leaves behind must not hold keys.
+    """Run one office until SIGTERM or Ctrl-C."""
+    # A core dump would contain keys.
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     file = read_consortium(consortium)
     me = OfficeId(office)
@@ -83,14 +83,14 @@ def run(
     log = Log(me, sys.stderr.write)
     # Before the keys: a passphrase takes a second for each of them, and many on a busy computer.
     log.note("starting", folder=str(data or home / "data"))
-    hand = open_hand(keys or home / "keys", file, me, secret, test_keys=test_keys)
+    signer = open_hand(keys or home / "keys", file, me, secret, test_keys=test_keys)
     cipher = open_confidant(keys or home / "keys", file, me, secret, test_keys=test_keys)
     if not cipher.reads:
         log.note("no-reading-key")
     config = NodeConfig(
         consortium=file.wire(),
         scenario=file.scenario,
-        signer=hand,
+        signer=signer,
         verifier=file.verifier(),
         folder=data or home / "data",
         broker=BrokerLogin(address, Credentials(credentials or home / "credentials") if address.secured else None),
@@ -98,7 +98,7 @@ def run(
         waits=wait,
         status_port=status_port,
         recordings=record,
-        keys=event_keys(keys or home / "keys", file, me, hand, secret, test_keys=test_keys),
+        keys=event_keys(keys or home / "keys", file, me, signer, secret, test_keys=test_keys),
         failpoint=Failpoint(place) if test_keys and (place := os.environ.get(FAILPOINT)) else None,
     )
     identity = StoreIdentity(file.network, me, file.store_key(me))
@@ -108,7 +108,7 @@ def run(
         remember_store(keys or home / "keys", config.folder, identity)
     try:
         with configure_process():
-            asyncio.run(run_node(config, identity, log, _Ending()))
+            asyncio.run(run_node(config, identity, log, _StopOnSignal()))
     except StorageStopped as error:
         print(visible_text(f"ipchain: the store of {me} failed: {error}"), file=sys.stderr)
         print(f"(exit {error.exit_code})", file=sys.stderr, flush=True)
@@ -117,22 +117,22 @@ def run(
     return Exit.HELD
 
 
-class _Ending:
-    """Ends the office when the system or a person says so; also one that is just being opened again."""
+class _StopOnSignal:
+    """Stops the office on SIGTERM or SIGINT, also while its store is being reopened."""
 
     def __init__(self) -> None:
         self._office: Node | None = None
-        self._is_told = False
+        self._is_signalled = False
 
     def __call__(self, office: Node) -> None:
-        """This one lives now."""
+        """Register the node that runs now."""
         self._office = office
         for told in (signal.SIGTERM, signal.SIGINT):
             asyncio.get_running_loop().add_signal_handler(told, self._end)
-        if self._is_told:
+        if self._is_signalled:
             office.stop()
 
     def _end(self) -> None:
-        self._is_told = True
+        self._is_signalled = True
         if self._office is not None:
             self._office.stop()

@@ -1,4 +1,4 @@
-"""The options that say where a passphrase comes from. Never the passphrase itself: everybody can list those words."""
+"""Options for the source of a passphrase. None takes the passphrase itself: other users can list arguments."""
 
 import os
 from dataclasses import dataclass
@@ -33,7 +33,7 @@ class Passphrase:
     def read(self, *, new: bool = False) -> Secret:
         """The passphrase; a new one is asked for twice. Raises UsageError, ComputerError."""
         given = [one for one in (self.file, self.descriptor, self.variable) if one is not None]
-        # Whoever knows a passphrase holds keys a moment later.
+        # The process is about to hold keys.
         forbid_core_dumps()
         if len(given) > 1:
             raise UsageError("a passphrase comes from one place; leave the other options out")
@@ -43,7 +43,7 @@ class Passphrase:
             return passphrase.from_descriptor(self.descriptor)
         if self.variable is not None:
             return passphrase.from_environment(self.variable, os.environ)
-        return passphrase.from_person(new=new)
+        return passphrase.from_terminal(new=new)
 
 
 ASKED: Final = Passphrase()

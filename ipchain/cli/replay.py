@@ -1,4 +1,4 @@
-"""`ipchain replay`: live a recorded life of an office again and compare everything it does."""
+"""`ipchain replay`: replays an office's recording and compares its effects."""
 
 from pathlib import Path
 from typing import Annotated
@@ -15,7 +15,7 @@ from ipchain.report.visible_text import visible_text
 def replay_lives(
     place: Annotated[Path, Parameter(help="A recording, or the folder that was given to 'ipchain node --record'.")], /
 ) -> Exit:
-    """Feed what an office was told to the same office again, and compare every effect."""
+    """Replay the recorded inputs of an office, and compare every effect."""
     if not place.exists():
         raise UsageError(f"there is no {place}; 'ipchain node OFFICE --record FOLDER' makes recordings")
     paths = sorted(place.glob(f"*{SUFFIX}")) if place.is_dir() else [place]

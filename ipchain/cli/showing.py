@@ -13,7 +13,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Json, flag
-from ipchain.cli.running_office import PATIENCE_S, Data, Folder, Running, answered, check_who_is_there, data_of
+from ipchain.cli.running_office import TIMEOUT_S, Data, Folder, Running, answered, check_office, data_of
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import RightId
 from ipchain.node.control_client import connect
@@ -46,10 +46,10 @@ def show(
         raise UsageError(f"'{shortened(right)}' cannot be read; write a text") from None
 
     async def ask() -> Exit:
-        async with connect(place) as caller:
-            await check_who_is_there(caller, office, place)
-            async with asyncio.timeout(PATIENCE_S):
-                read = await caller.read(RightId(right), day)
+        async with connect(place) as client:
+            await check_office(client, office, place)
+            async with asyncio.timeout(TIMEOUT_S):
+                read = await client.read(RightId(right), day)
         if on is not None and on < read.on:
             raise UsageError(f"--on {on} is over: the registers stand at {read.on}, and show what is and what will be")
         if json:
@@ -65,7 +65,7 @@ def show(
     try:
         return answered(office, ask())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {PATIENCE_S} s; see 'ipchain network status'") from None
+        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see 'ipchain network status'") from None
 
 
 def _blocks(read: RightTold) -> str:

@@ -19,7 +19,7 @@ from typing import Final
 from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError
-from ipchain.node.broker.errors import NoMembers
+from ipchain.node.broker.errors import BrokerUnreachable
 from ipchain.node.broker.probe import SLOW_US, probe
 from ipchain.node.config import NodeConfig
 from ipchain.node.log import Log
@@ -160,7 +160,7 @@ async def _probe_broker(config: NodeConfig, log: Log) -> None:
     network = config.consortium.network
     try:
         round_us = await asyncio.to_thread(probe, address.host, address.port, network, config.me, credentials)
-    except NoMembers as error:
+    except BrokerUnreachable as error:
         log.note("no-connection", why=str(error))
         return
     if round_us > SLOW_US:

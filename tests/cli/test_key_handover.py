@@ -1,6 +1,6 @@
 """What the command makes of the events that the office tells while a change of a key is on its way."""
 
-from ipchain.cli.key_changes import Fate
+from ipchain.cli.key_changes import Outcome
 from ipchain.node.control_messages import Happened, packed
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
@@ -15,11 +15,11 @@ def executed(reason="", reference=MINE):
 
 
 def fate_of(*events):
-    fate = Fate()
-    fate.reference = MINE
+    outcome = Outcome()
+    outcome.reference = MINE
     for event in events:
-        fate(Happened(1, packed(event)))
-    return fate.ended.is_set(), fate.height, fate.reason
+        outcome(Happened(1, packed(event)))
+    return outcome.ended.is_set(), outcome.height, outcome.reason
 
 
 CHANGED = KeyChanged("AU", 7, "EM", "event", "0b", "0c", revoked=False)

@@ -17,11 +17,11 @@ from commands import HEALTHY, ipchain, write
 from ipchain.identity.secret import Secret
 from ipchain.node.broker import process
 from ipchain.node.broker.address import Credentials
-from ipchain.node.broker.errors import NoEntry
+from ipchain.node.broker.errors import ConnectFailed
 from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.keys import consortium_of, make_keys, write_consortium
 from ipchain.node.keys.key_file import LEAST
-from ipchain.node.local_network.state import BROKER, read_standing
+from ipchain.node.local_network.state import BROKER, read_state
 from ipchain.node.storage.quarantine_marks import DATABASE
 from ipchain.scenario.loader import load
 
@@ -39,15 +39,15 @@ def cwd(tmp_path):
 
 
 def broker_of(cwd):
-    return read_standing(cwd / "network").processes.get(BROKER)
+    return read_state(cwd / "network").processes.get(BROKER)
 
 
 def lets_in(cwd, credentials, office="EM"):
-    standing = read_standing(cwd / "network")
+    standing = read_state(cwd / "network")
     place = standing.broker_of(office)
     try:
         probe(place.host, place.port, standing.network, office, Credentials(credentials))
-    except NoEntry as error:
+    except ConnectFailed as error:
         return error.reason
     return True
 
@@ -72,7 +72,7 @@ def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
     down = ipchain("network", "down", cwd=cwd)
     assert down.code == 0, down
     assert "ended: broker" in down.out
-    assert not process.lives(started)
+    assert not process.is_running(started)
     assert "Another scenario wants another --folder" in down.out
     after = ipchain("network", "status", cwd=cwd)
     assert after.code == 1
@@ -82,13 +82,13 @@ def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
 
 def test_a_network_comes_up_again_where_its_offices_look_for_it(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
-    before = read_standing(cwd / "network")
+    before = read_state(cwd / "network")
     key = (cwd / "network/offices/EM/keys/event.key.json").read_bytes()
     ipchain("network", "down", cwd=cwd)
 
     assert ipchain("network", "up", "small.ipchain.yaml", cwd=cwd).code == 0
 
-    after = read_standing(cwd / "network")
+    after = read_state(cwd / "network")
     assert (after.regions, after.make) == (before.regions, before.make)
     assert (cwd / "network/offices/EM/keys/event.key.json").read_bytes() == key
     assert lets_in(cwd, cwd / "network/offices/EM/credentials") is True
@@ -146,20 +146,20 @@ def test_a_damaged_state_says_how_to_go_on(cwd, monkeypatch):
 
     # What ran was found without the file. As it says: delete that, name the scenario again.
     broker = process.Process(**json.loads((cwd / "network.json.whole").read_text())["processes"][BROKER])
-    assert not process.lives(broker)
+    assert not process.is_running(broker)
     state.unlink()
     assert ipchain("network", "up", "small.ipchain.yaml", cwd=cwd).code == 0
 
 
 def test_a_port_that_is_taken_is_named_and_nothing_is_left_running(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
-    port = read_standing(cwd / "network").regions[0].port
+    port = read_state(cwd / "network").regions[0].port
 
     said = ipchain("network", "up", "small.ipchain.yaml", "--folder", "other", "--port", port, cwd=cwd)
 
     assert said.code == 4, said
     assert f"port {port} of 127.0.0.1 is taken by another program" in said.err
-    assert read_standing(cwd / "other") is None
+    assert read_state(cwd / "other") is None
 
 
 def test_a_full_disk_leaves_no_broker_that_nobody_knows_of(cwd, monkeypatch):
@@ -176,7 +176,7 @@ def test_a_full_disk_leaves_no_broker_that_nobody_knows_of(cwd, monkeypatch):
     assert said.code == 4, said
     assert "cannot write network.json: No space left on device; make room" in said.err
     assert len(started) == 1
-    assert not process.lives(started[0])
+    assert not process.is_running(started[0])
 
 
 @pytest.mark.parametrize(
@@ -224,7 +224,7 @@ def test_an_office_that_ends_at_once_is_quoted(cwd):
 
 
 def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch):
-    monkeypatch.setattr("ipchain.node.local_network.offices._until_all_hear", no_waiting)
+    monkeypatch.setattr("ipchain.node.local_network.offices._until_all_connected", no_waiting)
     monkeypatch.setattr("ipchain.node.local_network.offices.process.start", one_that_ended)
     assert ipchain("network", "up", "small.ipchain.yaml", "--no-start", "--port", "8883", cwd=cwd).code == 0
     monkeypatch.setattr("ipchain.cli.network.bring_up", lambda _folder, standing: standing)
@@ -253,7 +253,7 @@ def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd):
     stolen = shutil.copytree(home / "credentials", cwd / "stolen")
     words = (
         "node", "EM", "--consortium", cwd / "network/consortium.yaml", "--folder", home, "--credentials", stolen,
-        "--broker", str(read_standing(cwd / "network").broker_of("EM")), "--test-keys", "--new",
+        "--broker", str(read_state(cwd / "network").broker_of("EM")), "--test-keys", "--new",
     )  # fmt: skip
     with (
         (cwd / "EM.log").open("wb") as log,
@@ -263,9 +263,9 @@ def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd):
             until((home / "data/window").exists)
             up = ipchain("network", "up", "--offices", cwd=cwd)
             assert up.code == 0, up
-            assert set(read_standing(cwd / "network").processes) == {BROKER, "AU", "RU"}
+            assert set(read_state(cwd / "network").processes) == {BROKER, "AU", "RU"}
 
-            au = read_standing(cwd / "network").processes["AU"].pid
+            au = read_state(cwd / "network").processes["AU"].pid
             os.kill(au, signal.SIGSTOP)
             frozen = ipchain("network", "status", cwd=cwd)
             os.kill(au, signal.SIGCONT)
@@ -333,7 +333,7 @@ def test_offices_of_two_regions_hear_one_another_and_survive_the_loss_of_a_broke
             au.publish("small/from/RU/all", b"forged")
             speak_until_heard(au, "AU", em)
 
-        process.kill(read_standing(cwd / "network").processes["broker-2"])
+        process.kill(read_state(cwd / "network").processes["broker-2"])
         speak_until_heard(ru, "RU", em)
         assert ipchain("network", "status", cwd=cwd).code == 1
 
@@ -344,7 +344,7 @@ def test_offices_of_two_regions_hear_one_another_and_survive_the_loss_of_a_broke
 
 
 def line(cwd, office):
-    place = read_standing(cwd / "network").broker_of(office)
+    place = read_state(cwd / "network").broker_of(office)
     opened = ProbeConnection(place.host, place.port, Credentials(cwd / "network/offices" / office / "credentials"))
     opened.subscribe("small/from/+/all")
     opened.subscribe(f"small/to/{office}/+")
@@ -354,20 +354,20 @@ def line(cwd, office):
 def speak_until_heard(speaker, name, hearer):
     """Brokers find one another within seconds; what is said before goes nowhere."""
     call = f"call {next(CALLS)}".encode()
-    hearer.wait_at_most(0.2)
+    hearer.set_timeout(0.2)
     latest = time.monotonic() + 60
     while time.monotonic() < latest:
         speaker.publish(f"small/from/{name}/all", call)
         with suppress(TimeoutError):
-            while (heard := hearer.hear())[1] != call:
+            while (heard := hearer.receive())[1] != call:
                 assert heard[1] != b"forged"
             return
     pytest.fail(f"{name} was not heard")
 
 
 def heard_beside_calls(hearer):
-    hearer.wait_at_most(60)
-    while (heard := hearer.hear())[1].startswith(b"call"):
+    hearer.set_timeout(60)
+    while (heard := hearer.receive())[1].startswith(b"call"):
         pass
     return heard
 

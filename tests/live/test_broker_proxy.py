@@ -49,7 +49,7 @@ def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_
             assert listener.subscribe("run/to/US/US")
             speaker.publish("run/from/AU/all", said)
             speaker.publish("run/to/US/US", b"to itself, which waits for nothing")
-            return listener.hear()
+            return listener.receive()
 
     async def scene():
         speaks, hears = (

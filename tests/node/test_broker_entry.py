@@ -8,7 +8,7 @@ from broker_outsiders import OUTSIDERS
 from ipchain.node.broker import process
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.certificates import Authority
-from ipchain.node.broker.errors import BrokerProblem, NoEntry
+from ipchain.node.broker.errors import BrokerProblem, ConnectFailed
 from ipchain.node.broker.probe import SLOW_US, probe
 from ipchain.node.broker.program import Make, find_program
 from ipchain.node.broker.server import running_broker
@@ -26,7 +26,7 @@ def network(request, tmp_path_factory):
 def test_an_outsider_is_refused_and_told_why(network, outsider, tmp_path):
     folder, broker = network
 
-    with pytest.raises(NoEntry) as refusal:
+    with pytest.raises(ConnectFailed) as refusal:
         probe(broker.host, broker.port, "demo", "EM", outsider(folder, tmp_path))
 
     assert OUTSIDERS[outsider] in refusal.value.reason
@@ -35,7 +35,7 @@ def test_an_outsider_is_refused_and_told_why(network, outsider, tmp_path):
 def test_who_speaks_no_tls_is_refused(network):
     _, broker = network
 
-    with pytest.raises(NoEntry, match="may ask for certificates"):
+    with pytest.raises(ConnectFailed, match="may ask for certificates"):
         probe(broker.host, broker.port, "demo", "EM", None)
 
 
@@ -49,7 +49,7 @@ def test_an_office_does_not_talk_to_a_broker_of_another_network(network, tmp_pat
     _, broker = network
     Authority.make(tmp_path / "authority", "demo").for_office(tmp_path / "EM", "EM")
 
-    with pytest.raises(NoEntry, match="it is another network's broker"):
+    with pytest.raises(ConnectFailed, match="it is another network's broker"):
         probe(broker.host, broker.port, "demo", "EM", Credentials(tmp_path / "EM"))
 
 
@@ -76,8 +76,8 @@ def test_an_office_that_the_broker_passes_nothing_on_for_is_told(network):
     """A wrong name of the network: one broker says no, the other says yes and stays silent."""
     _, broker = network
 
-    with pytest.raises(NoEntry, match="passes nothing on for EM in other"):
-        probe(broker.host, broker.port, "other", "EM", broker.tls_for("EM"), patience_s=0.3)
+    with pytest.raises(ConnectFailed, match="passes nothing on for EM in other"):
+        probe(broker.host, broker.port, "other", "EM", broker.tls_for("EM"), timeout_s=0.3)
 
 
 def test_a_broker_that_holds_small_packets_back_is_seen(tmp_path):

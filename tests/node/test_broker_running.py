@@ -11,7 +11,7 @@ import pytest
 
 from ipchain.errors import UsageError
 from ipchain.node.broker import process
-from ipchain.node.broker.errors import BrokerMissing, BrokerRefused, NoEntry, PortTaken
+from ipchain.node.broker.errors import BrokerMissing, BrokerRefused, ConnectFailed, PortTaken
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.broker.plan import Plan
 from ipchain.node.broker.probe import probe
@@ -29,7 +29,7 @@ def make(request):
 def lets_in(broker, office="EM"):
     try:
         probe(broker.host, broker.port, "demo", office, broker.tls_for(office))
-    except NoEntry:
+    except ConnectFailed:
         return False
     return True
 
@@ -100,10 +100,10 @@ def test_a_broker_does_not_outlive_a_process_that_was_killed(make, tmp_path):
     with owner:
         pid, born = owner.stdout.readline().split()
         broker = process.Process(int(pid), born)
-        assert process.lives(broker)
+        assert process.is_running(broker)
 
         owner.kill()
-    assert process.wait(broker, patience_s=60)
+    assert process.wait(broker, timeout_s=60)
 
 
 def test_a_number_that_somebody_else_has_by_now_is_left_alone():
@@ -111,7 +111,7 @@ def test_a_number_that_somebody_else_has_by_now_is_left_alone():
 
     process.kill(somebody)
 
-    assert not process.lives(somebody)
+    assert not process.is_running(somebody)
 
 
 def test_a_process_that_does_not_listen_is_ended_all_the_same(tmp_path):
@@ -126,9 +126,9 @@ def test_a_process_that_does_not_listen_is_ended_all_the_same(tmp_path):
     while "deaf" not in (tmp_path / "log").read_text():
         time.sleep(0.01)
 
-    process.end(deaf, patience_s=0.05)
+    process.end(deaf, timeout_s=0.05)
 
-    assert not process.lives(deaf)
+    assert not process.is_running(deaf)
     with pytest.raises(ProcessLookupError):
         os.kill(deaf.pid, signal.SIG_DFL)
 

@@ -27,14 +27,14 @@ def line(broker, office, client_id=""):
 def heard_until_done(reader):
     """What the reader hears before the message that says that all is said."""
     heard = []
-    while (message := reader.hear())[1] != b"done":
+    while (message := reader.receive())[1] != b"done":
         heard.append(message[0])
     return heard
 
 
 def say_and_listen(office, payload):
     office.publish("demo/from/EM/all", payload)
-    office.hear()
+    office.receive()
 
 
 def test_offices_speak_to_all_and_to_one(broker):
@@ -97,7 +97,7 @@ def test_nobody_takes_over_the_connection_of_another(broker):
 
         assert heard_until_done(em) == []
         with pytest.raises(HungUp):
-            au.hear()  # while whoever comes twice takes over from itself
+            au.receive()  # while whoever comes twice takes over from itself
 
 
 def test_the_largest_frame_passes_and_a_larger_packet_ends_the_connection(broker):
@@ -105,7 +105,7 @@ def test_the_largest_frame_passes_and_a_larger_packet_ends_the_connection(broker
         assert ru.subscribe("demo/from/+/all")
 
         em.publish("demo/from/EM/all", bytes(LARGEST_FRAME_BYTES))
-        assert ru.hear() == ("demo/from/EM/all", bytes(LARGEST_FRAME_BYTES))
+        assert ru.receive() == ("demo/from/EM/all", bytes(LARGEST_FRAME_BYTES))
 
         with pytest.raises(ConnectionError):
             say_and_listen(em, bytes(2 * LARGEST_FRAME_BYTES))

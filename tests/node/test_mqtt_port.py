@@ -165,7 +165,7 @@ def test_the_older_of_two_processes_with_one_key_stops(broker):
 
 def test_a_forbidden_topic_is_found_by_its_silence(tmp_path, monkeypatch):
     """The broker says nothing of it: no error for the subscription, none for the publish."""
-    monkeypatch.setattr(echo, "PATIENCE_S", 0.02)
+    monkeypatch.setattr(echo, "TIMEOUT_S", 0.02)
 
     async def play(broker):
         elsewhere = Consortium("elsewhere", "raft", 1, {1: EpochMembers(MEMBERS, VERIFIER)})
@@ -182,7 +182,7 @@ def test_a_forbidden_topic_is_found_by_its_silence(tmp_path, monkeypatch):
 
 def test_an_office_that_hears_its_own_words_late_is_not_taken_for_a_forbidden_one(monkeypatch):
     """Each of them comes back only after the next was said."""
-    monkeypatch.setattr(echo, "PATIENCE_S", 0.001)
+    monkeypatch.setattr(echo, "TIMEOUT_S", 0.001)
     said = []
 
     class SlowClient:
@@ -196,7 +196,7 @@ def test_an_office_that_hears_its_own_words_late_is_not_taken_for_a_forbidden_on
         async def publish(self, topic, word):
             said.append(word)
             if len(said) > HOPELESS_AFTER // 2:
-                asyncio.get_running_loop().call_soon(ear.is_it, said[-2])
+                asyncio.get_running_loop().call_soon(ear.matches, said[-2])
 
     topics = topics_of(NETWORK, "AU", OFFICES)
     ear = Echo(topics, topics.to_one["AU"], Sealer(CONSORTIUM, SIGNERS["AU"], 1), Notes())

@@ -1,9 +1,9 @@
-"""What a client shows a broker: its certificate with its key, and the authority it trusts. Three files in one folder.
+"""A broker's address, and the TLS credentials that a client connects with.
 
-This is the transport's identity alone. Whoever steals it can read sizes and times and be a nuisance, but cannot speak
-for the office: what an office says is signed with other keys.
+Credentials identify the connection only. A thief can read traffic and disturb it, but cannot act as the office, which
+signs its messages with other keys.
 
-Not here: how the files are made (`certificates`).
+Not here: issuing credentials (`certificates`).
 """
 
 import ssl
@@ -17,18 +17,13 @@ from urllib.parse import urlsplit
 from ipchain.errors import UsageError
 from ipchain.node.broker.errors import BrokerProblem
 
-# How a broker's place is written: `mqtts://broker.example:8883`, or `mqtt://127.0.0.1:1883` without certificates.
-#
-# Not here: what an office shows there (`credentials`).
-
-
 _PORTS: Final = {"mqtts": 8883, "mqtt": 1883}
-"""What each way of speaking is called, and its port where none is named (IANA)."""
+"""URL schemes with their default ports (IANA)."""
 
 
 @dataclass(frozen=True, slots=True)
 class BrokerAddress:
-    """`secured`: it speaks TLS and asks for a certificate. `str` gives what `broker_address` reads."""
+    """`mqtts://broker.example:8883` (`secured`: TLS with client certificates), or `mqtt://127.0.0.1:1883`."""
 
     host: str
     port: int
@@ -40,7 +35,7 @@ class BrokerAddress:
 
 
 def broker_address(text: str) -> BrokerAddress:
-    """What a person wrote. Raises UsageError, also for a broker elsewhere that everybody could read along with."""
+    """Parse an address. Raises UsageError, also for a remote broker without TLS."""
     example = "write for example mqtts://broker.example:8883"
     try:
         parts = urlsplit(text if "://" in text else f"mqtts://{text}")
@@ -56,7 +51,7 @@ def broker_address(text: str) -> BrokerAddress:
 
 
 def is_loopback(host: str) -> bool:
-    """Whether only this computer gets there. A name is believed when it says `localhost`, and never looked up."""
+    """Whether the host is a loopback address or `localhost`. Names are not resolved."""
     try:
         return ip_address(host).is_loopback
     except ValueError:
@@ -77,14 +72,14 @@ class Credentials:
     folder: Path
 
     def context(self) -> ssl.SSLContext:
-        """For a connection to the broker: TLS 1.2 or later, this authority and no other, the broker's name checked.
+        """A client context: TLS 1.2 or later, only this authority, host name checked.
 
-        Raises BrokerProblem when a file is missing, is none of ours, or lets others read the key.
+        Raises BrokerProblem if a file is missing or damaged, or if other users can read the key.
         """
         return self._context(ssl.PROTOCOL_TLS_CLIENT)
 
     def context_of_broker(self) -> ssl.SSLContext:
-        """The other end of the same: lets in whoever shows a certificate of this authority. Raises BrokerProblem."""
+        """A server context that requires a client certificate of this authority. Raises BrokerProblem."""
         context = self._context(ssl.PROTOCOL_TLS_SERVER)
         context.verify_mode = ssl.CERT_REQUIRED
         return context

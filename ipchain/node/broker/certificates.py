@@ -1,14 +1,12 @@
-"""The network's own certificate authority: who may come to the broker at all, and under which name.
+"""The network's certificate authority (X.509, RFC 5280): decides who may connect, and under which name.
 
-One authority per network, one certificate per office and one for the broker, each good for its own role only: an
-office's certificate cannot play the broker. Keys are on the curve P-256, which every broker reads. X.509 as RFC 5280
-has it.
+Each office and each broker has one certificate, valid for its role only. Keys use the curve P-256, which every broker
+supports.
 
-The authority keeps a copy of the certificate that is good for each office now. When its key was stolen, the certificate
-goes on the list of revoked ones, and the office gets another under the same name with another serial number in it: a
-NATS server reads no such lists, but lets in nobody whose whole name it does not know.
+The authority keeps a copy of each office's current certificate. A revoked one goes on the revocation list, and its
+replacement has another serial number in its subject: a NATS server reads no such list, but admits known subjects only.
 
-Not here: the keys an office signs its words with (`runtime.keys`); they never touch the broker.
+Not here: the offices' signing keys (`node.keys`), which the broker never sees.
 """
 
 import os
@@ -27,13 +25,13 @@ from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY
 from ipchain.node.broker.errors import BrokerProblem
 
 REVOKED: Final = "revoked.pem"
-"""The authority's list of certificates that are no longer good."""
+"""The certificate revocation list."""
 
 AUTHORITY_LASTS: Final = timedelta(days=3650)
 CERTIFICATE_LASTS: Final = timedelta(days=825)
 
 _CLOCKS_DIFFER: Final = timedelta(hours=1)
-"""A certificate made now is good on a computer whose clock is behind."""
+"""Certificates are backdated by this much, for computers whose clock is behind."""
 
 
 class Authority:
@@ -91,7 +89,7 @@ class Authority:
         return cls(folder)
 
     def for_office(self, folder: Path, office: str, now: datetime | None = None) -> None:
-        """A new key and certificate under the office's name; what was in the folder before is replaced."""
+        """Issue a new key and certificate for the office, replacing those in the folder."""
         certificate = self._issue(folder, office, ExtendedKeyUsageOID.CLIENT_AUTH, (), now)
         _write(_copy(self._folder, office), certificate)
 
@@ -102,7 +100,7 @@ class Authority:
         self.copy_revoked(folder)
 
     def revoke(self, office: str) -> None:
-        """End the office's certificate. The broker heeds it after `copy_revoked` and a new start."""
+        """Revoke the office's certificate. It takes effect after `copy_revoked` and a restart of the broker."""
         ended = _current(self._folder, office)
         entry = (
             x509.RevokedCertificateBuilder()
@@ -114,7 +112,7 @@ class Authority:
         _write(self._folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
 
     def copy_revoked(self, folder: Path) -> None:
-        """Give the broker the list as it is now."""
+        """Write the current revocation list into a broker's folder."""
         _write(folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
 
     def _issue(
@@ -147,8 +145,8 @@ class Authority:
         return certificate
 
 
-def whole_name(authority: Path, office: str) -> str:
-    """The subject of the certificate that is good for this office now, as a NATS server writes it."""
+def subject_of(authority: Path, office: str) -> str:
+    """The subject of the office's current certificate, in the NATS server's notation."""
     subject = _current(authority, office).subject
     (number,) = subject.get_attributes_for_oid(NameOID.SERIAL_NUMBER)
     return f"CN={office},SERIALNUMBER={number.value!s}"
@@ -187,7 +185,7 @@ def _certificate(
 def _list(
     authority: x509.Certificate, key: ec.EllipticCurvePrivateKey, revoked: Sequence[x509.RevokedCertificate]
 ) -> x509.CertificateRevocationList:
-    # A broker that finds the list out of date lets nobody in, so it lasts as long as the authority.
+    # A broker with an expired list refuses every client, so the list lasts as long as the authority.
     builder = (
         x509.CertificateRevocationListBuilder()
         .issuer_name(authority.subject)
@@ -214,12 +212,12 @@ def _private(key: ec.EllipticCurvePrivateKey) -> bytes:
 
 
 def _write(path: Path, content: bytes) -> None:
-    """For the owner alone from its first byte on, and whole or not at all."""
-    half = path.with_name(f".{path.name}.new")
-    half.unlink(missing_ok=True)
-    descriptor = os.open(half, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600)
+    """Write a file atomically, with mode 0600 from the start."""
+    temporary = path.with_name(f".{path.name}.new")
+    temporary.unlink(missing_ok=True)
+    descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600)
     with os.fdopen(descriptor, "wb") as file:
         file.write(content)
         file.flush()
         os.fsync(file.fileno())
-    half.replace(path)
+    temporary.replace(path)

@@ -1,17 +1,17 @@
-"""What a broker or its surroundings can refuse, as errors that say what to do. All of them end a command with exit 4.
+"""Broker errors. Each message has a remedy, and each ends a command with exit code 4.
 
-Not here: what an office's connection meets later on; a lost connection is no error but a fault that offices survive.
+A connection that breaks later is no error: the office reconnects.
 """
 
 from ipchain.errors import ComputerError
 
 
 class BrokerProblem(ComputerError):
-    """Something about the broker, its files or its certificates stops us; the sentence has the remedy."""
+    """A problem with the broker, its files or its certificates."""
 
 
 class BrokerMissing(BrokerProblem):
-    """No program on this computer can be the broker."""
+    """No broker program is installed."""
 
     def __init__(self, wanted: str) -> None:
         super().__init__(
@@ -21,7 +21,7 @@ class BrokerMissing(BrokerProblem):
 
 
 class BrokerRefused(BrokerProblem):
-    """The broker program was started and ended, or never answered."""
+    """The broker exited at its start, or never listened."""
 
 
 class PortTaken(BrokerRefused):
@@ -35,13 +35,13 @@ class PortTaken(BrokerRefused):
         self.port = port
 
 
-class NoEntry(BrokerProblem):
-    """The broker does not let this office in."""
+class ConnectFailed(BrokerProblem):
+    """The office cannot connect to the broker."""
 
     def __init__(self, host: str, port: int, office: str, reason: str) -> None:
         super().__init__(f"the broker at {host}:{port} does not let {office} in: {reason}")
         self.reason = reason
 
 
-class NoMembers(NoEntry):
-    """Nothing listens at the broker's address, or not yet: the one refusal that may end by itself."""
+class BrokerUnreachable(ConnectFailed):
+    """The broker is down or cannot be reached. This may pass, so an office waits for it."""

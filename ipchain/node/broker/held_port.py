@@ -1,10 +1,8 @@
-"""A port that stays ours while the broker on it is started, killed and started again.
+"""Reserves a port while the broker on it is started, killed and restarted.
 
-A port that was free a moment ago may be somebody's a moment later. On Linux a socket that is bound but does not listen
-keeps the number from everybody who asks the system for any port, and lets a server that names it listen all the same
-(socket(7), SO_REUSEADDR). Other systems refuse the server then, so there the number is only chosen, not held.
-
-Not here: who listens on it (`running`).
+On Linux, a socket that is bound but not listening keeps the system from assigning its port to others, while a server
+that names the port can still listen (socket(7), SO_REUSEADDR). Other systems would refuse that server, so there the
+port is chosen but not reserved.
 """
 
 import errno
@@ -43,5 +41,5 @@ class ReservedPort:
         self.close()
 
     def close(self) -> None:
-        """Let others have it, once nobody listens there."""
+        """Release the reservation."""
         self._socket.close()

@@ -1,9 +1,4 @@
-"""How Mosquitto (2.0.11 or later) is told what to be: the shipped template, filled in.
-
-`nodes/broker/mosquitto.conf` is what administrators read, what `ipchain network up` writes and what the tests run.
-
-Not here: certificates (`certificates`), starting it (`running`).
-"""
+"""Writes the configuration of Mosquitto (2.0.11 or later) from the templates in `nodes/broker`."""
 
 import getpass
 from pathlib import Path
@@ -15,33 +10,33 @@ from ipchain.node.broker.program import Program
 from ipchain.scenario.files import shipped
 
 READY: Final = " running"
-"""Said once it listens."""
+"""Logged when it listens."""
 
 _CONFIGURATION: Final = "mosquitto.conf"
 _TOPICS: Final = "mosquitto.acl"
 _NEIGHBOUR: Final = "mosquitto-neighbour.conf"
-_WHO_MAY_COME_IN: Final = "# ---- who may come in ----"
-_EVERYBODY: Final = "listener $port $address\nallow_anonymous true\n"
+_ACCESS_SECTION: Final = "# ---- access control ----"
+_ANONYMOUS: Final = "listener $port $address\nallow_anonymous true\n"
 
 
 def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[str | Path, ...]:
     """Write its files into the folder and return the command that starts it."""
     template = _template(_CONFIGURATION)
     if not plan.secured:
-        template = template.partition(_WHO_MAY_COME_IN)[0] + _EVERYBODY
+        template = template.partition(_ACCESS_SECTION)[0] + _ANONYMOUS
     here = in_one_line(folder)
     filled = Template(template).substitute(user=getpass.getuser(), port=port, address=plan.address, folder=here)
     topics = Template(_template(_TOPICS)).substitute(network=plan.network)
     for neighbour in plan.neighbours:
-        filled += _fetched(plan.network, neighbour, here)
-        topics += _fetching(plan.network, neighbour)
+        filled += _bridge(plan.network, neighbour, here)
+        topics += _bridge_acl(plan.network, neighbour)
     (folder / _CONFIGURATION).write_text(filled, encoding="utf-8")
     (folder / _TOPICS).write_text(topics, encoding="utf-8")
     return program.path, "-c", folder / _CONFIGURATION
 
 
-def _fetched(network: str, neighbour: Neighbour, folder: str) -> str:
-    """What this broker asks its neighbour for: whatever the offices there say."""
+def _bridge(network: str, neighbour: Neighbour, folder: str) -> str:
+    """The bridge that subscribes to the messages of a neighbour's offices."""
     connection = Template(_template(_NEIGHBOUR)).substitute(
         name=neighbour.name, host=neighbour.host, port=neighbour.port, folder=folder
     )
@@ -49,8 +44,8 @@ def _fetched(network: str, neighbour: Neighbour, folder: str) -> str:
     return connection + "".join(f"topic {topic} in 0\n" for pair in topics for topic in pair)
 
 
-def _fetching(network: str, neighbour: Neighbour) -> str:
-    """What the neighbour may read here, beside what is for all: whatever is for the offices there."""
+def _bridge_acl(network: str, neighbour: Neighbour) -> str:
+    """ACL lines that let a neighbour read the direct messages for its offices."""
     lines = (f"topic read {network}/to/{office}/#\n" for office in neighbour.offices)
     return f"\nuser {neighbour.name}\n{''.join(lines)}"
 

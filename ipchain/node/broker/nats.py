@@ -1,9 +1,7 @@
-"""How a NATS server is told to be an MQTT broker: the shipped template, filled in.
+"""Writes the configuration of a NATS server as an MQTT broker, from the template in `nodes/broker`.
 
-A topic `a/b` is its subject `a.b`, the wildcards `+` and `#` are `*` and `>`. A user is the name in a certificate;
-unlike Mosquitto it has no patterns, so every office gets its lines.
-
-Not here: certificates (`certificates`), starting it (`running`).
+The topic `a/b` is the subject `a.b`, and the wildcards `+` and `#` are `*` and `>`. A user is a certificate's subject.
+NATS has no permission patterns, so every office is listed.
 """
 
 import json
@@ -20,10 +18,10 @@ from ipchain.node.broker.program import Program
 from ipchain.scenario.files import shipped
 
 READY: Final = "Server is ready"
-"""Said once it listens."""
+"""Logged when it listens."""
 
 _CONFIGURATION: Final = "nats.conf"
-_WHO_MAY_COME_IN: Final = "# ---- who may come in ----"
+_ACCESS_SECTION: Final = "# ---- access control ----"
 
 
 def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[str | Path, ...]:
@@ -32,7 +30,7 @@ def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[st
         raise UsageError("only Mosquitto fetches from other brokers; install it, or let all offices share one broker")
     template = (shipped("nodes") / "broker" / _CONFIGURATION).read_text(encoding="utf-8")
     if not plan.secured:
-        template = template.partition(_WHO_MAY_COME_IN)[0]
+        template = template.partition(_ACCESS_SECTION)[0]
     filled = Template(template).substitute(
         store=json.dumps(in_one_line(folder / "store")),
         listen=json.dumps(f"[{plan.address}]:{port}" if ":" in plan.address else f"{plan.address}:{port}"),
@@ -51,10 +49,10 @@ def _certificates(folder: Path) -> str:
 
 
 def _users(plan: Plan, authority: Path) -> Iterator[str]:
-    from ipchain.node.broker.certificates import whole_name  # noqa: PLC0415 - 0.3 s that open brokers do not need
+    from ipchain.node.broker.certificates import subject_of  # noqa: PLC0415 - 0.3 s that open brokers do not need
 
     for office in plan.clients:
-        yield _user(plan.network, office, whole_name(authority, office))
+        yield _user(plan.network, office, subject_of(authority, office))
 
 
 def _user(network: str, office: OfficeId, name: str) -> str:

@@ -1,7 +1,4 @@
-"""What a broker is asked to be: for which network, where it listens, whom it lets in.
-
-Not here: how one program or the other is told so (`mosquitto`, `nats`).
-"""
+"""A broker's settings, independent of the program: network, address and clients."""
 
 import re
 from collections.abc import Sequence
@@ -16,18 +13,15 @@ from ipchain.node.broker.address import is_loopback
 
 LOOPBACK: Final = "127.0.0.1"
 EVERYWHERE: Final = ("0.0.0.0", "::")  # noqa: S104 - named so that it can be told apart
-"""Addresses to listen on that nobody can be sent to."""
+"""Wildcard addresses: a server can listen on them, but clients need another."""
 
 OPERATOR: Final = OfficeId("operator")
-"""Whoever runs the broker has a certificate too: asking how it does must not cost an office its connection."""
+"""The administrator's own certificate, so that a status check does not disconnect an office."""
 
 
 @dataclass(frozen=True, slots=True)
 class Neighbour:
-    """Another broker of the same network, from which this one fetches what the offices there say.
-
-    `name` is what that broker is called in its certificate when it comes to fetch.
-    """
+    """Another broker of the network, bridged to this one. `name` is the name in its client certificate."""
 
     name: str
     host: str
@@ -37,10 +31,10 @@ class Neighbour:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """`network` begins every topic, `address` is where it listens.
+    """`network` is the prefix of every topic; the broker listens on `address`.
 
-    `secured` asks for certificates and binds topics to them. Without it everybody on this computer may read
-    and write everything; that is for quick runs, and refused for any other address than loopback. Raises UsageError.
+    `secured` requires certificates and binds topics to them. Without it every local user may read and write all topics,
+    which suits quick runs and is allowed on loopback only. Raises UsageError.
     """
 
     network: str
@@ -71,7 +65,7 @@ class Plan:
 
     @property
     def clients(self) -> tuple[OfficeId, ...]:
-        """Everybody who gets a certificate."""
+        """The names that get a client certificate."""
         return (*self.offices, OPERATOR)
 
 

@@ -1,10 +1,13 @@
-"""A line to a broker, spoken by hand: the few packets of MQTT 3.1.1 that it takes to find out how things stand.
+"""Probes a broker: whether it accepts this office, why not, and how fast it forwards.
 
-Offices talk through a client library. It hides what matters here: why a broker refuses, and how long the broker alone
-takes. So this is blocking, at quality of service 0, and knows nothing of reconnecting. Section numbers are those of
-the OASIS standard of 29 October 2014.
+The client library reports most failures as a timeout. The probe therefore uses a minimal blocking MQTT 3.1.1 client
+(section numbers: OASIS standard of 29 October 2014). From a coroutine, use `asyncio.to_thread`. A probe disconnects any
+connection with the same certificate.
 
-Not here: what is asked over it (`knocking`).
+It sends two messages at once to the office's own topic. A broker without TCP_NODELAY takes 40 ms for the second
+(Nagle's algorithm, RFC 896, against delayed acknowledgements, RFC 1122 4.2.3.2), and would add that to every vote.
+
+Not here: whether the office may broadcast (`mqtt.echo`).
 """
 
 import socket
@@ -16,10 +19,10 @@ from typing import Final, Self
 from ipchain.errors import invariant
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import Credentials
-from ipchain.node.broker.errors import NoEntry, NoMembers
+from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
 
-PATIENCE_S: Final = 20
-"""For every answer, unless `wait_at_most` says otherwise."""
+TIMEOUT_S: Final = 20
+"""For every reply, unless `set_timeout` changes it."""
 
 _CONNECT: Final = 0x10
 _CONNACK: Final = 0x20
@@ -38,7 +41,7 @@ class HungUp(ConnectionError):
 
 
 class NotAccepted(ConnectionError):
-    """The broker answered the greeting with this code (3.2.2.3) instead of 0."""
+    """CONNACK had this return code (3.2.2.3) instead of 0."""
 
     def __init__(self, code: int) -> None:
         super().__init__(f"return code {code}")
@@ -46,10 +49,10 @@ class NotAccepted(ConnectionError):
 
 
 class ProbeConnection:
-    """One connection. Raises OSError, of which ssl.SSLError is one, whenever something is in the way."""
+    """One connection at QoS 0. Every failure is an OSError, which includes ssl.SSLError."""
 
     def __init__(self, host: str, port: int, credentials: Credentials | None, client_id: str = "") -> None:
-        """Connect and greet. Without a client id the broker makes one up (3.1.3.1)."""
+        """Connect and send CONNECT. Without a client id the broker assigns one (3.1.3.1)."""
         self._socket = _connection(host, port, credentials)
         try:
             name = _text(client_id)
@@ -65,39 +68,39 @@ class ProbeConnection:
     def __exit__(self, *_: object) -> None:
         self.close()
 
-    def wait_at_most(self, patience_s: float) -> None:
-        """From now on, for every answer."""
-        self._socket.settimeout(patience_s)
+    def set_timeout(self, timeout_s: float) -> None:
+        """Set the timeout for all later replies."""
+        self._socket.settimeout(timeout_s)
 
     def acknowledge_late(self) -> None:
-        """Have the next packet acknowledged as in a conversation: late, in the hope of an answer to go with it.
+        """Delay the next TCP acknowledgement, as on a busy connection.
 
-        At its beginning, and after a pause, Linux acknowledges at once, which hides a broker that waits for it.
+        On a new or idle connection Linux acknowledges at once, which would hide Nagle's algorithm at the broker.
         """
         if hasattr(socket, "TCP_QUICKACK"):
             self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_QUICKACK, 0)
 
     def subscribe(self, topics: str) -> bool:
-        """Ask for these topics; whether the broker says yes. It may say yes and deliver nothing."""
+        """Subscribe, and return whether the broker accepts. It may accept and still deliver nothing."""
         self._send(_SUBSCRIBE, (1).to_bytes(2) + _text(topics) + b"\x00")
         return self._receive(_SUBACK)[2] != _REFUSED
 
     def publish(self, topic: str, *payloads: bytes) -> None:
-        """Hand messages over, all in one piece; nobody says what becomes of them."""
+        """Publish messages in one write, without acknowledgement."""
         self._write(b"".join(_packet(_PUBLISH, _text(topic) + payload) for payload in payloads))
 
-    def hear(self) -> tuple[str, bytes]:
+    def receive(self) -> tuple[str, bytes]:
         """The next message: its topic and payload. Raises TimeoutError when there is none for a while."""
         body = self._receive(_PUBLISH)
         end = 2 + int.from_bytes(body[:2])
         return body[2:end].decode(), body[end:]
 
     def close(self) -> None:
-        """Say goodbye, so that the broker need not wonder."""
+        """Disconnect cleanly."""
         try:
             self._send(_DISCONNECT, b"")
         except OSError:
-            pass  # It has gone before us, which comes to the same.
+            pass  # The broker has already closed the connection.
         finally:
             self._socket.close()
 
@@ -137,17 +140,17 @@ class ProbeConnection:
 
 def _connection(host: str, port: int, credentials: Credentials | None) -> socket.socket:
     context = credentials.context() if credentials else None
-    line = socket.create_connection((host, port), PATIENCE_S)
-    line.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    connection = socket.create_connection((host, port), TIMEOUT_S)
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     if context is None:
-        return line
-    # Here the broker looks at our certificate first. Under TLS 1.3 we would believe ourselves connected, and its
-    # refusal would be lost as soon as we speak.
+        return connection
+    # Under TLS 1.2 the broker checks our certificate during the handshake. Under TLS 1.3 the handshake would succeed,
+    # and our first write would lose its alert.
     context.maximum_version = ssl.TLSVersion.TLSv1_2
     try:
-        return context.wrap_socket(line, server_hostname=host)
+        return context.wrap_socket(connection, server_hostname=host)
     except BaseException:
-        line.close()
+        connection.close()
         raise
 
 
@@ -176,25 +179,11 @@ def _length(count: int) -> bytes:
     return bytes((*digits, count))
 
 
-# Whether the broker lets this office in, and if not, why not; whether it passes messages on, and how fast.
-#
-# A client library only says that time ran out. So an office knocks once before it connects: a short connection made by
-# hand (`line`), on which every refusal gets its words.
-#
-# On it the office says two things at once to itself, on the one topic where nobody else listens. A broker that holds
-# small packets back until the last one is acknowledged takes 40 ms for the second (Nagle's algorithm, RFC 896, against
-# delayed acknowledgements, RFC 1122 4.2.3.2). Every round of votes would pay that.
-#
-# Knocking takes the place of a connection the office already has. It blocks; from a coroutine use `asyncio.to_thread`.
-#
-# Not here: whether the office may speak to all; it finds out by hearing its own first words.
-
-
 SLOW_US: Final = 20_000
 """A round above this is worth a warning: no broker on a local network needs it."""
 
 _ROUNDS: Final = 5
-_ECHO_PATIENCE_S: Final = 10
+_ECHO_TIMEOUT_S: Final = 10
 
 _ALERTS: Final = {
     "CERTIFICATE_REQUIRED": "it asks for a certificate; name the folder with the office's credentials",
@@ -214,18 +203,18 @@ def probe(
     network: str,
     office: OfficeId,
     credentials: Credentials | None,
-    patience_s: float = _ECHO_PATIENCE_S,
+    timeout_s: float = _ECHO_TIMEOUT_S,
 ) -> int:
-    """Be let in and say something; the microseconds until two messages are back. Raises NoEntry with a remedy.
+    """Connect, and return the round-trip time of two messages in microseconds. Raises NoEntry with a remedy.
 
-    `patience_s`: how long what was said may take to come back.
+    `timeout_s` limits the wait for these messages.
     """
-    came_in = False
+    is_accepted = False
     try:
-        with ProbeConnection(host, port, credentials, client_id=office) as line:
-            came_in = True
-            line.wait_at_most(patience_s)
-            return _round_us(line, f"{network}/to/{office}/{office}")
+        with ProbeConnection(host, port, credentials, client_id=office) as connection:
+            is_accepted = True
+            connection.set_timeout(timeout_s)
+            return _round_us(connection, f"{network}/to/{office}/{office}")
     except ssl.SSLCertVerificationError as error:
         reason = (
             f"its own certificate does not fit ({error.verify_message}); "
@@ -237,7 +226,7 @@ def probe(
         reason = "nobody knows that name; is it spelt right?"
     except ConnectionRefusedError:
         reason = "nobody listens there; start the broker, or name the port it really has"
-        raise NoMembers(host, port, office, reason) from None
+        raise BrokerUnreachable(host, port, office, reason) from None
     except NotAccepted as error:
         reason = f"it does not know this office ({error}); is {office} a member of the network?"
     except ConnectionError:
@@ -245,31 +234,31 @@ def probe(
     except TimeoutError:
         reason = (
             f"it passes nothing on for {office} in {network}; is that the network's name, and the office a member?"
-            if came_in
-            else f"no answer within {PATIENCE_S} s; is a firewall between here and there?"
+            if is_accepted
+            else f"no answer within {TIMEOUT_S} s; is a firewall between here and there?"
         )
     except OSError as error:
         reason = f"{error.strerror or error}; is there a way from here to there?"
-    raise NoEntry(host, port, office, reason)
+    raise ConnectFailed(host, port, office, reason)
 
 
-def _round_us(line: ProbeConnection, topic: str) -> int:
-    if not line.subscribe(topic):
+def _round_us(connection: ProbeConnection, topic: str) -> int:
+    if not connection.subscribe(topic):
         raise TimeoutError("the broker said no, and will deliver nothing")
     took = []
     for _ in range(_ROUNDS):
-        line.acknowledge_late()
+        connection.acknowledge_late()
         began = time.monotonic_ns()
         # In one piece: sent apart, the second could carry the acknowledgement that a slow broker waits for.
-        line.publish(topic, b"", b"")
-        line.hear()
-        line.hear()
+        connection.publish(topic, b"", b"")
+        connection.receive()
+        connection.receive()
         took.append((time.monotonic_ns() - began) // 1000)
     return median_low(took)
 
 
 def _alert(reason: str, credentials: Credentials | None) -> str:
-    known = next((words for alert, words in _ALERTS.items() if reason.endswith(alert)), None)
+    known = next((message for alert, message in _ALERTS.items() if reason.endswith(alert)), None)
     return known or f"{_hung_up(credentials)} (TLS: {reason})"
 
 

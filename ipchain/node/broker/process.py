@@ -1,10 +1,7 @@
-"""Processes known by their number, whoever started them: started, asked whether they live, ended.
+"""Starts, checks and stops processes that outlive the command that started them.
 
-A network outlives the command that started it, so what `ipchain network down` ends is no child of its own. A number
-alone is not enough for that: after a while the system gives it to somebody else, whom nobody may end. So a process is
-its number together with the moment of its birth.
-
-Not here: what the processes do, and what is written down about them (`standing`).
+`ipchain network down` stops processes that are not its children. The system reuses process ids, so a process is
+identified by its id together with its start time.
 """
 
 import contextlib
@@ -25,18 +22,18 @@ _PROC: Final = Path("/proc")
 
 @dataclass(frozen=True, slots=True)
 class Process:
-    """`born` is the system's word for when it began; two processes never share both."""
+    """A process id, and the start time `born` as the system reports it."""
 
     pid: Annotated[int, Meta(gt=0, lt=1 << 31)]
     born: str
 
 
-def start(words: Sequence[str | Path], log: Path) -> Process:
-    """Start a program in a session of its own, so that it outlives us; what it says is added to the log."""
+def start(arguments: Sequence[str | Path], log: Path) -> Process:
+    """Start a program in its own session, and append its output to the log."""
     flags = os.O_WRONLY | os.O_CREAT | os.O_APPEND
     pid = os.posix_spawn(
-        words[0],
-        [str(word) for word in words],
+        arguments[0],
+        [str(argument) for argument in arguments],
         os.environ,
         file_actions=(
             (os.POSIX_SPAWN_OPEN, 0, os.devnull, os.O_RDONLY, 0),
@@ -45,76 +42,76 @@ def start(words: Sequence[str | Path], log: Path) -> Process:
         ),
         setsid=True,
     )
-    return Process(pid, _state_and_birth(pid)[1])
+    return Process(pid, _state_and_start(pid)[1])
 
 
 def started_for(folder: Path) -> tuple[tuple[Process, tuple[str, ...]], ...]:
-    """What `start` has started with a file of this folder among its words, and these words.
+    """The session leaders with a path in this folder among their arguments, and these arguments.
 
-    Nothing where the system has no /proc. A program in somebody's terminal is never among them: its session is another.
+    Finds processes of `start`, but none started from a terminal. Empty on a system without /proc.
     """
     inside = f"{folder.absolute()}/"
     found = []
     for place in _PROC.glob("[0-9]*"):
         try:
-            words = tuple((place / "cmdline").read_text(encoding="utf-8", errors="replace").split("\0"))
+            arguments = tuple((place / "cmdline").read_text(encoding="utf-8", errors="replace").split("\0"))
             leads = os.getsid(int(place.name)) == int(place.name)
         except OSError:
-            continue  # It has ended meanwhile, or is not ours to look at.
-        if leads and any(word.startswith(inside) for word in words):
-            found.append((Process(int(place.name), _state_and_birth(int(place.name))[1]), words))
+            continue  # It has exited, or belongs to another user.
+        if leads and any(argument.startswith(inside) for argument in arguments):
+            found.append((Process(int(place.name), _state_and_start(int(place.name))[1]), arguments))
     return tuple(found)
 
 
-def lives(process: Process) -> bool:
-    """Whether it still runs. One that has ended but was not yet asked for its exit code does not."""
-    # Ours to bury when it is our child; init does it for all others.
+def is_running(process: Process) -> bool:
+    """Whether the process runs. A zombie does not."""
+    # Reap it if it is our child; init reaps the others.
     with contextlib.suppress(ChildProcessError):
         if os.waitpid(process.pid, os.WNOHANG)[0]:
             return False
-    state, born = _state_and_birth(process.pid)
+    state, born = _state_and_start(process.pid)
     return born == process.born and not state.startswith("Z")
 
 
-def kill(process: Process, patience_s: float = 30) -> None:
-    """End it at once, as a power cut would. Returns when it is gone."""
+def kill(process: Process, timeout_s: float = 30) -> None:
+    """Send SIGKILL and wait until the process has exited."""
     _signal(process, signal.SIGKILL)
-    wait(process, patience_s)
+    wait(process, timeout_s)
 
 
-def end(process: Process, patience_s: float = 30) -> None:
-    """Ask it to end, and insist after a while. Returns when it is gone."""
+def end(process: Process, timeout_s: float = 30) -> None:
+    """Send SIGTERM, then SIGKILL after the timeout, and wait until the process has exited."""
     _signal(process, signal.SIGTERM)
-    if not wait(process, patience_s):
+    if not wait(process, timeout_s):
         kill(process)
 
 
-def wait(process: Process, patience_s: float) -> bool:
+def wait(process: Process, timeout_s: float) -> bool:
     """Whether it has ended within that time."""
-    latest = time.monotonic() + patience_s
-    while lives(process):
-        if time.monotonic() > latest:
+    deadline = time.monotonic() + timeout_s
+    while is_running(process):
+        if time.monotonic() > deadline:
             return False
         time.sleep(_POLL_S)
     return True
 
 
 def _signal(process: Process, number: signal.Signals) -> None:
-    if lives(process):
+    if is_running(process):
         with contextlib.suppress(ProcessLookupError):
             os.kill(process.pid, number)
 
 
-def _state_and_birth(pid: int) -> tuple[str, str]:
+def _state_and_start(pid: int) -> tuple[str, str]:
     """Both empty when there is no such process."""
     if (_PROC / "self" / "stat").exists():
         try:
-            told = (_PROC / str(pid) / "stat").read_text(encoding="utf-8", errors="replace")
+            stat = (_PROC / str(pid) / "stat").read_text(encoding="utf-8", errors="replace")
         except OSError:
             return "", ""
         # The second field is the program's name in brackets and may hold anything; proc(5) counts from it.
-        fields = told.rpartition(")")[2].split()
+        fields = stat.rpartition(")")[2].split()
         return fields[0], fields[19]
-    asked = ["ps", "-o", "stat=,lstart=", "-p", str(pid)]
-    said = subprocess.run(asked, capture_output=True, text=True, check=False).stdout.split(maxsplit=1)  # noqa: S603
-    return (said[0], said[1].strip()) if len(said) == 2 else ("", "")
+    command = ["ps", "-o", "stat=,lstart=", "-p", str(pid)]
+    output = subprocess.run(command, capture_output=True, text=True, check=False).stdout.split(maxsplit=1)  # noqa: S603
+    return (output[0], output[1].strip()) if len(output) == 2 else ("", "")

@@ -1,10 +1,6 @@
-"""Which broker program this computer has: Mosquitto where it is installed, else the NATS server that comes by pip.
+"""Finds a broker program: Mosquitto if it is installed, otherwise the NATS server from pip.
 
-Both are real servers that others run for a living; we write no broker. A system's package often puts `mosquitto`
-where only root looks for programs, and a virtual environment need not be on the search path at all, so both places
-are looked at too.
-
-Not here: how each is configured (`mosquitto`, `nats`), starting it (`running`).
+Besides PATH it searches the sbin folders, where system packages put `mosquitto`, and the virtual environment.
 """
 
 import shutil
@@ -26,19 +22,19 @@ class Make(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Program:
-    """A broker program that is there."""
+    """An installed broker program."""
 
     make: Make
     path: Path
 
 
-_WHERE_ROOT_LOOKS: Final = "/usr/sbin:/usr/local/sbin:/opt/homebrew/sbin"
+_SBIN: Final = "/usr/sbin:/usr/local/sbin:/opt/homebrew/sbin"
 
 
 def find_program(wanted: Make | None = None) -> Program:
     """The wanted broker, or the best one there is. Raises BrokerMissing."""
     for make in (wanted,) if wanted else tuple(Make):
-        path = shutil.which(make) or shutil.which(make, path=f"{sysconfig.get_path('scripts')}:{_WHERE_ROOT_LOOKS}")
+        path = shutil.which(make) or shutil.which(make, path=f"{sysconfig.get_path('scripts')}:{_SBIN}")
         if path:
             return Program(make, Path(path))
     raise BrokerMissing(wanted or "broker")

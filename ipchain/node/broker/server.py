@@ -1,12 +1,12 @@
-"""A broker of our own for as long as somebody needs it: started, waited for, killed, started again, gone at the end.
+"""Runs a broker for the duration of a `with` block.
 
     with running_broker(folder, "demo", ("EM", "RU"), secured=True) as broker:
         broker.host, broker.port, broker.tls_for("EM")
 
-It ends with the block, and also when this process is killed: a shell waits for our end of a pipe to close and then
-ends the broker. All calls block for some hundredths of a second; from a coroutine use `asyncio.to_thread`.
+The broker also stops if this process is killed: a shell waits for our end of a pipe to close, then kills it. All calls
+block for tens of milliseconds; from a coroutine, use `asyncio.to_thread`.
 
-Not here: brokers that outlive the command (`runtime.network`), how fast it answers (`knocking`).
+Not here: brokers that outlive the command (`node.local_network`).
 """
 
 import subprocess
@@ -25,9 +25,9 @@ from ipchain.node.broker.plan import LOOPBACK, OPERATOR, Plan
 from ipchain.node.broker.process import Process
 from ipchain.node.broker.program import Make, Program, find_program
 
-_PATIENCE_S: Final = 60
+_TIMEOUT_S: Final = 60
 _POLL_S: Final = 0.005
-_LAST_WORDS: Final = 5
+_QUOTED_LINES: Final = 5
 _CONFIGURE: Final = {Make.MOSQUITTO: mosquitto.configure, Make.NATS: nats.configure}
 _READY: Final = {Make.MOSQUITTO: mosquitto.READY, Make.NATS: nats.READY}
 
@@ -41,10 +41,10 @@ def running_broker(
     secured: bool = False,
     make: Make | None = None,
 ) -> Iterator["RunningBroker"]:
-    """A broker on a loopback port of the system's choice; its files lie in the folder, which it makes.
+    """Run a broker on a free loopback port, with its files in the folder.
 
-    `secured` is what real networks have: certificates, and topics bound to them. Without it, whoever reaches the port
-    may do anything, and connections are cheaper. Raises BrokerProblem.
+    `secured` requires certificates and binds topics to them, as in real networks. Without it every client may do
+    anything, and connections are cheaper. Raises BrokerProblem.
     """
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     plan = Plan(network, offices, secured=secured)
@@ -62,11 +62,10 @@ def running_broker(
 def issue_credentials(
     folder: Path, plan: Plan, known_as: str | None = None, *, home: str = "broker", renew_broker: bool = False
 ) -> None:
-    """An authority, and from it the certificates of the broker and of every client, each in a folder of its own.
+    """Create the authority and the certificates of the broker and its clients, as far as they are missing.
 
-    `known_as` is the name offices use for the broker, where that is not the address it listens on; `home` is the
-    broker's folder in this one. What is there already stays as it is, but for the broker's when it is to have another
-    name.
+    `known_as` is the broker's host name, if it differs from the address it listens on; `home` is its subfolder.
+    `renew_broker` replaces its certificate, for a new host name.
     """
     clients = {credentials_of(folder, office).folder: office for office in plan.clients}
     if plan.neighbours:
@@ -74,7 +73,7 @@ def issue_credentials(
     wanted = {place: name for place, name in clients.items() if not (place / CERTIFICATE).exists()}
     is_new = not (folder / home / CERTIFICATE).exists()
     if not (wanted or is_new or renew_broker):
-        return  # The authority may be elsewhere, out of the reach of thieves.
+        return  # The authority may be stored offline.
     # Costs a quarter of a second, which brokers without certificates do not need.
     from ipchain.node.broker.certificates import Authority  # noqa: PLC0415
 
@@ -88,12 +87,12 @@ def issue_credentials(
 
 
 def credentials_of(folder: Path, office: OfficeId) -> Credentials:
-    """Where in a network's folder an office finds what it shows the broker."""
+    """An office's credentials in a network's folder."""
     return Credentials(folder / OPERATOR if office == OPERATOR else folder / "offices" / office / "credentials")
 
 
 class RunningBroker:
-    """A broker of this process. `program` says which one it is; `log` holds what it said."""
+    """A broker owned by this process. `log` is the file with its output."""
 
     def __init__(self, program: Program, plan: Plan, folder: Path, port: int) -> None:
         self.program = program
@@ -107,22 +106,22 @@ class RunningBroker:
 
     @property
     def address(self) -> BrokerAddress:
-        """Where offices find it; `str` of it is what they are told."""
+        """The address that offices connect to."""
         return BrokerAddress(self.host, self.port, secured=self._plan.secured)
 
     @property
     def credentials(self) -> Credentials:
-        """What the broker shows its clients, where it is secured."""
+        """The server credentials of a secured broker."""
         return Credentials(self.log.parent)
 
     def tls_for(self, office: OfficeId) -> Credentials | None:
-        """What this office shows the broker; None where the broker asks for nothing."""
+        """This office's credentials; None if the broker is not secured."""
         return credentials_of(self._folder, office) if self._plan.secured else None
 
     @property
     def runs(self) -> bool:
         """Whether the program runs."""
-        if self._process is None or process.lives(self._process):
+        if self._process is None or process.is_running(self._process):
             return self._process is not None
         self._dismiss_guard()
         return False
@@ -133,13 +132,13 @@ class RunningBroker:
         self._guard = _Guard(self._process)
 
     def kill(self) -> None:
-        """End it as a power cut would: connections break, and what it had not yet passed on is gone."""
+        """Kill it: connections break, and undelivered messages are lost."""
         if self._process is not None:
             process.kill(self._process)
         self._dismiss_guard()
 
     def stop(self) -> None:
-        """End it in order. Returns when it is gone."""
+        """Stop it cleanly and wait until it has exited."""
         if self._process is not None:
             process.end(self._process)
         self._dismiss_guard()
@@ -158,44 +157,44 @@ def configure_broker(program: Program, plan: Plan, folder: Path, port: int) -> t
 
 def start_broker(program: Program, plan: Plan, folder: Path, port: int, log: Path) -> Process:
     """Configure the broker in this folder, start it and wait until it listens. Raises BrokerRefused, PortTaken."""
-    words = configure_broker(program, plan, folder, port)
-    said_before = log.stat().st_size if log.exists() else 0
-    started = process.start(words, log)
-    # Nobody else knows of it yet.
+    arguments = configure_broker(program, plan, folder, port)
+    log_offset = log.stat().st_size if log.exists() else 0
+    started = process.start(arguments, log)
+    # The caller does not know the process yet, and could not stop it.
     with guarded(started):
-        _wait_until_it_listens(program, plan, port, started, log, said_before)
+        _wait_until_it_listens(program, plan, port, started, log, log_offset)
     return started
 
 
 def _wait_until_it_listens(
-    program: Program, plan: Plan, port: int, started: Process, log: Path, said_before: int
+    program: Program, plan: Plan, port: int, started: Process, log: Path, log_offset: int
 ) -> None:
-    latest = time.monotonic() + _PATIENCE_S
+    deadline = time.monotonic() + _TIMEOUT_S
     while True:
-        # Asked in this order: what it said before it ended is complete.
-        lives = process.lives(started)
+        # Check before reading, so that the log of an exited broker is complete.
+        is_running = process.is_running(started)
         with log.open("rb") as file:
-            file.seek(said_before)
-            said = file.read().decode("utf-8", "replace")
-        if not lives:
-            raise _refusal(program, plan, port, said, log)
-        if _READY[program.make] in said:
+            file.seek(log_offset)
+            output = file.read().decode("utf-8", "replace")
+        if not is_running:
+            raise _refusal(program, plan, port, output, log)
+        if _READY[program.make] in output:
             return
-        if time.monotonic() > latest:
-            raise BrokerRefused(f"{program.path} did not begin to listen within {_PATIENCE_S} s; its log is {log}")
+        if time.monotonic() > deadline:
+            raise BrokerRefused(f"{program.path} did not begin to listen within {_TIMEOUT_S} s; its log is {log}")
         time.sleep(_POLL_S)
 
 
-def _refusal(program: Program, plan: Plan, port: int, said: str, log: Path) -> BrokerRefused:
-    if "address already in use" in said.lower():
+def _refusal(program: Program, plan: Plan, port: int, output: str, log: Path) -> BrokerRefused:
+    if "address already in use" in output.lower():
         return PortTaken(plan.address, port)
-    last = " / ".join(line.strip() for line in said.splitlines()[-_LAST_WORDS:]) or "it said nothing"
+    last = " / ".join(line.strip() for line in output.splitlines()[-_QUOTED_LINES:]) or "it said nothing"
     return BrokerRefused(f"{program.path} ended at once: {last}; its whole log is {log}")
 
 
 @contextmanager
 def guarded(started: Process) -> Iterator[None]:
-    """End this process when we are gone, or fail, before the block has ended."""
+    """Kill this process if the block raises, or if our own process dies inside it."""
     guard = _Guard(started)
     try:
         yield
@@ -207,7 +206,7 @@ def guarded(started: Process) -> Iterator[None]:
 
 
 class _Guard:
-    """A shell that ends a process as soon as we are gone, however we went."""
+    """A shell that kills a process when our own process exits, for whatever reason."""
 
     def __init__(self, guarded: Process) -> None:
         self._shell = subprocess.Popen(  # noqa: S603 - the words are ours
@@ -219,6 +218,6 @@ class _Guard:
         )
 
     def dismiss(self) -> None:
-        # Killed, not told: told of our end it would end whoever has the number by now.
+        # Closing the pipe would make the shell kill a process id that may have been reused.
         self._shell.kill()
         self._shell.communicate()

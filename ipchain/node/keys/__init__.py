@@ -1,30 +1,16 @@
-"""Who an office is when it runs for real: its secret keys on a disk, and the consortium that knows its public ones.
+"""The identity of a real office: its secret key files, and the consortium file with all public keys.
 
     card = make_keys(folder, "pacific", office, passphrase)              # once for each office
     consortium = consortium_of("pacific", scenario, {card.office: card.keys for card in cards})
     write_consortium(path, consortium)                                   # one file, copied to every office
 
     consortium = read_consortium(path)                                   # at every start
-    signer = open_hand(folder, consortium, office, passphrase)
-    confidant = open_confidant(folder, consortium, office, passphrase)
-    verifier, wire, scenario = consortium.verifier(), consortium.wire(), consortium.scenario
+    signer = open_signer(folder, consortium, office, passphrase)
+    cipher = open_cipher(folder, consortium, office, passphrase)
 
-Passphrases come from `passphrase`. For processes that live and die on this computer, `make_keys(..., None)` makes test
-keys, and `open_hand(..., None, test_keys=True)` opens them.
+`make_keys(..., None)` creates unprotected test keys for one computer; `test_keys=True` opens them.
 
-| module | decides |
-| consortium, consortium_text | the consortium file: network, members, changes of keys, scenario |
-| changes | the replacing or revoking of a key, as text |
-| custody | the folder of an office's keys: making and opening |
-| cards | an office's public keys, signed by themselves, for whoever writes the consortium file |
-| sealing | one secret key as the bytes of a file |
-| confidant | sealing and opening confidential contents |
-| passphrase | where a passphrase may come from |
-| memory | no core dump of a process that holds keys |
-| refusals | what a person is told when a key cannot be used |
-| public_texts, texts | what the files for people have in common |
-
-Not here: which key signs what (`ipchain.identity.purposes`), certificates of the broker.
+Not here: which key signs what (`ipchain.identity.purposes`), TLS certificates (`node.broker`).
 """
 
 from ipchain.node.keys.cards import Card, read_card

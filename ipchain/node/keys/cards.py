@@ -1,9 +1,8 @@
-"""An office's card: its public keys, for whoever writes the consortium file.
+"""An office's card: the file with its public keys, from which the consortium file is made.
 
-Each key signs the whole card. So a digit that was lost on the way is found when the card is read, and nobody can put
-another office's key on a card of their own.
+Each key signs the whole card. This detects damage in transit, and keeps an office from claiming another office's key.
 
-Not here: whether the card came from that office. Ask there, by telephone; the fingerprint is short enough.
+Not here: whether the card comes from the office it names. Compare the fingerprint by telephone.
 """
 
 from dataclasses import dataclass
@@ -32,7 +31,7 @@ _FORMAT: Final = "ipchain-public-keys"
 
 @dataclass(frozen=True, slots=True)
 class Card:
-    """Who says to have which keys."""
+    """An office and the public keys that it claims."""
 
     network: str
     office: OfficeId

@@ -1,4 +1,4 @@
-"""A change of a key as text: on its way between offices, and in the consortium file for good.
+"""The text form of a key change, in a file of its own or in the consortium file.
 
     did: did:ipchain:pacific:EM
     change: rotate
@@ -7,9 +7,9 @@
     new: 77d2...
     signed: {old: ..., new: ...}
 
-Under `signed` stand `old`, `new` and `recovery` for the office's own keys, and the codes of other offices.
+`signed` has `old`, `new` and `recovery` for the office's own keys, and office codes for the signatures of others.
 
-Not here: what a change needs to be taken (`ipchain.identity.key_history`).
+Not here: which signatures a change needs (`ipchain.identity.key_history`).
 """
 
 import re
@@ -79,7 +79,7 @@ def read_change(path: Path) -> tuple[str, SignedChange]:
 
 
 def change_of(file: Form) -> tuple[str, SignedChange] | None:
-    """The network and the change in a group of keys; None where something is missing or wrong, which is noted."""
+    """The network and the change in a mapping. Returns None after reporting a problem."""
     who = file.value("did", did)
     kind = file.value("change", listed(("rotate", "revoke")))
     role = file.value("role", one_of(KeyRole))

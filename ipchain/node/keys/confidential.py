@@ -1,14 +1,12 @@
-"""Seals confidential contents for real, and opens those that are meant for this office.
+"""Encrypts confidential texts, and decrypts those addressed to this office.
 
-XChaCha20-Poly1305 encrypts the text under a key that is used once; a sealed box of libsodium carries that key to each
-reader. Whoever reads checks the commitment as well, because this cipher alone lets one ciphertext mean two texts under
-two keys.
+XChaCha20-Poly1305 encrypts the text under a single-use key; a libsodium sealed box carries that key to each reader. A
+reader also checks the commitment, because under this cipher one ciphertext can decrypt to two texts under two keys.
 
-A reading key is an Ed25519 key like the office's others, so that cards and changes of keys treat all alike; a box is
-sealed for its X25519 form. That one key may safely do both is shown in Thormarker, "On using the same key pair for
-Ed25519 and an X25519 based KEM", 2021.
+A reading key is an Ed25519 key, so that cards and key changes treat all keys alike; boxes use its X25519 form. This is
+safe: Thormarker, "On using the same key pair for Ed25519 and an X25519 based KEM", 2021.
 
-Not here: what is encrypted and committed to (`ipchain.identity.confidential`), key files (`custody`).
+Not here: what is encrypted and committed to (`ipchain.identity.confidential`), key files (`key_store`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -48,9 +46,9 @@ _TAG_BYTES: Final = 16
 
 
 class SealingCipher:
-    """A `contents.Confidant`. `secrets` are the office's reading keys, the newest first; old contents need old keys.
+    """A `TextCipher`. `secrets` are the office's reading keys, newest first; old texts need old keys.
 
-    `readers` are the public reading keys of all offices that have one now, as on their cards.
+    `readers` are the current public reading keys of all offices.
     """
 
     __slots__ = ("_boxes", "_first", "_network", "_sealing", "office", "readers")
@@ -69,11 +67,11 @@ class SealingCipher:
         self.readers = frozenset(readers)
 
     def heed(self, keys: KeyRegistry) -> None:
-        """From now on texts are sealed for the keys that this ledger has."""
+        """From now on, encrypt for the reading keys on this ledger."""
         self._seal_for(keys.readers(self._first))
 
     def hold(self, secret: Secret) -> None:
-        """The office has this reading key as well."""
+        """Add a secret reading key."""
         self._boxes.insert(0, SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()))
 
     @property
@@ -82,7 +80,7 @@ class SealingCipher:
         return bool(self._boxes)
 
     def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
-        """The text for these offices alone."""
+        """Encrypt the text for these offices."""
         invariant(self.readers.issuperset(readers), "contents.readers-have-keys", readers=readers)
         opening = Opening(text, randombytes(SALT_BYTES))
         commitment = commitment_of(self._network, about, opening)
@@ -94,7 +92,7 @@ class SealingCipher:
         return Contents(commitment, keys, nonce + ciphertext)
 
     def open(self, about: bytes, contents: Contents) -> Opening | Unread:
-        """What the contents say to this office."""
+        """Decrypt the contents with this office's keys."""
         sealed = dict(contents.keys).get(self.office)
         if sealed is None:
             return "not-named"
@@ -137,10 +135,9 @@ class SealingCipher:
 
 
 def ciphers_of_a_run(network: str, offices: Sequence[OfficeId]) -> dict[OfficeId, TextCipher]:
-    """For each office of a run in real time, with keys that nobody writes down.
+    """A cipher for each office of a live run, with random keys that are never stored.
 
-    Its signing keys follow from the seed, which lies in the run's folder; these do not. So when the run is over, what
-    was sealed in it stays sealed.
+    Unlike signing keys, they do not follow from the seed in the run's folder, so texts stay secret after the run.
     """
     keys = {office: Secret(randombytes(_KEY_BYTES)) for office in offices}
     readers = {office: public_half(key) for office, key in keys.items()}

@@ -1,4 +1,4 @@
-"""The consortium file as text: written so that people can read it, and read with every mistake and its place.
+"""The consortium file: everything that must be the same at all offices of a network.
 
     ipchain-consortium: 1
     network: pacific
@@ -8,7 +8,12 @@
     name: cable-cut
     scenario: |
 
-Not here: what follows from it (`consortium`).
+The scenario is written out in full, so that defaults of another version cannot make offices disagree.
+
+A replaced or revoked key stays in the file. The change is appended with its signatures and the block after which it
+holds. So each office can verify the new file, and old entries keep their keys. Every such block begins an epoch.
+
+The file is not secret. Offices compare its `fingerprint` to detect changes.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -43,19 +48,6 @@ from ipchain.scenario.yaml.tree import ListNode, read_tree
 from ipchain.scenario.yaml.values import InvalidValue, free_text, whole
 from ipchain.scenario.yaml.writing import quoted
 
-# The consortium file: everything that all offices of a network must know alike, in one file to copy.
-#
-# Network, the members' public keys, and the scenario, written out in full: no default of another version and no file
-# beside it can make two offices disagree. From it an office has whom to believe (`verifier`), whom to talk with
-# (`wire`), and what it plays (`scenario`).
-#
-# A key that is replaced or revoked is not struck out. The change is added, with the signatures that allow it and the
-# block after which it holds, so that each office can see that the new file follows from the old one, and old entries
-# keep the keys they were signed with. Every such block begins an epoch.
-#
-# The file needs no protection against reading. Against changing, offices compare its `fingerprint`.
-#
-# Not here: secret keys (`custody`), the certificates of the broker.
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,10 +88,9 @@ class ConsortiumFile:
         return self.history.key_at(office, role, self.epochs[-1])
 
     def store_key(self, office: OfficeId) -> bytes:
-        """The consensus key under which the office's store was made: the first of those that followed by agreement.
+        """The consensus key that the office's store belongs to: the first in the latest chain of planned rotations.
 
-        A key that came by the recovery key begins a new store. Whoever lost a key may have lost a disk as well, and
-        must not vote with what is left of it.
+        A key set by the recovery key needs a new store, because an office that lost a key may have lost votes too.
         """
         tenures = self.history.tenures[office, KeyRole.CONSENSUS]
         begun = max(place for place, one in enumerate(tenures) if not one.succeeds)
@@ -124,7 +115,7 @@ class ConsortiumFile:
     def _circle(self, height: Height) -> EpochMembers:
         history = self.history
         keys = history.keys_at(KeyRole.CONSENSUS, height)
-        # An office without a key keeps its seat, and says nothing that anybody believes.
+        # An office without a key stays a member, but none of its messages verifies.
         power_of = self.scenario.consensus.power_of
         members = (Member(one.code, keys.get(one.code, b""), power_of(one)) for one in self.scenario.offices)
         return EpochMembers(Membership(tuple(members)), history.verifier_at(height))
@@ -171,7 +162,7 @@ def write_consortium(path: Path, consortium: ConsortiumFile) -> None:
         said = f"the consortium file would have {len(text):,} bytes; {MOST_BYTES:,} are allowed"
         raise UsageError(f"{said}. Take steps out of the scenario")
     put_file(FolderOnDisk(path.parent), path.name, text)
-    # Whoever runs the office reads it too.
+    # The user who runs the office must be able to read it.
     path.chmod(0o644)
 
 

@@ -1,6 +1,6 @@
-"""What a person is told when a key cannot be used: the file, what was found, what to do.
+"""The error for an unusable key: it names the file, the problem and the remedy.
 
-Not here: wrong consortium files, whose problems have a line each (`ipchain.scenario.yaml.problems`).
+Not here: invalid consortium files (`ipchain.scenario.yaml.problems`).
 """
 
 from pathlib import Path
@@ -15,7 +15,7 @@ Reason = Literal[
 
 
 class KeyRefused(ComputerError):
-    """A key, or what opens it, is not used. Exit code 4. Never carries a secret."""
+    """A key or passphrase cannot be used. Exit code 4. Never contains a secret."""
 
     def __init__(self, reason: Reason, path: Path, found: str, remedy: str) -> None:
         super().__init__(f"{path}: {found}; {remedy}")

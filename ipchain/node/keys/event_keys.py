@@ -1,16 +1,14 @@
-"""The keys of one office that change on the ledger: their files, and the rings on which the office finds them.
+"""An office's keys that can change on the ledger: their files and key rings.
 
-    secret = new_event_key(folder, "pacific", office, passphrase)       # durable before anybody hears of it
-    keys = event_keys(folder, consortium, office, hand, passphrase)     # at every start: the first one, and all later
+    secret = new_event_key(folder, "pacific", office, passphrase)       # durable before it is announced
+    keys = event_keys(folder, consortium, office, signer, passphrase)   # at every start
 
-Which of them signs is said by the ledger alone, so a process that dies at any moment loses nothing: the next one opens
-the same files, reads the same ledger, and signs with the same key. A key that has ended may be deleted.
+The ledger alone decides which key signs, so a crash at any moment loses nothing. A replaced key may be deleted.
 
-An office that was down while its recovery key replaced the key of its votes has to speak before it can read so. Whoever
-entered the change notes beside the new key that the ledger has it (`note_entered`).
+An office that was down while the recovery key replaced its consensus key must send messages before it can read that
+change. The command that enters the change therefore leaves a marker beside the new key (`note_entered`).
 
-Not here: keys that the consortium file replaces (`custody`), what makes a change count
-(`ipchain.identity.key_history`).
+Not here: keys replaced by the consortium file (`key_store`), valid changes (`ipchain.identity.key_history`).
 """
 
 from dataclasses import dataclass
@@ -37,17 +35,17 @@ from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 
 _ENTERED: Final = "consensus.entered"
-"""The file that says which public key of votes the ledger has."""
+"""The marker file with the public consensus key that is on the ledger."""
 
 _PACKED: Final = tuple[str, tuple[tuple[OfficeId, str, bytes], ...], tuple[tuple[int, str, bytes], ...]]
 
 
 @dataclass(frozen=True, slots=True)
 class EventKeys:
-    """With which keys all offices began, what consortium files changed since, and the keys that this office holds.
+    """The first keys of all offices, the consortium file's changes, and this office's secret keys.
 
-    `ring` has its event keys, `consensus_ring` those of its votes. `entered` is the newest of these that came by the
-    recovery key, on the ledger though perhaps not yet on the office's own copy; empty where nobody noted one.
+    `ring` has its event keys, `consensus_ring` its consensus keys. `entered` is the newest consensus key set by the
+    recovery key, which the office's own ledger may still lack; empty without a marker.
     """
 
     began: KeyHistory
@@ -62,7 +60,7 @@ class EventKeys:
 
 
 def packed(keys: EventKeys) -> bytes:
-    """The public part as bytes, for whoever has no consortium file."""
+    """The public part as bytes, for a replay without the consortium file."""
     began = keys.began
     members = tuple((office, role.value, tenures[0].key) for (office, role), tenures in began.tenures.items())
     changes = tuple((one.after, *encode_key_act(act_of_change(one.signed))) for one in keys.renewals)
@@ -126,7 +124,7 @@ def event_keys(
     folder: Path,
     consortium: ConsortiumFile,
     office: OfficeId,
-    hand: Signer,
+    signer: Signer,
     passphrase: Secret | None,
     *,
     test_keys: bool = False,
@@ -135,8 +133,8 @@ def event_keys(
     network, here = consortium.network, FolderOnDisk(folder)
     entered = here.read(_ENTERED) if _ENTERED in here.names() else b""
     if any(entered == tenure.key for tenure in consortium.history.tenures[office, KeyRole.CONSENSUS]):
-        entered = b""  # the file has taken it in, and may have a later one
-    keys = EventKeys(consortium.began, consortium.changes, KeyRing(hand), KeyRing(hand), entered)
+        entered = b""  # the consortium file has it, and may have a later one
+    keys = EventKeys(consortium.began, consortium.changes, KeyRing(signer), KeyRing(signer), entered)
     for role in ON_LEDGER:
         for name in later_names(here, role):
             secret = open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
@@ -145,7 +143,7 @@ def event_keys(
 
 
 def note_entered(folder: Path, key: bytes) -> None:
-    """The recovery key brought this key of votes on the ledger. Raises ComputerError where that cannot be written."""
+    """Record that the recovery key set this consensus key on the ledger. Raises ComputerError."""
     here = FolderOnDisk(folder)
     try:
         put_file(here, _ENTERED, key)
@@ -154,5 +152,5 @@ def note_entered(folder: Path, key: bytes) -> None:
 
 
 def put(ring: KeyRing, network: str, office: OfficeId, secret: Secret) -> None:
-    """The office has this key from now on."""
+    """Add a secret key to the ring."""
     ring.put(public_half(secret), Ed25519Signer(office, network, secret.expose()))

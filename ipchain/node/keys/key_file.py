@@ -1,11 +1,11 @@
-"""One secret key as the bytes of a file: sealed with a passphrase, or open and marked as a test key.
+"""The file format of one secret key: encrypted with a passphrase, or unencrypted and marked as a test key.
 
-Argon2id turns the passphrase into a key, at a cost that a guesser pays for every guess; XChaCha20-Poly1305 seals the
-seed with it. Everything else in the file is bound as associated data, so nothing of it can be changed unseen: neither
-whose key it is nor what it is for. The reader bounds the cost *before* it pays it, or a file could ask for all memory.
+Argon2id derives a key from the passphrase, and XChaCha20-Poly1305 encrypts the seed. All other fields, including owner
+and role, are authenticated as associated data. The reader bounds the Argon2id cost first, or a file could demand all
+memory.
 Sources: RFC 9106 (Argon2), draft-irtf-cfrg-xchacha; both through libsodium.
 
-Not here: owners, modes and folders (`office_keys`), passphrases (`passphrase`).
+Not here: owners, modes and folders (`key_store`).
 """
 
 import re
@@ -57,7 +57,7 @@ LEAST: Final = Cost(argon2id.OPSLIMIT_MIN, argon2id.MEMLIMIT_MIN)
 
 @dataclass(frozen=True, slots=True)
 class Label:
-    """Whose key it is and what for; stands in the file for everybody to read."""
+    """The key's owner and role, stored in clear text."""
 
     did: str
     role: KeyRole
@@ -88,7 +88,7 @@ class Sealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
 
 class Unsealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kdf", tag="none"):
-    """A test key: whoever reads the file has it."""
+    """An unencrypted test key."""
 
     version: Literal[1]
     test: bool
@@ -153,7 +153,7 @@ def opened(raw: bytes, path: Path, label: Label, passphrase: Secret | None, *, t
 
 
 def claims(raw: bytes, public_key: bytes) -> bool:
-    """True when this is a key file that says to have the other half of this public key. Nothing is opened."""
+    """Whether this key file names this public key. Nothing is decrypted."""
     try:
         return msgspec.json.decode(raw[:MOST_BYTES], type=Sealed | Unsealed).public_key == public_key.hex()
     except (msgspec.DecodeError, UnicodeDecodeError):

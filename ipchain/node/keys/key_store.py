@@ -1,14 +1,9 @@
-"""The key files of one office: made once, opened at every start.
+"""The key files of one office: created once, opened at every start.
 
-    card = make_keys(folder, "pacific", office, passphrase)         # the secret files, and the card to hand out
-    hand = open_hand(folder, consortium, office, passphrase)        # a Signer
-    confidant = open_confidant(folder, consortium, office, passphrase)
+The folder must have mode 0700 and the files 0600. A key file is never overwritten. The recovery key is created here and
+belongs offline. Replaced reading keys stay, because only they decrypt older texts.
 
-The folder is its owner's alone (0700, files 0600), else nothing in it is used. A key file is never written over. The
-recovery key is made here and belongs somewhere else. A reading key that was replaced stays: what was sealed for it
-opens with no other.
-
-Not here: the bytes of a file (`sealing`), who sits in the consortium (`consortium`).
+Not here: the file format (`key_file`), the members (`consortium`).
 """
 
 from collections.abc import Mapping
@@ -90,9 +85,9 @@ def open_hand(
     *,
     test_keys: bool = False,
 ) -> OfficeSigner:
-    """The hand with which the office signs while it runs, its keys those of the consortium file. Raises KeyRefused.
+    """The office's signer, with the keys that the consortium file names. Raises KeyRefused.
 
-    `test_keys`: also open keys that nothing protects. Say so only where every member is on this computer.
+    `test_keys` also accepts unencrypted keys; use it only if all members run on this computer.
     """
     if office not in consortium.members:
         raise UsageError(f"{office} has no seat in '{consortium.network}'; seats: {', '.join(consortium.members)}")
@@ -111,17 +106,16 @@ def open_confidant(
     *,
     test_keys: bool = False,
 ) -> SealingCipher:
-    """Who seals confidential contents for this office and opens them, also those for its former keys.
+    """The office's cipher for confidential texts, with its current and former reading keys. Raises KeyRefused.
 
-    Raises KeyRefused. An office whose reading key was revoked opens what was sealed before; one that lost it does all
-    else that offices do.
+    After a revocation it still decrypts older texts. An office that lost its reading key runs normally otherwise.
     """
     network, role, names = consortium.network, KeyRole.READING, FolderOnDisk(folder).names()
     keys = consortium.history.keys_at(role, consortium.epochs[-1])
     has_one = office in keys and not {FILES[role], NEXT[role]}.isdisjoint(names)
     current = [_current_key(folder, consortium, office, role, passphrase, test_keys=test_keys)] if has_one else []
     newer = later_names(FolderOnDisk(folder), role)
-    # What the ledger brought lies beside the first one: each opens what was sealed in its time.
+    # Keys changed on the ledger are stored beside the first; each decrypts the texts of its period.
     beside = [*_former_names(FolderOnDisk(folder)), *newer, *([FILES[role]] if newer and FILES[role] in names else [])]
     former = [open_file(folder, name, network, office, role, passphrase, test_keys=test_keys) for name in beside]
     return SealingCipher(office, network, (*current, *former), keys)
@@ -136,7 +130,7 @@ def _current_key(
     *,
     test_keys: bool,
 ) -> Secret:
-    """The key that the consortium file has for this office; one that waited for it takes the old one's place."""
+    """The key that the consortium file names. If that is the pending key, it replaces the old file."""
     wanted = consortium.key_of(office, role)
     here = FolderOnDisk(folder)
     if NEXT[role] in here.names() and wanted is not None and claims(here.read(NEXT[role]), wanted):
@@ -171,7 +165,7 @@ def next_key(
     label = Label(did_of(network, office), role)
     here = FolderOnDisk(folder)
     try:
-        # Gone, where a whole disk was lost.
+        # The folder is missing after a lost disk.
         here.make()
         private(here, folder, ())
         here.create(NEXT[role], _file_of(secret, label, passphrase, cost))
@@ -261,7 +255,7 @@ def open_file(
 
 
 def later(role: KeyRole) -> str:
-    """How the names of files begin with keys that came over the ledger."""
+    """The file name prefix of keys that were changed on the ledger."""
     return f"{role.value}.since-"
 
 

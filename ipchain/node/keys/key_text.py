@@ -1,9 +1,7 @@
-"""Public keys as people hand them on: 64 hexadecimal digits under the name of the key's role.
+"""Text forms that cards, key changes and the consortium file share.
 
-The same lines stand in an office's card and in the consortium file. A key must be a point that Ed25519 signs
-with: libsodium's check refuses small orders, under which anybody's signature would do.
-
-Not here: the two files (`cards`, `consortium`).
+A public key is 64 hexadecimal digits under the name of its role. It must be a valid Ed25519 point: libsodium refuses
+points of small order, for which signatures can be forged.
 """
 
 import re
@@ -73,9 +71,6 @@ def public_key(text: str) -> bytes | InvalidValue:
     return key
 
 
-# What the files for people have in common: how they are read, and the line that says their format.
-#
-# Not here: what is in them (`cards`, `consortium`).
 
 
 def text_of(path: Path) -> bytes:

@@ -1,9 +1,7 @@
-"""Where a passphrase comes from: a person, a file descriptor, or a file that its owner alone can read.
+"""Reads a passphrase from the terminal, a file descriptor or a private file.
 
-Never from the words of the command line, which every user of the computer can list. An environment variable is nearly
-as open (children inherit it, crash reports quote it), so it has to be asked for by a name that says so.
-
-Not here: what it opens (`sealing`).
+Never from the command line, which every user can list. Child processes inherit environment variables and crash reports
+quote them, so that source needs an option marked as insecure.
 """
 
 import getpass
@@ -19,16 +17,13 @@ from ipchain.identity.secret import Secret
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.storage.disk import exposure_of
 
-# Keeps what is in memory out of files: no core dump of a process that holds keys.
-#
-# Python cannot wipe memory; that a crash writes it to a disk can be prevented. Swap and hibernation are the
-# administrator's affair.
-#
-# Not here: secrets in texts (`ipchain.identity.secret`).
 
 
 def forbid_core_dumps() -> None:
-    """From now on this process and its children leave no core file."""
+    """Disable core dumps for this process and its children.
+
+    Python cannot wipe keys from memory. Swap and hibernation are up to the administrator.
+    """
     _, most = resource.getrlimit(resource.RLIMIT_CORE)
     resource.setrlimit(resource.RLIMIT_CORE, (0, most))
 
@@ -36,7 +31,7 @@ def forbid_core_dumps() -> None:
 MOST_BYTES: Final = 1_024
 
 
-def from_person(*, new: bool = False) -> Secret:
+def from_terminal(*, new: bool = False) -> Secret:
     """Asked on the terminal and not shown; a new one is asked twice. Raises UsageError."""
     if sys.stdin is None or not sys.stdin.isatty():
         raise UsageError("nobody is there to ask for a passphrase; use '--passphrase-file FILE'")

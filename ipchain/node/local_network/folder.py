@@ -1,15 +1,13 @@
-"""A network in one folder: made once, brought up and taken down as often as one likes.
+"""Creates and updates a network's folder.
 
-    authority/                  issues certificates; needed for new ones only, so keep it where thieves do not come
+    authority/                  issues certificates; can be stored offline in between
     broker/                     configuration, certificate and log of the broker
-    operator/                   what whoever runs the broker asks it with
-    consortium.yaml             who takes part, the same for every office
-    offices/EM/credentials/     what EM shows the broker
-    offices/EM/keys/            what EM signs with; only where everybody is on this computer
+    operator/                   TLS credentials of `ipchain network status`
+    consortium.yaml             the members; the same at every office
+    offices/EM/credentials/     TLS credentials of EM
+    offices/EM/keys/            test keys of EM, if all offices run on this computer
 
-What is there already is used again, so a network that was half made is finished by asking once more.
-
-Not here: the file that says what was started (`standing`), starting it (`brokers`, `offices`).
+Existing files are reused, so repeating an interrupted command completes it.
 """
 
 import itertools
@@ -31,7 +29,7 @@ from ipchain.node.broker.server import issue_credentials
 from ipchain.node.keys import ConsortiumFile, consortium_of, make_keys, read_card, read_consortium, write_consortium
 from ipchain.node.keys.cards import NAME as CARD
 from ipchain.node.local_network.brokers import runs
-from ipchain.node.local_network.state import BROKER, Region, Standing, read_standing
+from ipchain.node.local_network.state import BROKER, NetworkState, Region, read_state
 from ipchain.scenario.model import Scenario
 
 CONSORTIUM: Final = "consortium.yaml"
@@ -39,11 +37,10 @@ CONSORTIUM: Final = "consortium.yaml"
 
 @dataclass(frozen=True, slots=True)
 class Site:
-    """Where the broker is and which one it is. None: as before, else this computer alone, any port, any broker.
+    """The broker's address and program. None keeps the last value; a new network gets loopback and a free port.
 
-    `address` is where offices look for it; it listens there too, or everywhere where that is a name, unless `listen`
-    says otherwise.
-    Each group in `apart` has a broker of its own, on the next port; the brokers fetch from one another.
+    Offices connect to `address`. The broker listens there too, or on all addresses if it is a name, unless `listen` is
+    set. Each group in `apart` has its own bridged broker on the next port.
     """
 
     address: str | None = None
@@ -68,20 +65,20 @@ def keys_of(folder: Path, office: OfficeId) -> Path:
     return folder / "offices" / office / "keys"
 
 
-def has_test_keys(folder: Path, standing: Standing) -> bool:
+def has_test_keys(folder: Path, state: NetworkState) -> bool:
     """Whether every office can be run from this folder."""
-    return all(keys_of(folder, office).exists() for office in standing.offices)
+    return all(keys_of(folder, office).exists() for office in state.offices)
 
 
-def settle(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Standing:
-    """Have everything the brokers need in the folder: the network that is there, or one for this consortium.
+def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> NetworkState:
+    """Create or update the files that the brokers need, for this consortium or the one in the folder.
 
-    Raises UsageError where both are given and differ, or none is.
+    Raises UsageError if both exist and differ, or if neither does.
     """
-    before = read_standing(folder)
+    before = read_state(folder)
     if consortium is not None:
-        _hold_against(folder, consortium)
-        before = before or Standing(
+        _check_same_consortium(folder, consortium)
+        before = before or NetworkState(
             network=consortium.network,
             address=LOOPBACK,
             listen=LOOPBACK,
@@ -94,36 +91,36 @@ def settle(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Stand
     regions = regions_of(before.offices, site.apart) if site.apart else before.regions
     before_them = itertools.chain((region.port for region in before.regions), itertools.repeat(0))
     ports = before_them if site.port is None else itertools.count(site.port)
-    standing = msgspec.structs.replace(
+    state = msgspec.structs.replace(
         before,
         address=site.address or before.address,
-        listen=site.listen or _heard_under(site.address) or before.listen,
+        listen=site.listen or _listen_address(site.address) or before.listen,
         make=site.make or before.make,
         regions=tuple(msgspec.structs.replace(region, port=port) for region, port in zip(regions, ports, strict=False)),
     )
-    if standing != before and any(runs(before, region.name) for region in before.regions):
+    if state != before and any(runs(before, region.name) for region in before.regions):
         raise UsageError(
             f"the broker of {folder} runs and cannot change its place; end it first with 'ipchain network down'"
         )
-    here_alone = is_loopback(standing.address) and is_loopback(standing.listen)
-    if not here_alone and any(keys_of(folder, office).exists() for office in standing.offices):
+    here_alone = is_loopback(state.address) and is_loopback(state.listen)
+    if not here_alone and any(keys_of(folder, office).exists() for office in state.offices):
         raise UsageError(
-            f"the keys in {folder} are test keys, which are good on this computer alone, not on {standing.address}; "
+            f"the keys in {folder} are test keys, which are good on this computer alone, not on {state.address}; "
             "let every office make its own ('ipchain node keygen') and give --consortium FILE"
         )
-    moved = (standing.address, standing.listen) != (before.address, before.listen)
-    for region in standing.regions:
-        issue_credentials(folder, standing.plan(region), standing.address, home=region.name, renew_broker=moved)
+    moved = (state.address, state.listen) != (before.address, before.listen)
+    for region in state.regions:
+        issue_credentials(folder, state.plan(region), state.address, home=region.name, renew_broker=moved)
     if consortium is not None:
         write_consortium(folder / CONSORTIUM, consortium)
-    return standing
+    return state
 
 
-def _heard_under(address: str | None) -> str | None:
-    """Where a broker listens that is looked for there.
+def _listen_address(address: str | None) -> str | None:
+    """The address to listen on for a public address.
 
-    A name may stand for an address that this computer does not have, such as one of IPv6 or of a gateway, and on many
-    computers their own name stands for loopback, where nobody else gets.
+    A name gets the wildcard address. It may resolve to a gateway or to IPv6, and many computers resolve their own name
+    to loopback.
     """
     if address is None:
         return None
@@ -147,11 +144,11 @@ def regions_of(offices: Sequence[OfficeId], apart: Sequence[Sequence[str]]) -> t
     return tuple(Region(BROKER if at == 1 else f"{BROKER}-{at}", group, 0) for at, group in enumerate(groups, start=1))
 
 
-def _hold_against(folder: Path, consortium: ConsortiumFile) -> None:
+def _check_same_consortium(folder: Path, consortium: ConsortiumFile) -> None:
     if not (folder / CONSORTIUM).exists():
         return
     there = read_consortium(folder / CONSORTIUM)
-    # The same consortium with keys that changed since is welcome; one with fewer changes would bring old keys back.
+    # Accept the same consortium with further key changes; one with fewer would bring old keys back.
     is_later = consortium.changes[: len(there.changes)] == there.changes
     if not is_later or replace(consortium, changes=there.changes).fingerprint != there.fingerprint:
         raise UsageError(

@@ -1,9 +1,7 @@
-"""Whether the offices that run here get on with one another: each hears, follows a leader, and keeps up.
+"""Checks that the local offices are connected, know a leader and keep up.
 
-An election or a block on its way is no illness. So whoever looks ill is asked again for a while, and has to reach the
-height that the highest office had at the beginning.
-
-Not here: how one office is asked (`offices`), whether its process lives (`broker.process`).
+An election or a block in transit is normal. An office that looks unhealthy is therefore polled for a while, and must
+reach the greatest height seen at the beginning.
 """
 
 import time
@@ -14,25 +12,25 @@ from ipchain.names import OfficeId
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.status_page import ailment
 
-PATIENCE_S: Final = 15
+TIMEOUT_S: Final = 15
 _POLL_S: Final = 0.2
 
-Stands = Mapping[OfficeId, NodeStatus | None]
+Statuses = Mapping[OfficeId, NodeStatus | None]
 
 
-def examined(ask: Callable[[], Stands], patience_s: float = PATIENCE_S) -> tuple[Stands, dict[OfficeId, str]]:
-    """How all offices stand in the end, and what ails those that answer; empty words for the well."""
-    stands = ask()
-    goal = max((one.height for one in stands.values() if one is not None), default=0)
-    latest = time.monotonic() + patience_s
+def check_health(ask: Callable[[], Statuses], timeout_s: float = TIMEOUT_S) -> tuple[Statuses, dict[OfficeId, str]]:
+    """The last status of every office, and the problem of each one that answers; empty if it is healthy."""
+    statuses = ask()
+    goal = max((one.height for one in statuses.values() if one is not None), default=0)
+    deadline = time.monotonic() + timeout_s
     while True:
-        ails = {office: ailment(one) or _behind(one, goal) for office, one in stands.items() if one is not None}
-        # Whoever does not hear its broker will not by waiting.
-        may_pass = any(ails[office] and one.hears for office, one in stands.items() if one is not None)
-        if not may_pass or time.monotonic() > latest:
-            return stands, ails
+        problems = {office: ailment(one) or _behind(one, goal) for office, one in statuses.items() if one is not None}
+        # Do not wait for an office that has no connection.
+        may_pass = any(problems[office] and one.hears for office, one in statuses.items() if one is not None)
+        if not may_pass or time.monotonic() > deadline:
+            return statuses, problems
         time.sleep(_POLL_S)
-        stands = ask()
+        statuses = ask()
 
 
 def _behind(one: NodeStatus, goal: int) -> str:

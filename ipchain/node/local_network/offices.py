@@ -1,9 +1,8 @@
-"""The offices of a network that lives on one computer: how each is run, all of them started, how they stand.
+"""Creates the stores of the offices in a network's folder, starts them and asks for their status.
 
-An office is started as a person would start it, by `ipchain node`, and outlives the command. It is asked through its
-own window (`runtime.node`), as anybody on this computer may who owns its folder.
+Each office is an `ipchain node` process that outlives the command, and answers on its control socket.
 
-Not here: ending them (`folder.take_down`).
+Not here: stopping them (`brokers.take_down`), why a key never gets a second store (`node.first_store`).
 """
 
 import asyncio
@@ -20,17 +19,12 @@ from ipchain.node.broker import process
 from ipchain.node.broker.process import Process
 from ipchain.node.broker.server import guarded
 from ipchain.node.control_client import OfficeGone, connect
-from ipchain.node.control_messages import NodeStatus as OfficeStanding
+from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.folder import CONSORTIUM, has_test_keys, keys_of
-from ipchain.node.local_network.state import Standing, write_standing
+from ipchain.node.local_network.state import NetworkState, write_state
 from ipchain.node.storage.quarantine_marks import DATABASE
 from ipchain.recovery.record_chain import StoreIdentity
-
-# The stores of a network on one computer: where each office has its own, and who has lost one.
-#
-# Not here: why an office is given one store and never a second (`runtime.node.first_store`), starting the offices
-# (`offices`).
 
 
 def data_of(folder: Path, office: OfficeId) -> Path:
@@ -44,11 +38,11 @@ def had_store(folder: Path, office: OfficeId) -> bool:
     return (data_of(folder, office) / DATABASE).exists() or first_store.had_store(keys_of(folder, office), identity)
 
 
-def give_stores(folder: Path, standing: Standing) -> tuple[OfficeId, ...]:
+def give_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
     """Make a store for every office that never had one. Returns those that had one and lost it, who get none."""
     consortium = read_consortium(folder / CONSORTIUM)
     lost = []
-    for office in standing.offices:
+    for office in state.offices:
         keys, data, identity = keys_of(folder, office), data_of(folder, office), _identity(consortium, office)
         if (data / DATABASE).exists():
             first_store.remember_store(keys, data, identity)
@@ -63,17 +57,17 @@ def _identity(consortium: ConsortiumFile, office: OfficeId) -> StoreIdentity:
     return StoreIdentity(consortium.network, office, consortium.store_key(office))
 
 
-_PATIENCE_S: Final = 120
+_TIMEOUT_S: Final = 120
 _POLL_S: Final = 0.05
 _ANSWERS_WITHIN_S: Final = 5
-_LAST_WORDS: Final = 3
+_QUOTED_LINES: Final = 3
 
 
-def command_of(folder: Path, standing: Standing, office: OfficeId) -> tuple[str, ...]:
-    """What runs this office: the words behind `ipchain`. `--new` is among them until it has had a store."""
-    begin = ("node", office, "--broker", str(standing.broker_of(office)))
-    if not has_test_keys(folder, standing):
-        # On a computer of its own, in a folder with what it was given.
+def command_of(folder: Path, state: NetworkState, office: OfficeId) -> tuple[str, ...]:
+    """The arguments of `ipchain` that run this office; with `--new` until it has had a store."""
+    begin = ("node", office, "--broker", str(state.broker_of(office)))
+    if not has_test_keys(folder, state):
+        # The office runs on its own computer, inside its folder.
         return (*begin, "--consortium", CONSORTIUM, "--folder", ".", "--passphrase-file", "passphrase", "--new")
     return (
         *begin,
@@ -83,29 +77,29 @@ def command_of(folder: Path, standing: Standing, office: OfficeId) -> tuple[str,
     )  # fmt: skip
 
 
-def start_offices(folder: Path, standing: Standing) -> Standing:
-    """Start every office that does not run, and return when all hear one another's broker.
+def start_offices(folder: Path, state: NetworkState) -> NetworkState:
+    """Start every office that does not run, and wait until all are connected.
 
-    Raises UsageError where offices have keys of their own, ComputerError when one of them ends instead, or has lost its
-    store; then all others run.
+    Raises UsageError if the keys need a passphrase. Raises ComputerError if an office exits or has lost its store; the
+    others then keep running.
     """
-    if not has_test_keys(folder, standing):
+    if not has_test_keys(folder, state):
         raise UsageError(
             "these offices have keys of their own, which open with a passphrase; start each with 'ipchain node'"
         )
-    lost = give_stores(folder, standing)
-    offices = [office for office in standing.offices if office not in lost]
-    by_hand = started_elsewhere(folder, standing)
+    lost = give_stores(folder, state)
+    offices = [office for office in state.offices if office not in lost]
+    by_hand = started_elsewhere(folder, state)
     for office in offices:
-        running = standing.processes.get(office)
-        if (running is not None and process.lives(running)) or office in by_hand:
+        running = state.processes.get(office)
+        if (running is not None and process.is_running(running)) or office in by_hand:
             continue
-        words = (sys.executable, "-m", "ipchain", *command_of(folder.absolute(), standing, office))
-        started = process.start(words, _log_of(folder, office))
+        arguments = (sys.executable, "-m", "ipchain", *command_of(folder.absolute(), state, office))
+        started = process.start(arguments, _log_of(folder, office))
         with guarded(started):
-            standing = msgspec.structs.replace(standing, processes={**standing.processes, office: started})
-            write_standing(folder, standing)
-    asyncio.run(_until_all_hear(folder, {office: standing.processes.get(office) for office in offices}))
+            state = msgspec.structs.replace(state, processes={**state.processes, office: started})
+            write_state(folder, state)
+    asyncio.run(_until_all_connected(folder, {office: state.processes.get(office) for office in offices}))
     if lost:
         raise ComputerError(
             f"{', '.join(lost)} had a store, and there is none in {data_of(folder, lost[0])}; an office that lost its "
@@ -113,62 +107,62 @@ def start_offices(folder: Path, standing: Standing) -> Standing:
             "or begin anew in another one: ipchain network up SCENARIO --folder ANOTHER. "
             f"Running: {', '.join(offices) or 'nobody'}"
         )
-    return standing
+    return state
 
 
-def started_elsewhere(folder: Path, standing: Standing) -> tuple[OfficeId, ...]:
-    """Who runs with the data of this folder though nobody started it from here, such as an office in a terminal."""
+def started_elsewhere(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
+    """Offices that run from this folder but were started another way, such as from a terminal."""
 
     def is_ours(office: OfficeId) -> bool:
-        started = standing.processes.get(office)
-        return started is not None and process.lives(started)
+        started = state.processes.get(office)
+        return started is not None and process.is_running(started)
 
-    stands = how_they_stand(folder, standing)
-    return tuple(office for office, stand in stands.items() if stand is not None and not is_ours(office))
+    statuses = office_statuses(folder, state)
+    return tuple(office for office, status in statuses.items() if status is not None and not is_ours(office))
 
 
-def how_they_stand(folder: Path, standing: Standing) -> dict[OfficeId, OfficeStanding | None]:
-    """What every office of this folder says of itself; None for one that does not answer."""
+def office_statuses(folder: Path, state: NetworkState) -> dict[OfficeId, NodeStatus | None]:
+    """The status of every office of this folder; None for one that does not answer."""
 
-    async def ask(office: OfficeId) -> OfficeStanding | None:
+    async def ask(office: OfficeId) -> NodeStatus | None:
         try:
-            async with asyncio.timeout(_ANSWERS_WITHIN_S), connect(data_of(folder, office)) as caller:
-                return await caller.standing()
+            async with asyncio.timeout(_ANSWERS_WITHIN_S), connect(data_of(folder, office)) as client:
+                return await client.standing()
         except (OfficeGone, TimeoutError):
             return None
 
-    async def ask_all() -> dict[OfficeId, OfficeStanding | None]:
-        return dict(zip(standing.offices, await asyncio.gather(*map(ask, standing.offices)), strict=True))
+    async def ask_all() -> dict[OfficeId, NodeStatus | None]:
+        return dict(zip(state.offices, await asyncio.gather(*map(ask, state.offices)), strict=True))
 
     return asyncio.run(ask_all())
 
 
-async def _until_all_hear(folder: Path, processes: dict[OfficeId, Process | None]) -> None:
+async def _until_all_connected(folder: Path, processes: dict[OfficeId, Process | None]) -> None:
     try:
-        async with asyncio.timeout(_PATIENCE_S):
+        async with asyncio.timeout(_TIMEOUT_S):
             for office, started in processes.items():
-                await _until_it_hears(folder, office, started)
+                await _until_connected(folder, office, started)
     except TimeoutError as error:
         raise ComputerError(
-            f"not every office has reached the broker within {_PATIENCE_S} s; see 'ipchain network status' "
+            f"not every office has reached the broker within {_TIMEOUT_S} s; see 'ipchain network status' "
             f"and the logs {_log_of(folder, OfficeId('*'))}"
         ) from error
 
 
-async def _until_it_hears(folder: Path, office: OfficeId, started: Process | None) -> None:
+async def _until_connected(folder: Path, office: OfficeId, started: Process | None) -> None:
     while True:
-        # Asked before: a process that has ended by now had not opened its window then.
-        lives = started is not None and process.lives(started)
+        # Check first: a process that has already exited will never open its socket.
+        lives = started is not None and process.is_running(started)
         try:
-            async with connect(data_of(folder, office)) as caller:
-                if (await caller.standing()).hears:
+            async with connect(data_of(folder, office)) as client:
+                if (await client.standing()).hears:
                     return
         except OfficeGone as error:
             if not lives:
                 if started is None:
                     raise ComputerError(f"{office} was started by somebody else, and ended just now") from error
                 log = _log_of(folder, office)
-                last = " / ".join(log.read_text(encoding="utf-8", errors="replace").splitlines()[-_LAST_WORDS:])
+                last = " / ".join(log.read_text(encoding="utf-8", errors="replace").splitlines()[-_QUOTED_LINES:])
                 raise ComputerError(f"{office} ended at once: {last}; its whole log is {log}") from error
         await asyncio.sleep(_POLL_S)
 

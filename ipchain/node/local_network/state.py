@@ -1,9 +1,6 @@
-"""What a network's folder says of itself: who belongs to it, where its broker listens, what was started from here.
+"""`network.json`: a network's offices, its broker's address, and the processes started from its folder.
 
-One file, `network.json`, replaced whole at every change. Commands on the same folder take turns: whoever has its lock
-may change it.
-
-Not here: starting and ending (`network`).
+The file is replaced atomically. A command locks the folder before it changes anything.
 """
 
 from collections.abc import Iterator
@@ -38,11 +35,10 @@ class Region(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     port: int
 
 
-class Standing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """`address` is where offices look for their broker, `listen` where it is on its computer; mostly the same.
+class NetworkState(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Offices connect to `address`; the broker listens on `listen`. `make` is None until a program is chosen.
 
-    `make` None: not chosen yet. `processes` were started from this folder and not ended from it; whether they live is
-    another question.
+    `processes` were started from this folder and not stopped from it; they may have exited.
     """
 
     version: Literal[1] = 1
@@ -55,11 +51,11 @@ class Standing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
     @property
     def offices(self) -> tuple[OfficeId, ...]:
-        """Everybody who takes part, in the order of codes."""
+        """All offices, sorted by code."""
         return tuple(sorted(OfficeId(office) for region in self.regions for office in region.offices))
 
     def plan(self, region: Region) -> Plan:
-        """What the broker of a region is asked to be."""
+        """The settings of a region's broker."""
         here = Plan(self.network, self.offices, self.listen)
         others = (other for other in self.regions if other.name != region.name)
         neighbours = (
@@ -79,8 +75,8 @@ class Standing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
 
 @contextmanager
-def taking_turns(folder: Path) -> Iterator[None]:
-    """Alone with this folder, which is made when there is none. Raises BrokerProblem when another command has it."""
+def locked(folder: Path) -> Iterator[None]:
+    """Lock the folder, creating it if necessary. Raises BrokerProblem if another command holds the lock."""
     here = FolderOnDisk(folder)
     here.make()
     try:
@@ -93,11 +89,11 @@ def taking_turns(folder: Path) -> Iterator[None]:
         here.unlock()
 
 
-def read_standing(folder: Path) -> Standing | None:
-    """What stands there, or None where no network was made. Raises BrokerProblem for a damaged file."""
+def read_state(folder: Path) -> NetworkState | None:
+    """The state, or None if the folder has no network. Raises BrokerProblem for a damaged file."""
     path = folder / FILE
     try:
-        return msgspec.json.decode(path.read_bytes(), type=Standing)
+        return msgspec.json.decode(path.read_bytes(), type=NetworkState)
     except FileNotFoundError:
         return None
     except NotADirectoryError as error:
@@ -109,14 +105,14 @@ def read_standing(folder: Path) -> Standing | None:
         ) from error
 
 
-def standing_in(folder: Path) -> Standing:
-    """Like `read_standing`, where there has to be a network. Raises UsageError."""
-    standing = read_standing(folder)
-    if standing is None:
+def require_state(folder: Path) -> NetworkState:
+    """Like `read_state`, where there has to be a network. Raises UsageError."""
+    state = read_state(folder)
+    if state is None:
         raise UsageError(f"there is no network in {folder}; make one with 'ipchain network up SCENARIO'")
-    return standing
+    return state
 
 
-def write_standing(folder: Path, standing: Standing) -> None:
+def write_state(folder: Path, state: NetworkState) -> None:
     """Replace the file, durably."""
-    put_file(FolderOnDisk(folder), FILE, msgspec.json.format(msgspec.json.encode(standing), indent=2) + b"\n")
+    put_file(FolderOnDisk(folder), FILE, msgspec.json.format(msgspec.json.encode(state), indent=2) + b"\n")

@@ -20,7 +20,7 @@ from ipchain.errors import ComputerError
 from ipchain.identity.keys import Signer
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.node.broker.errors import NoEntry
+from ipchain.node.broker.errors import ConnectFailed
 from ipchain.node.broker.probe import probe
 from ipchain.node.mqtt.connection import (
     BrokerLogin,
@@ -252,7 +252,7 @@ class MqttPort:
         address, credentials = self._login.address, self._login.credentials
         try:
             await asyncio.to_thread(probe, address.host, address.port, self._network, self._me, credentials)
-        except NoEntry as refused:
+        except ConnectFailed as refused:
             return str(refused)
         return str(error)
 

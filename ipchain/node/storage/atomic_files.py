@@ -1,11 +1,8 @@
-"""Files that appear whole or not at all, and a store as one file.
+"""Atomic creation of files and databases, and backups.
 
-What is new is written under another name, synced and renamed: a power cut leaves nothing that looks finished. Copies of
-a store are made by SQLite's backup interface only, and say of themselves that they are copies. So
-whoever puts one in the place of a store, by `restore_store` or by hand, finds a restored store: this node may have
-spoken since the copy was made, and must not vote under its old key.
-
-Not here: what a restored store may do (`durability.recovery`).
+A new file is written under a temporary name, synced and renamed. Backups use SQLite's backup interface and carry a
+flag. A backup is therefore recognised even if it is restored by hand; its node may have voted since, and must not vote
+again under its old key.
 """
 
 from collections.abc import Callable

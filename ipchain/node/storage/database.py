@@ -1,12 +1,9 @@
-"""What is asked of a database, and the settings without which its promises are worth nothing.
+"""The database interface, and the SQLite settings that durability depends on.
 
-The product runs on `sqlite3` of the standard library (`sqlite`). The tests run the same statements in the same order
-over a file system of their own that loses power, lies and rots.
+The product uses the standard library (`sqlite`). Tests run the same statements on a file system with injected faults.
 
-Every setting is read back and compared: with `synchronous=NORMAL`, 2,392 of 3,000 simulated power cuts lost something
-that had been acknowledged; with FULL none (measured; docs/storage.md).
-
-Not here: the tables (`tables`).
+Every setting is read back: with `synchronous=NORMAL`, 2,392 of 3,000 simulated power cuts lost acknowledged data; with
+FULL, none did.
 """
 
 from collections.abc import Sequence
@@ -54,7 +51,7 @@ class Database(Protocol):
         ...
 
     def close(self) -> None:
-        """Let go of the file; never writes what was not written, where the library allows to say so."""
+        """Close without a checkpoint, where the library allows that."""
         ...
 
 
@@ -76,13 +73,13 @@ SETTINGS: Final = (
     Setting("trusted_schema", "OFF", 0),
     Setting("cell_size_check", "ON", 1),
     Setting("foreign_keys", "ON", 1),
-    # The end of two tables is written, and little is read twice: pages in memory would only grow with the file.
+    # The store appends and rarely reads a page twice, so a larger cache would only waste memory.
     Setting("cache_size", "-512", -512),
     Setting("temp_store", "MEMORY", 2),
     Setting("synchronous", "FULL", 2),
     Setting("fullfsync", "ON", 1),
     Setting("checkpoint_fullfsync", "ON", 1),
-    # Automatic checkpoints swallow their errors; ours are asked for, and looked at.
+    # Automatic checkpoints hide their errors, so the store runs and checks its own.
     Setting("wal_autocheckpoint", "0", 0),
     # Kept in the file since its creation. To set it here would hide that the file has changed.
     Setting("journal_mode", None, "wal"),
@@ -90,7 +87,7 @@ SETTINGS: Final = (
 
 
 def apply_settings(database: Database) -> str | None:
-    """Set and read back every setting; the words for the first that is not in force, else None."""
+    """Set and read back every setting. Returns a message for the first that differs, else None."""
     for setting in SETTINGS:
         if setting.value is not None:
             database.run(f"PRAGMA {setting.name}={setting.value}")

@@ -43,7 +43,7 @@ class FileOnDisk:
         _sync(self._descriptor)
 
     def close(self) -> None:
-        """Let go of it."""
+        """Close the file."""
         os.close(self._descriptor)
 
 
@@ -72,7 +72,7 @@ class FolderOnDisk:
         return next(filter(None, (exposure_of(self._path / name) for name in names if name in there)), None)
 
     def lock(self) -> None:
-        """Take the folder; the file says which process has it."""
+        """Lock the folder, and write our process id into the lock file."""
         descriptor = os.open(self._path / LOCK, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
         try:
             fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -85,7 +85,7 @@ class FolderOnDisk:
         self._lock = descriptor
 
     def unlock(self) -> None:
-        """Let others have it."""
+        """Release the lock."""
         if self._lock is not None:
             os.close(self._lock)
             self._lock = None
@@ -175,7 +175,7 @@ class FolderOnDisk:
 
 
 def exposure_of(path: Path, *, folder: bool = False) -> str | None:
-    """What lets others at a file, or at a folder itself, with the remedy; None when its owner alone has it."""
+    """The problem with a path's type, owner or mode, with its remedy; None if it is private to this user."""
     found = path.lstat()
     wanted, right_kind = (0o700, stat.S_ISDIR) if folder else (0o600, stat.S_ISREG)
     if not right_kind(found.st_mode):

@@ -1,9 +1,8 @@
-"""Look at everything a store consists of, and change nothing.
+"""Examines a store without changing it: pages, owner, records, witness and quarantine marks.
 
-The pages of the file, whose file it is, every record, the witness and the marks become `Facts`. Reading all of it at
-each start costs little more than reading the tail and the promises: the office needs every record anyway.
+Checking everything at each start costs little extra, because the office reads every record anyway.
 
-Not here: what the facts mean (`durability.recovery`), and what is done (`opening`).
+Not here: what the findings mean (`recovery.diagnosis`), and acting on them (`opening`).
 """
 
 from collections.abc import Callable, Sequence
@@ -22,7 +21,7 @@ Audit = Callable[[Sequence[bytes]], str | None]
 
 
 class Obstacle(Exception):
-    """A row that stops the opening before the records are judged."""
+    """A state that stops the opening before the records are checked."""
 
     def __init__(self, case: StoreState, words: str) -> None:
         super().__init__(words)
@@ -31,7 +30,7 @@ class Obstacle(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Examined:
-    """What was seen."""
+    """The findings."""
 
     facts: StoreFacts
     walked: ChainCheck
@@ -40,7 +39,7 @@ class Examined:
 
     @property
     def judged(self) -> Diagnosis:
-        """The row of the table."""
+        """The diagnosis."""
         return diagnose(self.facts, str(self.facts))
 
 

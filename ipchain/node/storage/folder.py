@@ -1,9 +1,7 @@
-"""What is asked of the folder of one node: its few files by name, and the database in it.
+"""The interface to a node's folder: its files and its database.
 
-The product's folder is on the disk of this computer (`disk`); the tests have one that loses power at any call. Every
-method may raise OSError; `connect` raises DatabaseFault.
-
-Not here: which files there are and in which order they are written (`opening`, `store`).
+The product uses the local disk (`disk`); tests use a folder that can lose power at any call. Every method may raise
+OSError; `connect` raises DatabaseFault.
 """
 
 from collections.abc import Callable, Sequence
@@ -25,7 +23,7 @@ class OpenFile(Protocol):
         ...
 
     def close(self) -> None:
-        """Let go of it."""
+        """Close the file."""
         ...
 
 
@@ -49,7 +47,7 @@ class NodeFolder(Protocol):
         ...
 
     def unlock(self) -> None:
-        """Let others have it."""
+        """Release the lock."""
         ...
 
     def names(self) -> Sequence[str]:
@@ -69,7 +67,7 @@ class NodeFolder(Protocol):
         ...
 
     def rewrite(self, name: str) -> None:
-        """Write the same bytes again and sync: what was only read may be in no memory but the kernel's."""
+        """Write the same bytes again and sync, because bytes that were read may exist only in the page cache."""
         ...
 
     def lengthen(self, name: str, size_bytes: int) -> None:

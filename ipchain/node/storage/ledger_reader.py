@@ -1,13 +1,10 @@
-"""The ledger of a running office, read from its store when somebody asks for an old block.
+"""Reads old blocks and records of a running office from its store.
 
-Memory holds a place, eight bytes, for each block; the block itself is read again, proven like every record that leaves
-the store. What is asked for is mostly a stretch of the ledger, by a colleague who was away: so a page is read at once,
-and the last few are kept, for as many colleagues.
+Memory holds eight bytes per block: its position. A block is read and verified on demand. Peers that catch up ask for
+ranges, so blocks are read in pages, and the last few pages are cached. A starting office also reads its records in
+pages, because a ledger may not fit in memory.
 
-An office that starts reads all records once, also a page at a time: a ledger may be longer than memory has room for.
-
-The store belongs to a thread of its own, and the office waits for it: at most for the group of records that is being
-written, and for a page.
+The office waits for the store's thread: at most for the current write and one page.
 
 Not here: which blocks leave memory (`ipchain.office.history`).
 """
@@ -35,7 +32,7 @@ RECORDS_PAGE: Final = 512
 
 
 class StoredLedger:
-    """The blocks in a store, by height. An `office.catchup.Archive`."""
+    """The blocks in a store, by height. Implements `Archive`."""
 
     __slots__ = ("_pages", "_places", "_store", "_thread")
 

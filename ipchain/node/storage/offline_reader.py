@@ -1,9 +1,6 @@
-"""What a killed office has on its disk, read without touching it: it did not live to tell all of it.
+"""Reads the store of a killed office without changing it.
 
-A simulated crash falls between two events, so there the trace is whole, unless a disk is ill.
-
-Not here: what follows from the records (`staging.untold`), when the disk is asked (`nursery`), and what is done with
-its answer (`post`).
+A live run recovers from it the events that the office had no time to report.
 """
 
 import shutil
@@ -18,9 +15,9 @@ from ipchain.node.storage.sqlite import SqliteDatabase
 
 
 def records_in(data: Path) -> tuple[Record, ...]:
-    """Everything durable in the data folder of an office that does not run, oldest first.
+    """All durable records of a stopped office, oldest first.
 
-    Read from a copy: to open a store is to mend it, and that is for the office to do.
+    It reads a copy, because opening a store also repairs it.
     """
     with TemporaryDirectory(dir=data.parent) as aside:
         for name in (DATABASE, LOG):

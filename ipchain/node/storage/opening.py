@@ -1,17 +1,15 @@
-"""Create, open and restore the store of one node.
+"""Creates, opens and restores a node's store.
 
-What happens on open, in this order: lock; reserve; make durable what was only in the kernel's memory; connect and read
-back every setting; examine everything; find the row; act on it; witness what is there, because from now on the office
-may speak of all of it.
+Opening has this order: lock; reserve; sync what may be only in the page cache; connect and check the settings; examine;
+diagnose; act; write the witness, because messages may now depend on every record.
 
-Why the folder is synced, and log and witness are written again, before they are read: after a failed sync, or a killed
-process, the kernel may hold names and pages that the disk does not have, and call them clean. A later sync would then
-succeed without writing them, and the next power cut would take what was recovered, and spoken of, in between (Rebello
-et al. 2020); or tear both slots of the witness, the one in memory and the one that is written next.
+The folder is synced, and log and witness are rewritten, before they are read. After a failed sync or a kill, the kernel
+may mark names and pages as clean that are not on the disk. A later sync would skip them, and the next power cut would
+lose records that messages depend on (Rebello et al. 2020), or tear both witness slots.
 
-An absent store is never made silently: an office that lost its disk must not come back under its old key and vote.
+A missing store is never created implicitly: an office that lost its disk must not vote under its old key.
 
-Not here: the rows (`durability.recovery`), the records (`store`).
+Not here: the recovery rules (`recovery.diagnosis`).
 """
 
 from collections.abc import Callable, Iterator
@@ -118,9 +116,9 @@ def open_store(
 
 
 def copy_store(folder: Path, to: Path, *, home: Home = FolderOnDisk) -> None:
-    """A backup of a store that nobody has open, in a new file; `Store.backup` makes one of a store that is.
+    """Back up a closed store into a new file; `Store.backup` does it for an open one.
 
-    Raises UsageError for a name that is taken, StoreRefused and ComputerError when there is nothing to copy.
+    Raises UsageError if the file exists, StoreRefused or ComputerError if there is nothing to copy.
     """
     place = home(folder)
     with _refusals(), ExitStack() as ends:
@@ -167,7 +165,7 @@ def restore_store(
 
 
 def _act(place: NodeFolder, database: Database, examined: Examined, found: Diagnosis) -> None:
-    """Do what the row says."""
+    """Apply the recovery rule."""
     walked = examined.walked
     match found.row.action:
         case Action.START:
@@ -186,7 +184,7 @@ def _act(place: NodeFolder, database: Database, examined: Examined, found: Diagn
                 evidence.renew(place)
                 return
             evidence.keep(place)
-            if found.case is not StoreState.WITNESS_DAMAGED:  # which the peers' word can clear
+            if found.case is not StoreState.WITNESS_DAMAGED:  # which the peers' confirmation can clear
                 evidence.mark(place, found.case, f"{found}\n")
         case Action.HALT | Action.REFUSE:
             evidence.keep(place)
@@ -284,7 +282,7 @@ def _evidence_of_failure(place: NodeFolder) -> Iterator[None]:
 
 @contextmanager
 def _refusals() -> Iterator[None]:
-    """Turn what stopped us into a row of the table."""
+    """Convert an error into StoreRefused with the matching state."""
     try:
         yield
     except Obstacle as error:

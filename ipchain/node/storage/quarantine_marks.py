@@ -1,12 +1,10 @@
-"""Marks of quarantine, and copies of what was found.
+"""Quarantine marks, and evidence copies of a damaged store.
 
-A mark is a file whose name says the row of the table, such as `quarantine.lost-tail`; its text says it in words. It is
-durable before the store is handed out, and nothing of ours ever takes it away: the way back is a new consensus key.
+A mark is a file named after the store's state, such as `quarantine.lost-tail`. It is durable before the store is used,
+and ipchain never removes it: only a new consensus key ends quarantine.
 
-The copies are of the write-ahead log and the witness as they were found, because closing or going on would overwrite
-the log, and with it what may still be in it. The first copy stays; later starts do not replace it.
-
-Not here: which row it is (`durability.recovery`).
+The write-ahead log and the witness are copied as found, because any further use would overwrite them. Later starts keep
+the first copy.
 """
 
 from typing import Final
@@ -19,14 +17,14 @@ DATABASE: Final = "ledger.db"
 LOG: Final = "ledger.db-wal"
 
 SET_BACK: Final = "set-back"
-"""The one mark that is no row of the table: not the disk told so, but colleagues (`runtime.node.recollection`)."""
+"""The only mark that comes from peers' answers rather than from examining the store."""
 
 _MARK: Final = "quarantine."
 _COPY: Final = "evidence."
 
 
 def marks(folder: NodeFolder) -> tuple[str, ...]:
-    """The rows this folder is marked with, sorted."""
+    """The states that this folder is marked with, sorted."""
     return tuple(
         name.removeprefix(_MARK) for name in folder.names() if name.startswith(_MARK) and not name.endswith(".making")
     )
@@ -38,7 +36,7 @@ def mark(folder: NodeFolder, row: str, words: str) -> None:
 
 
 def renew(folder: NodeFolder) -> None:
-    """Put every mark again: one that was found may be known to the kernel only."""
+    """Write every mark again, because it may exist only in the page cache."""
     for row in marks(folder):
         put_file(folder, f"{_MARK}{row}", folder.read(f"{_MARK}{row}"))
 

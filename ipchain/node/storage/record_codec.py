@@ -1,9 +1,8 @@
-"""Reading back what carries a proof.
+"""Decodes stored records.
 
-A block and a certificate hold some `Proof`, and their bytes do not say which struct that is. Whoever reads them must
-know the proofs that there are.
+Blocks and certificates declare their proof as `Proof`, so the decoder needs the union of all concrete proof types.
 
-Not here: whether a proof holds (`consensus.catalogue`).
+Not here: the kinds of records (`ipchain.recovery.record_kinds`), verifying proofs (`consensus.catalogue`).
 """
 
 from functools import reduce
@@ -34,9 +33,6 @@ def plain(read: Struct, kind: type[Proven]) -> Proven:
     return kind(*(getattr(read, name) for name in kind.__struct_fields__))
 
 
-# From the bytes of a record on a real disk back to the record.
-#
-# Not here: which records there are, and their bytes (`ipchain.recovery.record_kinds`).
 
 
 _READABLE: Final[Any] = reduce(or_, (readable(kind) if kind is BlockRecord else kind for kind in KINDS))

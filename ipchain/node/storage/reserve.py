@@ -1,10 +1,7 @@
-"""The reserve for a full disk.
+"""Reserved space for a full disk.
 
-A file of 16 MiB stands in the folder for nothing but this: when a write finds no room, it is given up, and what was
-under way is ended with its room. Then the node halts. Below 64 MiB of free room it already takes in no more work from
-clients. Both figures are ours.
-
-Not here: what is written again, and the halt (`store`).
+When a write finds no space, the store deletes a file of 16 MiB, completes the write and halts. Below 64 MiB of free
+space the node already refuses requests. Both figures are our own choice.
 """
 
 import errno
@@ -16,7 +13,7 @@ from ipchain.node.storage.folder import NodeFolder
 NAME: Final = "reserve"
 
 ERRNOS: Final = (errno.ENOSPC, errno.EDQUOT)
-"""What the system says when there is no room."""
+"""Error numbers for a full disk."""
 
 _MAKING: Final = "reserve.making"
 
@@ -26,10 +23,10 @@ class ReserveLimits:
     """Sizes of a store."""
 
     reserve_bytes: int = 16 << 20
-    """Room that is kept for ending what is under way."""
+    """Space reserved for completing the last write."""
 
     low_bytes: int = 64 << 20
-    """With less free room than this the node takes in no more work from clients."""
+    """Below this much free space the node refuses requests."""
 
     checkpoint_pages: int = 1000
     """About how many pages of 4 KiB the write-ahead log may have before it is moved into the database."""

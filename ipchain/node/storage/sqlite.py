@@ -70,7 +70,7 @@ class SqliteDatabase:
             raise _fault(error) from error
 
     def close(self) -> None:
-        """Let go of the file."""
+        """Close the connection."""
         try:
             self._connection.close()
         except sqlite3.Error as error:

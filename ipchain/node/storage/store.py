@@ -1,15 +1,12 @@
 """The records of one node: append, read, repair, back up.
 
-The order of an append is the contract: one transaction of SQLite, synced; then the witness, synced; only then does
-`append` return, and only then may anybody hear of it. After any failure the store is dead: it raises the same error for
-every call until the process is gone.
+`append` commits and syncs one SQLite transaction, then writes and syncs the witness, then returns. Only then may
+messages depend on the records. After any failure, every call raises the same error.
 
-The witness is written for every append, also one without a promise: so a damaged write-ahead log is seen whatever was
-lost with it, and "not witnessed" always means "never spoken of".
+Every append writes the witness. So any loss from the write-ahead log is detected, and no message depends on an
+unwitnessed record.
 
-One thread: the one that opened the store. It is the caller's own, because every append waits for the disk.
-
-Not here: opening (`opening`), what the records mean.
+Use a store only from the thread that opened it. Every append blocks until the disk has synced.
 """
 
 from collections.abc import Sequence
@@ -57,7 +54,7 @@ class Parts:
     folder: NodeFolder
     database: Database
     witness: Witness | None
-    """None in quarantine: what the node once spoke of stays as it was found."""
+    """None in quarantine, where the witness stays as it was found."""
     genesis: bytes
     limits: ReserveLimits
     found: Diagnosis
@@ -121,9 +118,9 @@ class Store:
     # ---- append ----------------------------------------------------------------------------------
 
     def append(self, records: Sequence[StoredRecord]) -> None:
-        """Make all of them durable, in order, in one transaction. Nothing of it may be spoken of before this returns.
+        """Write the records durably, in order, in one transaction. Send no dependent message before this returns.
 
-        Raises StorageStopped when a write, sync or checkpoint failed, StorageFull when there was no room before it.
+        Raises StorageStopped if a write, sync or checkpoint failed, StorageFull if there was no space.
         """
         self._check_alive()
         if self._is_over:
@@ -143,8 +140,8 @@ class Store:
             head = one.chain
         try:
             self._commit_with_reserve(sealed)
-            # Only now, and before anybody hears of it: a witness ahead of the commit would cry wolf after a power
-            # cut, one behind it would not see the loss of what was said.
+            # After the commit and before any message: an earlier witness would report a false loss after a power cut,
+            # and a later one would miss a real loss.
             if self._parts.witness is not None:
                 self._parts.witness.write(Slot(self._last + len(sealed), head))
             self._last += len(sealed)
@@ -168,7 +165,7 @@ class Store:
             self._commit(sealed)
 
     def _use_reserve(self, fault: DatabaseFault) -> None:
-        """Make room, once; from here on nothing new is begun. Raises the fault when it is no want of room."""
+        """Free the reserve, once; no new append begins afterwards. Re-raises any fault other than a full disk."""
         if fault.trouble is not Trouble.FULL or not room.give_up(self._parts.folder):
             raise fault
         self._is_over = True
@@ -231,9 +228,9 @@ class Store:
         return tuple(body for _, body in found)
 
     def find(self, digest: bytes) -> bytes | None:
-        """The bytes with this hash, for a colleague who lost them; None when no sound record has it.
+        """The record with this hash, for a peer that lost it; None if no intact record has it.
 
-        Whatever is wrong here is found by the next opening: a stranger's question must not change what this store does.
+        Damage is left for the next opening to find: a peer's request must not change this store's state.
         """
         self._check_alive()
         try:
@@ -287,10 +284,9 @@ class Store:
         return True
 
     def rewrite_witness(self) -> None:
-        """All honest peers have heard nothing above the last record: witness it. Then close and open again.
+        """Rewrite the witness after peers confirmed that no record is missing. Then close and reopen the store.
 
-        Only for a store that was found with both witness slots damaged and nothing else wrong; asking the peers is
-        the network's part.
+        Only for a store whose two witness slots are damaged and that has no other fault.
         """
         self._check_alive()
         found = self._parts.found
@@ -308,7 +304,7 @@ class Store:
             raise self._stop(_stopped("witness", error)) from error
 
     def condemn(self, words: str) -> None:
-        """Colleagues have proven that this store was set back: in quarantine from the next opening on. Close it."""
+        """Mark the store as rolled back, which peers have proved. Close it; it reopens in quarantine."""
         self._check_alive()
         self._promises = False
         try:
@@ -320,19 +316,17 @@ class Store:
     # ---- copies and the end ----------------------------------------------------------------------
 
     def backup(self, to: Path) -> None:
-        """A copy of all records in one file, by SQLite's backup interface; `to` must not exist yet.
+        """Copy all records into the new file `to`, by SQLite's backup interface.
 
-        Whoever opens it finds it restored: it may serve and catch up, but never vote. Raises ComputerError when the
-        copy could not be made; the store itself goes on.
+        The copy opens as restored: it can follow, but not vote. Raises ComputerError; the store stays usable.
         """
         self._check_alive()
         copy_database(self._parts.database, self._parts.home(to.parent), to.name)
 
     def close(self) -> None:
-        """End well. Raises StorageStopped when the log could not be moved; nothing is lost then either.
+        """Checkpoint and close. Raises StorageStopped if the checkpoint fails; nothing is lost then.
 
-        After a failure leave the process instead (`os._exit`): before Python 3.12 SQLite cannot be kept from moving
-        its log while it closes. Harmless for what was acknowledged, but not silent towards the disk.
+        After a failure, call `os._exit` instead: before Python 3.12, closing always writes to the disk.
         """
         if self._is_let_go:
             return
@@ -354,7 +348,7 @@ class Store:
             raise self._ended
 
     def _stop(self, end: StorageStopped) -> StorageStopped:
-        """Dead from here on; everything that is asked of the store raises this."""
+        """Make every later call raise this error."""
         self._ended = end
         return end
 

@@ -1,10 +1,9 @@
-"""The SQL: two tables that keep every hash twice, and a third for whose store this is.
+"""The SQL: two tables that store every hash twice, and a third that names the store's owner.
 
-`records` holds the bytes of a record with its digest and the chain value before it; `seals`, in other pages of the
-file, holds kind and digest again with the chain value after it. So when a page of one is damaged, the other still
-says exactly what was written, and a peer's copy can be held against it.
+`records` has a record's bytes, digest and preceding chain value. `seals`, in other pages, has its kind, digest and
+following chain value. If a page of one is damaged, the other can verify a peer's copy.
 
-Not here: what the values prove (`durability.seals`).
+Not here: the chain itself (`recovery.record_chain`).
 """
 
 from collections.abc import Iterator, Sequence
@@ -49,8 +48,7 @@ _INSERT_RECORDS: Final = "INSERT INTO records (place, kind, digest, before, body
 _INSERT_SEALS: Final = "INSERT INTO seals (place, kind, digest, chain) VALUES (?, ?, ?, ?)"
 
 ROWS_AT_ONCE: Final = 64
-"""In one statement. The library gives Python's other threads a turn for every step of a statement, and beside a busy
-office it waits long for its own; so many rows are one step."""
+"""Per statement: sqlite3 releases the GIL at every step, and waits long for it beside a busy office."""
 
 
 class Extent(NamedTuple):
@@ -81,13 +79,13 @@ def mark_as_copy(database: Database) -> None:
 
 
 def enter_log(database: Database) -> None:
-    """Keep a write-ahead log from here on."""
+    """Switch to write-ahead logging."""
     database.run("PRAGMA locking_mode=EXCLUSIVE")
     database.run("PRAGMA journal_mode=WAL")
 
 
 def leave_log(database: Database) -> None:
-    """Be one file, without a log beside it."""
+    """Switch write-ahead logging off, so that the database is one file."""
     database.run("PRAGMA locking_mode=EXCLUSIVE")
     database.run("PRAGMA journal_mode=DELETE")
 

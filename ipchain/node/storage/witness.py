@@ -1,13 +1,12 @@
-"""The second file: how far this node has spoken.
+"""The witness file: the last record that sent messages may depend on.
 
-Two slots of 4 KiB are written alternately, after the commit of SQLite and before anything is said, and synced. A slot
-names a place and its chain value. On open the newest valid slot must lie on the chain that SQLite gives back; a
-database that ends before it has lost what this node has spoken of, whatever SQLite's own checks say.
+Two slots of 4 KiB are written alternately and synced, after SQLite's commit and before any message. A slot has a
+position and its chain value. At opening, the newest valid slot must lie on the database's chain; a shorter database has
+lost records, even if SQLite finds no fault.
 
-A power cut may tear the slot that is being written; the other one is whole, and nothing was said of the torn one.
-Why alternate: one slot rewritten in place would be lost when torn.
+A power cut may tear the slot being written. The other stays valid, and no message depends on the torn one.
 
-Not here: what a witness that is missing, damaged or ahead means (`durability.recovery`).
+Not here: what a missing, damaged or leading witness means (`recovery.diagnosis`).
 """
 
 from dataclasses import dataclass
@@ -27,7 +26,7 @@ _FIELDS_BYTES: Final = len(_MAGIC) + DIGEST_BYTES + 8 + DIGEST_BYTES
 
 
 class Slot(NamedTuple):
-    """A place this node has spoken of, and the chain value there. Place 0 is before the first record."""
+    """A position in the store and its chain value. Position 0 is before the first record."""
 
     place: int
     chain: bytes
@@ -86,7 +85,7 @@ class Witness:
         self._next = next_slot
 
     def write(self, slot: Slot) -> None:
-        """This node may speak of everything up to here. Raises OSError; the store is dead then."""
+        """Allow messages to depend on all records up to here. Raises OSError, after which the store must stop."""
         self._file.write_at(self._next * SLOT_BYTES, encode_slot(self._genesis, slot))
         self._file.sync()
         self._next = (self._next + 1) % SLOTS
@@ -97,5 +96,5 @@ class Witness:
             self.write(slot)
 
     def close(self) -> None:
-        """Let go of the file."""
+        """Close the file."""
         self._file.close()
