@@ -26,8 +26,6 @@ from ipchain.rights.actions import VERBS, Action
 from ipchain.rights.reasons import REASONS
 from ipchain.trace import AdmissionRefused, EntryExecuted
 
-
-
 _NEEDED: Final[Mapping[str, tuple[str, ...]]] = {
     "register": ("kind", "owner"),
     "extend": ("to",),
@@ -212,7 +210,9 @@ async def _entered(client: ControlClient, office: str, action: Action, on: date,
     if done is None:
         if client.gone.is_set():
             print(
-                visible_text(f"{office} has it for good, and ended. Start it, and it goes on with '{outcome.reference}'.")
+                visible_text(
+                    f"{office} has it for good, and ended. Start it, and it goes on with '{outcome.reference}'."
+                )
             )
         else:
             print(visible_text(f"{office} has it for good, and goes on asking the others; it is not final yet."))

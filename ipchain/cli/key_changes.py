@@ -37,18 +37,16 @@ from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.report.visible_text import visible_text
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
-
-
 TIMEOUT_S: Final = 60
 """How long the command waits for the entry to become final."""
 
-Reply = TypeVar("Said")
+Reply = TypeVar("Reply")
 
 
 def key_at(window: Path, office: OfficeId, role: KeyRole) -> bytes:
     """The newest key of an office, by the ledger of the one that runs in this folder."""
 
-    async def ask(client: ControlClient, _told: "Fate") -> bytes:
+    async def ask(client: ControlClient, _told: "Outcome") -> bytes:
         return (await client.key_of(office, role)).key
 
     return _at(window, ask)

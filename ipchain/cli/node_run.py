@@ -22,7 +22,7 @@ from ipchain.node.broker.address import Credentials, broker_address, is_loopback
 from ipchain.node.config import NodeConfig
 from ipchain.node.failpoints import Failpoint
 from ipchain.node.first_store import give_store, remember_store
-from ipchain.node.keys import open_confidant, open_hand, read_consortium
+from ipchain.node.keys import open_cipher, open_signer, read_consortium
 from ipchain.node.keys.event_keys import event_keys
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
@@ -83,8 +83,8 @@ def run(
     log = Log(me, sys.stderr.write)
     # Before the keys: a passphrase takes a second for each of them, and many on a busy computer.
     log.note("starting", folder=str(data or home / "data"))
-    signer = open_hand(keys or home / "keys", file, me, secret, test_keys=test_keys)
-    cipher = open_confidant(keys or home / "keys", file, me, secret, test_keys=test_keys)
+    signer = open_signer(keys or home / "keys", file, me, secret, test_keys=test_keys)
+    cipher = open_cipher(keys or home / "keys", file, me, secret, test_keys=test_keys)
     if not cipher.reads:
         log.note("no-reading-key")
     config = NodeConfig(

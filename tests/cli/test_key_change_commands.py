@@ -15,8 +15,8 @@ from ipchain.node.keys import (
     KeyRefused,
     consortium_of,
     make_keys,
-    open_confidant,
-    open_hand,
+    open_cipher,
+    open_signer,
     read_consortium,
     write_consortium,
 )
@@ -65,7 +65,7 @@ def renew(cwd, change, after=100):
 
 def hand(cwd, office="EM"):
     consortium = read_consortium(cwd / "consortium.yaml")
-    return open_hand(cwd / office / "keys", consortium, office, Secret(SECRET.encode()))
+    return open_signer(cwd / office / "keys", consortium, office, Secret(SECRET.encode()))
 
 
 @pytest.mark.parametrize(("role", "purpose"), [("event", "transaction"), ("consensus", "pbft")])
@@ -114,7 +114,7 @@ def test_a_store_stays_with_its_office_when_the_old_key_agreed_and_only_then(net
 def test_a_replaced_reading_key_still_opens_what_was_sealed_for_it(network):
     def cipher(office="EM"):
         consortium = read_consortium(network / "consortium.yaml")
-        return open_confidant(network / office / "keys", consortium, office, Secret(SECRET.encode()))
+        return open_cipher(network / office / "keys", consortium, office, Secret(SECRET.encode()))
 
     first = cipher("AU").seal(b"entry", ("EM",), "4 %")
     assert node(network, "rotate", "EM", "reading").code == 0
@@ -132,7 +132,7 @@ def test_a_replaced_reading_key_still_opens_what_was_sealed_for_it(network):
 def test_an_office_that_lost_its_reading_key_reads_nothing_and_does_all_else(network):
     def cipher():
         consortium = read_consortium(network / "consortium.yaml")
-        return open_confidant(network / "EM" / "keys", consortium, "EM", Secret(SECRET.encode()))
+        return open_cipher(network / "EM" / "keys", consortium, "EM", Secret(SECRET.encode()))
 
     assert cipher().reads
     (network / "EM" / "keys" / "reading.key.json").unlink()
@@ -148,7 +148,7 @@ def test_an_office_whose_reading_key_was_revoked_is_written_to_no_more(network):
     assert node(network, "revoke", "EM", "reading", "--recovery", "safe/EM").code == 0
     assert renew(network, "EM-reading-change.yaml").code == 0
     consortium = read_consortium(network / "consortium.yaml")
-    cipher = open_confidant(network / "AU" / "keys", consortium, "AU", Secret(SECRET.encode()))
+    cipher = open_cipher(network / "AU" / "keys", consortium, "AU", Secret(SECRET.encode()))
 
     with pytest.raises(InvariantViolation, match="readers-have-keys"):
         cipher.seal(b"entry", ("EM",), "4 %")
@@ -275,7 +275,7 @@ def test_keys_are_put_under_a_new_passphrase(network):
     with pytest.raises(KeyRefused, match="wrong passphrase"):
         hand(network)
     consortium = read_consortium(network / "consortium.yaml")
-    after = open_hand(network / "EM" / "keys", consortium, "EM", Secret(b"another"))
+    after = open_signer(network / "EM" / "keys", consortium, "EM", Secret(b"another"))
     assert after.sign("pbft", b"said") == before.sign("pbft", b"said")
     assert "no keys in nowhere" in ipchain("node", *words, "--keys", "nowhere", cwd=network, WORDS=SECRET).err
 

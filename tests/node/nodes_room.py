@@ -11,7 +11,7 @@ from ipchain.names import PartyId, RightId
 from ipchain.node.broker.server import running_broker
 from ipchain.node.config import NodeConfig
 from ipchain.node.control_client import connect
-from ipchain.node.keys import consortium_of, make_keys, open_confidant, open_hand, write_consortium
+from ipchain.node.keys import consortium_of, make_keys, open_cipher, open_signer, write_consortium
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.start import run_node
@@ -96,11 +96,11 @@ class Room:
     @asynccontextmanager
     async def living(self, office, *, is_new=None, **config):
         """The office as a task of this process; the log as a list of lines."""
-        hand = open_hand(self.folder / "keys" / office, self.consortium, office, None, test_keys=True)
+        hand = open_signer(self.folder / "keys" / office, self.consortium, office, None, test_keys=True)
         made = NodeConfig(
             self.consortium.wire(), self.consortium.scenario, hand, self.consortium.verifier(), self.data(office),
             BrokerLogin(self.broker.address, self.broker.tls_for(office)),
-            open_confidant(self.folder / "keys" / office, self.consortium, office, None, test_keys=True), **config,
+            open_cipher(self.folder / "keys" / office, self.consortium, office, None, test_keys=True), **config,
         )  # fmt: skip
         identity = StoreIdentity(NETWORK, office, self.consortium.store_key(office))
         lines = self.lines.setdefault(office, [])

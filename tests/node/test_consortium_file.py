@@ -8,7 +8,7 @@ from keys_room import NETWORK, cards_of, consortium_in
 
 from ipchain.errors import UsageError
 from ipchain.identity.office_signer import PublicKeys
-from ipchain.node.keys import KeyRefused, consortium_of, make_keys, open_hand, read_card
+from ipchain.node.keys import KeyRefused, consortium_of, make_keys, open_signer, read_card
 from ipchain.node.keys import read_consortium as read
 from ipchain.node.keys import write_consortium as write
 from ipchain.scenario.files import shipped_scenarios
@@ -61,7 +61,7 @@ def test_every_shipped_scenario_travels_in_the_file(tmp_path, name):
 def test_offices_are_furnished_from_the_file_alone(room):
     folder, consortium = room
     hands = {
-        office: open_hand(folder / office, consortium, office, None, test_keys=True) for office in ("AU", "EM", "RU")
+        office: open_signer(folder / office, consortium, office, None, test_keys=True) for office in ("AU", "EM", "RU")
     }
     made = office_configs(consortium.scenario, hands, consortium.verifier(), None)
 
@@ -70,7 +70,7 @@ def test_offices_are_furnished_from_the_file_alone(room):
 
 def test_the_wire_checks_with_the_keys_of_the_file(room):
     folder, consortium = room
-    hand = open_hand(folder / "EM", consortium, "EM", None, test_keys=True)
+    hand = open_signer(folder / "EM", consortium, "EM", None, test_keys=True)
     wire = consortium.wire()
 
     assert wire.offices == ("AU", "EM", "RU")
@@ -83,21 +83,21 @@ def test_an_office_whose_keys_are_not_in_the_file_does_not_start(room, tmp_path)
     make_keys(tmp_path / "EM", NETWORK, "EM", None)
 
     with pytest.raises(KeyRefused, match=r"another consensus key for EM.*are of two networks"):
-        open_hand(tmp_path / "EM", consortium, "EM", None, test_keys=True)
+        open_signer(tmp_path / "EM", consortium, "EM", None, test_keys=True)
 
 
 def test_an_office_without_a_seat_does_not_start(room):
     folder, consortium = room
 
     with pytest.raises(UsageError, match="US has no seat"):
-        open_hand(folder / "EM", consortium, "US", None)
+        open_signer(folder / "EM", consortium, "US", None)
 
 
 def test_test_keys_are_refused_unless_asked_for(room):
     folder, consortium = room
 
     with pytest.raises(KeyRefused, match="which nothing protects"):
-        open_hand(folder / "EM", consortium, "EM", None)
+        open_signer(folder / "EM", consortium, "EM", None)
 
 
 # ---- wrong files ----------------------------------------------------------------------------------

@@ -16,7 +16,7 @@ from ipchain.errors import UsageError
 from ipchain.identity.confidential import Opening
 from ipchain.ledger.transaction import Transaction, sign
 from ipchain.node.disclosure_file import file_of, judged, shown_in
-from ipchain.node.keys import open_confidant, open_hand
+from ipchain.node.keys import open_cipher, open_signer
 from ipchain.office.confidential_request import confidential_request, sealed
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import RightQuery
@@ -33,11 +33,11 @@ def made(tmp_path_factory):
     folder = tmp_path_factory.mktemp("keys")
     consortium = consortium_in(folder)
     cipher, hand = (
-        opened(folder / "EM", consortium, "EM", None, test_keys=True) for opened in (open_confidant, open_hand)
+        opened(folder / "EM", consortium, "EM", None, test_keys=True) for opened in (open_cipher, open_signer)
     )
     kind, payload = encode_request(sealed(confidential_request(mark(1), ("EM", "RU"), TEXT), "step", cipher))
     entry = sign(Transaction("EM", 1, DAY.toordinal(), "step", kind, payload), hand)
-    reader = open_confidant(folder / "RU", consortium, "RU", None, test_keys=True)
+    reader = open_cipher(folder / "RU", consortium, "RU", None, test_keys=True)
     letter = confidential_contents_of(entry)
     return consortium, Disclosure(entry, reader.open(letter.about, letter.contents))
 

@@ -16,7 +16,7 @@ Not here: which key signs what (`ipchain.identity.purposes`), TLS certificates (
 from ipchain.node.keys.cards import Card, read_card
 from ipchain.node.keys.consortium import ConsortiumFile, consortium_of, read_consortium, renewed, write_consortium
 from ipchain.node.keys.errors import KeyRefused
-from ipchain.node.keys.key_store import make_keys, open_confidant, open_hand
+from ipchain.node.keys.key_store import make_keys, open_cipher, open_signer
 
 __all__ = [
     "Card",
@@ -24,8 +24,8 @@ __all__ = [
     "KeyRefused",
     "consortium_of",
     "make_keys",
-    "open_confidant",
-    "open_hand",
+    "open_cipher",
+    "open_signer",
     "read_card",
     "read_consortium",
     "renewed",

@@ -49,7 +49,6 @@ from ipchain.scenario.yaml.values import InvalidValue, free_text, whole
 from ipchain.scenario.yaml.writing import quoted
 
 
-
 @dataclass(frozen=True, slots=True)
 class ConsortiumFile:
     """What the file says. `members` has the offices of the scenario by code, with the keys they began with."""

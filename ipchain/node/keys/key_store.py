@@ -77,7 +77,7 @@ def _create_all(here: FolderOnDisk, files: Mapping[str, bytes]) -> None:
         raise
 
 
-def open_hand(
+def open_signer(
     folder: Path,
     consortium: ConsortiumFile,
     office: OfficeId,
@@ -98,7 +98,7 @@ def open_hand(
     return OfficeSigner(office, consortium.network, consensus, event)
 
 
-def open_confidant(
+def open_cipher(
     folder: Path,
     consortium: ConsortiumFile,
     office: OfficeId,

@@ -71,8 +71,6 @@ def public_key(text: str) -> bytes | InvalidValue:
     return key
 
 
-
-
 def text_of(path: Path) -> bytes:
     """At most one byte more than the guard allows, which refuses it then. Raises ComputerError."""
     try:

@@ -18,7 +18,6 @@ from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.storage.disk import exposure_of
 
 
-
 def forbid_core_dumps() -> None:
     """Disable core dumps for this process and its children.
 

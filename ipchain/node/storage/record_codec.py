@@ -33,8 +33,6 @@ def plain(read: Struct, kind: type[Proven]) -> Proven:
     return kind(*(getattr(read, name) for name in kind.__struct_fields__))
 
 
-
-
 _READABLE: Final[Any] = reduce(or_, (readable(kind) if kind is BlockRecord else kind for kind in KINDS))
 _DECODER: Final[msgpack.Decoder[Record]] = msgpack.Decoder(_READABLE)
 
