@@ -1,4 +1,4 @@
-"""What every test run understands besides pytest's own options, and what all drawn examples have in common."""
+"""Options, Hypothesis settings and test order for the whole suite."""
 
 from itertools import groupby, islice
 

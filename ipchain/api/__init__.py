@@ -1,5 +1,4 @@
-"""Scenarios, runs and comparisons as objects for a notebook or a script; `import ipchain` leads here.
+"""The Python API: scenarios, runs and comparisons as objects for notebooks and scripts.
 
-Nothing is worked out here: objects of the floors below are held, shown and handed on. Tables are the tables that
-`ipchain export` writes, figures are the figures of the page.
+It wraps the lower layers. Its tables are those of `ipchain export`, and its figures those of the report.
 """

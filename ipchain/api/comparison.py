@@ -1,12 +1,10 @@
-"""Play every cell of a scenario with the same seeds: `ipchain.compare`, and what it gives.
+"""`ipchain.compare`: run every cell of a scenario with the same seeds.
 
     c = ipchain.compare(s, jobs=8, progress=True)
     c.summary("time_to_final.p95")
     c.difference("time_to_final.p95", baseline={"consensus": "raft"})
 
-The unit is the run. Cells share their seeds, so differences are taken seed by seed.
-
-Not here: playing (`ipchain.experiment.comparison`), estimates and differences (`weighed`).
+Each run is one sample. Cells share their seeds, so differences are paired.
 """
 
 import sys
@@ -37,7 +35,7 @@ from ipchain.report.comparison.tables import expectations_table, runs_table
 from ipchain.report.markdown import VERDICTS
 
 Watching = bool | Callable[[Standing], None] | None
-"""True shows how far the comparison is; a function is told after every run."""
+"""True prints progress; a function is called after every run."""
 
 _NAMES: Final = (
     *("baseline", "cells", "difference", "ended", "expectations", "figures", "left_over", "made", "ok", "runs"),
@@ -56,14 +54,13 @@ def compare(
     finished: str | Path | None = None,
     wall_time_us: Micros | None = None,
 ) -> "Comparison":
-    """Play every cell with every seed and judge them. Blocks; also fine in a notebook.
+    """Run every cell with every seed and judge the results. Blocks; also works in a notebook.
 
-    `jobs` runs at the same time, None one for each processor; or the workers of the Dask cluster at `scheduler`.
-    `finished` is a file that keeps every run as it is over: with the same file, a comparison that was interrupted goes
-    on where it stopped, and one with more seeds plays only what is new. After `wall_time_us` of real time no run
-    begins; None means the file's budget. An interruption ends it early with what there is.
+    `jobs` is the number of processes, by default one per processor; `scheduler` uses a Dask cluster instead. `finished`
+    is a cache file: with it, an interrupted or extended comparison plays only the missing runs. No run starts after
+    `wall_time_us` of real time; None means the file's budget. An interruption returns the results so far.
 
-    Raises UsageError for a scenario that compares nothing, ScenarioError, ComputerError, InvariantViolation.
+    Raises UsageError for a scenario without `compare`, ScenarioError, ComputerError and InvariantViolation.
     """
     asked = asked_of(scenario)
     if jobs is not None and scheduler:
@@ -86,7 +83,7 @@ def compare(
 
 
 class Comparison:
-    """Cells by seeds, and what became of every run."""
+    """The results of all cells and seeds."""
 
     def __init__(self, made: experiment.Comparison, scenario: Scenario) -> None:
         self._made = made

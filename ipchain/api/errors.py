@@ -1,8 +1,4 @@
-"""What goes wrong in a call of the Python interface, as types of our own.
-
-Not here: mistakes in a scenario (`ipchain.scenario.yaml.problems`), and what this computer cannot do
-(`ipchain.errors`).
-"""
+"""Errors of the Python API."""
 
 from collections.abc import Iterable
 
@@ -12,7 +8,7 @@ from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 
 
 class NoSuchName(UsageError, KeyError):
-    """Something was asked for by a name that is not there; the words say what is."""
+    """An unknown name. The message suggests known ones."""
 
     def __init__(self, what: str, name: str, known: Iterable[str]) -> None:
         names = tuple(known)
@@ -22,9 +18,9 @@ class NoSuchName(UsageError, KeyError):
         self.known = names
 
     def __str__(self) -> str:
-        # A KeyError would show its words in quotes.
+        # KeyError would put the message in quotes.
         return str(self.args[0])
 
 
 class DoesNotHold(IpchainError, AssertionError):
-    """What must hold does not, or was not tested; the words are those of the report."""
+    """A required check failed or was not tested. The message quotes the report."""

@@ -30,7 +30,7 @@ _COLUMNS: Final = (
 
 
 class Governance:
-    """How the offices decide, and what that makes of each of them."""
+    """The governance model and each office's voting power."""
 
     __slots__ = ("_model", "_shown")
 
@@ -50,12 +50,12 @@ class Governance:
 
     @property
     def fewest_to_decide(self) -> int | None:
-        """So few offices can be enough to decide something; None: the body is too large to count."""
+        """The size of the smallest winning coalition; None if the body is too large to count."""
         return self._shown.enough.decide
 
     @property
     def fewest_to_block(self) -> int | None:
-        """So few offices can be enough to block some kind of decision; None: too large to count."""
+        """The size of the smallest blocking coalition; None if the body is too large to count."""
         return self._shown.enough.block
 
     def power(self) -> Table:

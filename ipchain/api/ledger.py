@@ -43,14 +43,14 @@ _ENTRIES: Final = (
 
 
 class Ledger:
-    """The blocks that lay on one office's disk when the run ended."""
+    """The blocks on one office's disk at the end of the run."""
 
     __slots__ = ("_blocks", "_executed", "_office")
 
     def __init__(
         self, office: OfficeId, blocks: Sequence[BlockRecord], records: Sequence[tuple[Micros, Event]]
     ) -> None:
-        """Of this office, with what the run's events say of its entries."""
+        """Combine the office's blocks with the outcomes of their entries from the trace."""
         self._office = office
         self._blocks = blocks
         self._executed = {
@@ -119,7 +119,7 @@ class Ledger:
 
 
 def _content(entry: SignedTransaction) -> tuple[str, int | None, str, str, str]:
-    """Office, number, verb, reference and legal date; nothing where the bytes say nothing."""
+    """Office, number, verb, reference and legal date; missing values for an undecodable entry."""
     try:
         content = entry.content
     except EncodingError:

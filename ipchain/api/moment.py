@@ -1,10 +1,7 @@
-"""What an office had and knew at a moment of a run: `r.at("2 min 31 s").office("AU").state`.
+"""The state of an office at a time of the run: `r.at("2 min 31 s").office("AU").state`.
 
-Every block that the office had committed by then is executed again by the rules of the run, and the digest of the
-state is held against the one that the block carries. So what is shown is what the office's registers said, and a
-difference would be a fault of ours.
-
-Not here: how far the office was behind the others (`r.series`).
+The blocks that the office had committed by then are executed again. Each state root is checked against its block; a
+difference is a bug in ipchain.
 """
 
 from collections.abc import Mapping, Sequence
@@ -58,7 +55,7 @@ _MOTIONS: Final = (
 
 
 class Registers:
-    """What one office's copy of the ledger came to: rights in every register, motions, who is suspended."""
+    """The state of one office's ledger: rights, motions and suspended offices."""
 
     __slots__ = ("_on", "_root", "_state")
 
@@ -68,12 +65,12 @@ class Registers:
 
     @property
     def root(self) -> str:
-        """The digest of all of it, as the newest block carries it."""
+        """The state root of the newest block."""
         return self._state.root.hex()
 
     @property
     def legal_date(self) -> date:
-        """The day of the calendar that statuses are told for."""
+        """The date for which statuses are given."""
         return max(self._on, self._state.registers.today)
 
     @property
@@ -142,10 +139,10 @@ class Registers:
 
 @dataclass(frozen=True, slots=True)
 class OfficeThen:
-    """One office at one moment.
+    """One office at one time.
 
-    `running` says whether it was up; one that was stopped is shown by what it had committed. `height` and `head` are
-    its copy of the ledger. `leads`: it led the others. `state` is what its copy came to.
+    `running` is its process state; a stopped office shows what it had committed. `height` and `head` describe its
+    ledger, and `state` its registers. `leads` is True for the leader.
     """
 
     office: str
@@ -254,7 +251,7 @@ def _copy_of(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> tuple
             case OfficeHalted():
                 life = "halted"
             case OfficePaused() | OfficeResumed():
-                # A process can be frozen, crash and be thawed: both are kept apart.
+                # A paused process can crash and then be resumed, so pauses are tracked separately.
                 paused = isinstance(event, OfficePaused)
     return ("paused" if paused and life == "up" else life), height
 

@@ -1,8 +1,6 @@
-"""What a notebook shows of an object: small HTML without scripts, made from templates that escape every value.
+"""HTML for notebooks: no scripts, and every value escaped.
 
-Styles stand at the elements: notebooks drop style sheets of outputs they do not trust. Words carry the meaning.
-
-Not here: the page of a run (`ipchain.report.page`).
+Styles are inline, because notebooks drop the style sheets of untrusted outputs.
 """
 
 from functools import cache

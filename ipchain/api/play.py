@@ -1,9 +1,6 @@
-"""Play a scenario once: `ipchain.run`, and `ipchain.arun` for callers that must not wait.
+"""`ipchain.run` and its asynchronous form `ipchain.arun`.
 
-Both work while an event loop runs, as in a notebook: a simulated run needs no loop of its own, and `arun` plays it in
-a worker thread. An awaiting task that is cancelled ends the run soon; nothing is left of it.
-
-Not here: many runs (`comparison`) and what a run gives (`result`).
+Both work while an event loop runs, as in a notebook. `arun` uses a worker thread; cancelling it stops the run.
 """
 
 import asyncio
@@ -34,11 +31,11 @@ Speed = Fraction | float | Literal["max"]
 """How fast a live run is played."""
 
 Watching = bool | Callable[[Progress], None] | None
-"""True shows how far the run is; a function is told about 200 times in a run."""
+"""True prints progress; a function is called about 200 times per run."""
 
 
 class _Abandoned(Exception):
-    """Nobody waits for this run any more."""
+    """The awaiting task was cancelled."""
 
 
 def run(
@@ -53,13 +50,14 @@ def run(
     transport: Transport = "simulated",
     speed: Speed = 1,
 ) -> Result:
-    """Play the scenario and judge it. Blocks; also fine in a notebook.
+    """Run the scenario and judge it. Blocks; also works in a notebook. Writes nothing to disk.
 
-    `strict` lets every `should` count as a `must`. `wall_time_us` ends the run early when so much real time has gone;
-    None means the scenario's own budget. Without `keep_messages` the events have no single messages, and metrics of
-    messages have no figures. With the transport `memory` the offices run in real time, `speed` times as fast, or
-    `max`. Nothing is written to disk. Raises ScenarioError before anything runs, UsageError for a scenario that
-    compares cells, InvariantViolation for our own bugs.
+    `strict` treats `should` as `must`. `wall_time_us` limits the real time; None means the scenario's budget. Without
+    `keep_messages` there are no message events and no message metrics. A live `transport` runs at `speed` times real
+    time, or `max`.
+
+    Raises ScenarioError before the run starts, UsageError for a comparison or an invalid argument, and
+    InvariantViolation for a bug in ipchain.
     """
     asked = asked_of(scenario)
     began_at, began_ns = datetime.now(UTC), monotonic_ns()
@@ -118,7 +116,7 @@ async def arun(
 
 
 def asked_of(scenario: Playable) -> Scenario:
-    """The scenario that is meant. Raises ScenarioError, UsageError, ComputerError where it cannot be loaded."""
+    """Load the scenario unless it is loaded. Raises ScenarioError, UsageError and ComputerError."""
     match scenario:
         case Scenario():
             return scenario

@@ -1,9 +1,7 @@
-"""What a run gives: its verdict, its tables, its page. Tables are made when they are first asked for.
+"""The result of a run: verdict, tables and page. Tables are computed on first use.
 
-    r = ipchain.run("cable-cut", seed=42)
-    r.verdict, r.expectations, r.metrics["time_to_final"].p95, r.right("aurora-mark").history
-
-Not here: playing (`play`), and the tables themselves (`ipchain.report.run_tables`).
+r = ipchain.run("cable-cut", seed=42)
+r.verdict, r.expectations, r.metrics["time_to_final"].p95, r.right("aurora-mark").history
 """
 
 from collections.abc import Iterator, Mapping
@@ -51,13 +49,9 @@ from ipchain.scenario.writer import resolved
 from ipchain.sentences.catalogue import Language, language_of
 from ipchain.trace import Trace
 
-# The page of a run as a value: shown in a notebook, or written where the caller says.
-#
-# Not here: what stands on it (`ipchain.report.page`).
-
 
 class Page:
-    """One HTML file that needs nothing beside it and sends nothing anywhere."""
+    """A self-contained HTML page that makes no network requests."""
 
     __slots__ = ("_content", "_language")
 
@@ -76,7 +70,7 @@ class Page:
         return self._language
 
     def save(self, path: str | Path) -> Path:
-        """Write the page and return where it lies. Raises ComputerError when this computer cannot."""
+        """Write the page and return its path. Raises ComputerError."""
         where = Path(path)
         try:
             where.write_bytes(self._content)
@@ -91,14 +85,9 @@ class Page:
         return f"Page({self._language}, {len(self._content) / 1000:.0f} kB)"
 
     def _repr_html_(self) -> Markup:
-        # The sandbox keeps the page's own script from running inside a notebook; it is readable without.
-        # Escaped here, because the page has to arrive as it is, line breaks and all: its style counts by its hash.
+        # The sandbox blocks the page's script, which reading does not need. The page must arrive byte for byte, because
+        # its content security policy allows the style by hash.
         return rendered("page.html.j2", html=escape(self.html))
-
-
-# The scorecard of a run as a table, in the words of the page.
-#
-# Not here: how an indicator is judged (`ipchain.report.data.scorecard`).
 
 
 _COLUMNS: Final = (
@@ -123,15 +112,10 @@ def _rows(dossier: RunData) -> Iterator[tuple[Value, ...]]:
     for stream, shown in zip(STREAMS, told.streams, strict=True):
         indicators = [one for one in dossier.scorecard if one.stream == stream]
         for one, line in zip(indicators, shown.lines, strict=True):
-            # Spaces that must not break belong to a page; in a table they only hinder a search.
+            # Non-breaking spaces would hinder searches in a table.
             value = line.value.replace("\N{NO-BREAK SPACE}", " ")
             name = f"{one.id}:{one.of}" if one.of else one.id
             yield stream, name, line.name, value, line.target, one.word, one.evidence
-
-
-# A run in a few lines: what a notebook shows of it, and the sentences of a test that fails.
-#
-# Not here: the page of the run (`ipchain.report.page`).
 
 
 def assert_that(summary: Summary, reproduce: str) -> None:
@@ -184,7 +168,7 @@ _NAMES: Final = (
 
 
 class Result:
-    """One run and what became of it. Nothing of it changes, but `path`, which is known once the run is saved."""
+    """The result of a run. It is immutable except for `path`, which `save` sets."""
 
     def __init__(self, played: runner.Result, making: Making, *, allow_large: bool = False) -> None:
         self._played = played
@@ -238,7 +222,7 @@ class Result:
 
     @property
     def seed(self) -> int:
-        """The one source of chance of this run."""
+        """The random seed."""
         return self._played.seed
 
     @property
@@ -350,7 +334,7 @@ class Result:
         return Governance(self._played.scenario.governance.model, shown)
 
     def right(self, name: str) -> Right:
-        """The life of one right of the story. Raises NoSuchName."""
+        """The history and final state of one right of the scenario. Raises NoSuchName."""
         return right_of(self._played, self._story, name)
 
     def ledger(self, office: str) -> Ledger:
@@ -378,14 +362,14 @@ class Result:
 
     @property
     def path(self) -> Path | None:
-        """The folder the run lies in, once it was saved."""
+        """The folder of the run, once it is saved."""
         return self._path
 
     def save(self, runs: str | Path = "runs", *, lang: str = "") -> Path:
-        """Write the run's folder below `runs`, whole or not at all, and return it.
+        """Write the run's folder below `runs` atomically, and return it.
 
-        A run that is there already is replaced by itself; another one of the same name is never touched. `lang` is
-        the language of its page. Raises ComputerError when this computer cannot.
+        An identical run is replaced; a different one of the same name is kept. `lang` is the language of the page.
+        Raises ComputerError.
         """
         below = Path(runs)
         ready(below)

@@ -1,8 +1,4 @@
-"""The life of one right in a run: `r.right("aurora-mark").history`.
-
-Not here: how it is gathered from the trace (`ipchain.report.data.rights`), and what a copy of the ledger said of
-the right at a moment (`moment`).
-"""
+"""The history of one right in a run: `r.right("aurora-mark").history`."""
 
 from collections.abc import Mapping
 from typing import Final
@@ -54,7 +50,7 @@ class Right:
 
     @property
     def words(self) -> str:
-        """What it is for."""
+        """The words of the mark, or the title of the patent or design."""
         return self._life.words
 
     @property
@@ -91,7 +87,7 @@ class Right:
 
 def right_of(result: Result, story: Story, name: str) -> Right:
     """The right of this name. Raises NoSuchName for one that no step of the story is about."""
-    # Gathered for itself, so that a page's limit on how many lives are told does not hold here.
+    # Collected separately, because the page limits how many rights it shows.
     parent = name.rpartition("/")[0]
     own = tuple(step for step in story.steps if step.right and step.right in {name, parent})
     lives = gather_rights(result, Story(steps=own, faults=(), background=(), requests=len(own))).lives

@@ -1,12 +1,9 @@
-"""A scenario to look at, to vary and to play: what `ipchain.load` gives.
+"""The scenario object that `ipchain.load` returns.
 
     s = ipchain.load("cable-cut")
     s.set("network.loss", "1 %").set("seed", 7)
 
-A scenario never changes: `set` and `with_seeds` give another one. What can be set, and what is wrong with it, is
-what `--set` says on the command line.
-
-Not here: reading a file (`ipchain.scenario.loader`) and playing (`ipchain.api.play`).
+It is immutable: `set` and `with_seeds` return a copy. `set` takes the keys and values of `--set`.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -41,7 +38,7 @@ class Scenario:
     __slots__ = ("_allow_large", "_seeds", "_value")
 
     def __init__(self, value: model.Scenario, *, allow_large: bool = False, seeds: tuple[int, ...] = ()) -> None:
-        """Hold a scenario that was read. `seeds` are instead of the comparison's own; none: those of its file."""
+        """Wrap a loaded scenario. `seeds`, if given, replace those of the comparison."""
         self._value = value
         self._allow_large = allow_large
         self._seeds = seeds
@@ -65,17 +62,17 @@ class Scenario:
 
     @property
     def title(self) -> str:
-        """The title its writer gave it."""
+        """The title."""
         return self._value.title
 
     @property
     def description(self) -> str:
-        """The description its writer gave it; may be empty."""
+        """The description; may be empty."""
         return self._value.description
 
     @property
     def tags(self) -> tuple[str, ...]:
-        """Words to find it by."""
+        """The tags."""
         return self._value.tags
 
     @property
@@ -90,7 +87,7 @@ class Scenario:
 
     @property
     def seed(self) -> int:
-        """The one source of chance of a single run."""
+        """The random seed of a single run."""
         return self._value.seed
 
     @property
@@ -136,7 +133,7 @@ class Scenario:
         return resolved(self._value)
 
     def to_yaml(self) -> str:
-        """The file as its writer wrote it. What was set since stands in `overrides` and in `resolved()`."""
+        """The original file. Later changes appear in `overrides` and `resolved()`."""
         return self._value.source.decode()
 
     # ---- another one -------------------------------------------------------------------------------
@@ -201,10 +198,9 @@ def load(
 
 
 def _read(text: ScenarioText) -> model.Scenario:
-    """The scenario of a text that was read before: what is on the disk now does not matter.
+    """Parse the text again from memory.
 
-    Only where a change names a file beside the scenario that nobody had asked for, the disk is asked, and only while
-    the scenario's own file is what it was.
+    The disk is read only if an override names a new neighbouring file and the scenario file is unchanged.
     """
     try:
         return load_text(text)

@@ -1,9 +1,6 @@
-"""Every run that lies in a folder, as one table: `ipchain.load_runs("runs/")`.
+"""`ipchain.load_runs("runs/")`: all stored runs below a folder as one table.
 
-Single runs are read from their summaries, comparisons from the records of their runs. A folder that is no run is
-passed over; one that is damaged stops the reading, because its figures would stand among sound ones.
-
-Not here: what the files hold (`ipchain.report.summary`, `ipchain.report.comparison.folder`).
+Other folders are skipped. A damaged run raises an error, so that its figures do not mix with valid ones.
 """
 
 import hashlib
@@ -33,7 +30,7 @@ _HEAD: Final = (
 )
 _AXES_AFTER: Final = 3
 _OURS: Final = ("summary.json", VARIES, "scenario.resolved.yaml")
-"""Files by which a folder is known as one of ours."""
+"""Files that identify a run folder."""
 
 
 def load_runs(runs: str | Path = "runs") -> Table:
@@ -49,7 +46,7 @@ def load_runs(runs: str | Path = "runs") -> Table:
 
 def _folders(below: Path) -> Iterator[Path]:
     for folder in sorted(below.iterdir()):
-        # `latest` leads to a run that stands here by its own name; what is hidden is still being written.
+        # `latest` links to a run that is listed anyway; hidden folders are still being written.
         if folder.is_dir() and not folder.is_symlink() and not folder.name.startswith("."):
             yield folder
 

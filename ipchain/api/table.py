@@ -34,13 +34,13 @@ SHOWN_LETTERS: Final = 60
 """Letters that a notebook shows of a value; a digest in full would leave no room for its neighbours."""
 
 _PANDAS: Final[Mapping[Kind, str]] = {"text": "string", "whole": "Int64", "number": "Float64", "yes-no": "boolean"}
-"""Types that know missing values, so that a whole number stays one."""
+"""Nullable types, so that integer columns with missing values stay integers."""
 
 
 class Table:
     """Rows under named columns. `grain` says what one row stands for.
 
-    Iterating gives one dictionary for each row. `table[3]` is a row, `table["office"]` a whole column.
+    Iterating gives a dictionary per row. `table[3]` is a row, `table["office"]` a column, and `table[:2]` a table.
     """
 
     __slots__ = ("_told",)
@@ -69,9 +69,9 @@ class Table:
         return {column.name: column.meaning for column in self._told.columns}
 
     def to_csv(self, path: str | Path) -> Path:
-        """Write the table as comma-separated values (UTF-8, RFC 4180) and return where it lies.
+        """Write the table as CSV (UTF-8, RFC 4180) and return its path.
 
-        Text that a spreadsheet would take for a formula gets an apostrophe before it. Raises ComputerError.
+        Text that a spreadsheet would take for a formula gets a leading apostrophe. Raises ComputerError.
         """
         where = Path(path)
         try:

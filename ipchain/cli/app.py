@@ -1,9 +1,7 @@
-"""The command line: words in, exit code out.
+"""The entry point of the command line: the table of verbs, dispatch and error handling.
 
-A user's mistake is explained in a sentence and never shows a traceback; a fault of ours always does.
-`ipchain` alone and `ipchain --version` answer before anything heavy is imported.
-
-Not here: what the verbs do; each has its module, see `verbs`.
+A user's mistake gets a message; only a bug in ipchain gets a traceback. A verb's module is imported when the verb is
+called.
 """
 
 import errno
@@ -22,17 +20,10 @@ from ipchain.report.build import version_line
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.yaml.problems import ScenarioError, has_errors, shortened
 
-# The verbs of the command line, in the order in which help shows them: one literal table.
-#
-# A verb's module is imported when the verb is called, so that `ipchain list` does not pay for the simulator.
-
 
 @dataclass(frozen=True, slots=True)
 class Verb:
-    """One verb: the function that does it, the group it is shown in, one line for people, its exit codes.
-
-    `exits` is empty for a verb that has verbs of its own and says it there.
-    """
+    """One verb: its function, help group, help line and exit codes. `exits` is empty if it has subcommands."""
 
     name: str
     function: str
@@ -179,13 +170,13 @@ Everything is simulated and has no legal effect.
 All verbs: ipchain --help        One verb: ipchain run --help"""
 
 _NARROWEST: Final = 20
-"""Lines of a narrower terminal are broken as if it had so many columns: help for one column has no end."""
+"""The minimum width. Wrapping help to a single column would not terminate."""
 
 _BEFORE_THE_VERB: Final = ("-q", "--quiet", "-v", "-vv", "-vvv", "--verbose", "--json", "--no-color")
 _ABOUT_US: Final = ("--help", "-h", "--version")
 
 MORE: Final = "\nMore: "
-"""What stands between the sentence of a usage error and the command that tells more."""
+"""Separates a usage error from its hint."""
 
 _OUR_FAULT: Final = (
     "This is a fault in ipchain, not in what you did. "
@@ -194,7 +185,7 @@ _OUR_FAULT: Final = (
 
 
 def main(words: Sequence[str] | None = None) -> int:
-    """Do what the words ask (default: those of the process) and return the exit code."""
+    """Run the command (by default from `sys.argv`) and return its exit code."""
     asked = tuple(sys.argv[1:] if words is None else words)
     _never_fail_to_print()
     if shutil.get_terminal_size().columns < _NARROWEST or os.environ.get("COLUMNS") == "0":
@@ -269,11 +260,11 @@ def _answer(error: Exception, asked: tuple[str, ...]) -> Exit:
         case NothingToRun():
             return _explained(error, Exit.NOTHING)
         case BrokenPipeError():
-            # The reader has gone (`ipchain list offices | head`): say nothing more, also not while closing.
+            # The pipe was closed (`ipchain list offices | head`). Suppress output, including the final flush.
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
             return Exit.COMPUTER
         case OSError(errno=errno.ENAMETOOLONG):
-            # Whatever was meant, nothing of that name can exist: the name is wrong, not the computer.
+            # No file can have this name, so it is a usage error.
             name = str(error.filename)
             told = UsageError(
                 f"there is nothing called '{shortened(name)}': a name of {len(name):,} characters is too long"
@@ -289,7 +280,7 @@ def _answer(error: Exception, asked: tuple[str, ...]) -> Exit:
 
 
 def _explained(error: Exception, code: Exit) -> Exit:
-    # Only our own hint stands on a line of its own; a line break in what the user wrote is shown, not obeyed.
+    # Only the hint gets its own line; line breaks in the user's text are escaped.
     said, hint, more = str(error).partition(MORE)
     _complain(f"ipchain: {visible_text(said)}{hint}{more}\n(exit {code.value})")
     return code

@@ -1,6 +1,6 @@
-"""`ipchain calibrate`: what offices cost on this computer, told so that a simulation can use it.
+"""`ipchain calibrate`: measure this computer's costs as settings for a simulation.
 
-With `--against` it also shows what the figures are worth: the same scenario live and simulated, side by side.
+`--against` also compares a live and a simulated run of one scenario.
 """
 
 import tempfile

@@ -1,4 +1,4 @@
-"""`ipchain check`: what is wrong or doubtful in scenarios; nothing is run."""
+"""`ipchain check`: report errors and advice for scenarios without running them."""
 
 import os
 from typing import Annotated
@@ -27,7 +27,7 @@ def check(
     form: Annotated[Format | None, flag("--format", help="How problems are told.")] = None,
     output: Output = PLAIN,
 ) -> Exit:
-    """Say what is wrong or doubtful in scenarios; run nothing. Exit code 0, or 2 when something is wrong."""
+    """Report errors and advice for scenarios without running them."""
     wanted = tuple(found(files))
     if not wanted:
         raise NothingToRun(f"no scenario below {' '.join(files)}")

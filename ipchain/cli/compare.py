@@ -1,4 +1,4 @@
-"""`ipchain compare`: runs that are there already side by side, or a comparison weighed again."""
+"""`ipchain compare`: compare stored runs, or analyse a stored comparison again."""
 
 import shlex
 import sys
@@ -40,7 +40,7 @@ def compare(
     out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
     output: Output = PLAIN,
 ) -> Exit:
-    """Put runs side by side with intervals, or weigh a comparison again. Nothing is played."""
+    """Compare stored runs with confidence intervals, or analyse a stored comparison again."""
     if not runs:
         raise UsageError(f"say what to compare: {SEVERAL}\nMore: ipchain compare --help")
     if len(runs) == 1 and is_comparison(runs[0]):
@@ -97,7 +97,7 @@ def _figures(metrics: str, known: Sequence[str]) -> tuple[Compared, ...]:
 
 
 def _there_is(text: str, known: Sequence[str]) -> str:
-    """What could be asked for instead: the statistics of the metric that is named, or all metrics of these runs."""
+    """Suggestions: the statistics of the named metric, or all metrics of these runs."""
     metric = text.partition(".")[0]
     figures = [name for name in known if name.partition(".")[0] == metric]
     if figures:

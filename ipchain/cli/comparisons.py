@@ -32,15 +32,15 @@ from ipchain.report.provenance import Making
 from ipchain.scenario.writer import kept_source
 
 SHELF: Final = ".finished"
-"""Where below the folder of all runs the finished runs of comparisons are kept."""
+"""The cache of finished runs, below the runs folder."""
 
 MOST_KEPT_FAILURES: Final = 3
-"""Runs of a cell that do not hold and are kept with everything, unless all are asked for."""
+"""How many failing runs per cell get a full folder by default."""
 
 
 @dataclass(frozen=True, slots=True)
 class Work:
-    """How the comparisons of a command are made: by whom, for how long, and whether what is there is used."""
+    """Workers, time budget and cache use for the comparisons of a command."""
 
     where: WorkerPool
     budget_us: Micros | None
@@ -50,7 +50,7 @@ class Work:
 
 @dataclass(frozen=True, slots=True)
 class ComparisonDone:
-    """One comparison that is over and filed. `damaged` tells of stored runs that had to be made again."""
+    """A finished, saved comparison. `damaged` describes cached runs that had to be repeated."""
 
     planned: PlannedComparison
     filed: FiledComparison
@@ -64,9 +64,9 @@ class ComparisonDone:
 def compare_and_file(
     planned: PlannedComparison, manner: Manner, work: Work, look: Callable[[Standing], None]
 ) -> ComparisonDone:
-    """Play what is not there yet, judge everything, and write the folder. Ctrl-C and SIGTERM end it with what there is.
+    """Play the missing runs, judge all, and write the folder. Ctrl-C and SIGTERM keep the results so far.
 
-    Raises ComputerError, InvariantViolation for our own bugs.
+    Raises ComputerError and InvariantViolation.
     """
     began_at, began_ns = datetime.now(UTC), monotonic_ns()
     shelf = RunCache(_shelf_of(planned, manner.runs))
@@ -101,7 +101,7 @@ def compare_and_file(
 
 
 def code_of(summary: ComparisonSummary) -> Exit:
-    """The exit code one comparison deserves by itself."""
+    """The exit code of one comparison."""
     if summary.ended == "interrupted":
         return Exit.INTERRUPTED
     if summary.verdict == "does-not-hold":
@@ -135,23 +135,20 @@ def reproduce(planned: PlannedComparison, manner: Manner) -> str:
 
 
 def where_of(jobs: int | None, scheduler: str) -> WorkerPool:
-    """Who does the work. Raises UsageError when both are asked for."""
+    """The worker pool for these flags. Raises UsageError if both are given."""
     if scheduler and jobs is not None:
         raise UsageError("--jobs and --scheduler exclude each other: a cluster knows how many workers it has")
     return WorkerPool(jobs, scheduler or None)
 
 
 def _shelf_of(planned: PlannedComparison, runs: Path) -> Path:
-    """One file for each scenario text and program: what neither has made is not looked through."""
+    """The cache file: one per scenario text and code version, which keeps it small."""
     made_by = hashlib.sha256(kept_source(planned.scenario) + code_sha256().encode()).hexdigest()[:12]
     return runs / SHELF / f"{slug(planned.scenario.name, LONGEST - 13)}-{made_by}.jsonl"
 
 
 def _keep_runs(comparison: Comparison, manner: Manner, work: Work, stage: Path) -> None:
-    """File the single runs that are wanted; an interruption leaves the rest out.
-
-    They are played once more for that, which a live run cannot be.
-    """
+    """Save the selected runs in full by playing them again. Live runs cannot be repeated, and are skipped."""
     gone(stage)
     named = tuple(_named(comparison, manner.keep_trace))
     if not named or comparison.ended == "interrupted" or comparison.transport != "simulated":

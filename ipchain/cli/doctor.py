@@ -1,7 +1,6 @@
-"""`ipchain doctor`: is this computer fit for ipchain, and if not, what helps.
+"""`ipchain doctor`: check this computer and suggest fixes.
 
-Each finding says what was looked at, what was found and how to mend it. Only findings that stop a run make
-the exit code 4; the rest is advice. Nothing is sent anywhere.
+Only problems that prevent a run give exit code 4. Nothing is sent anywhere.
 """
 
 import os
@@ -40,7 +39,7 @@ _SETTINGS_SHOWN: Final = (
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """One thing that was looked at. `mend` is empty where all is well."""
+    """The result of one check. `mend` is the suggested fix, if one is needed."""
 
     subject: str
     state: State

@@ -21,13 +21,13 @@ class Exit(IntEnum):
     """Nothing failed, but at least one `must` was not tested."""
 
     COMPUTER = 4
-    """This computer stopped us: full disk, unwritable folder, missing extra."""
+    """A problem of this computer: disk, memory, permissions or a missing extra."""
 
     NOTHING = 5
     """No scenario matched the selection."""
 
     OUR_FAULT = 70
-    """A fault in ipchain, "same seed, different trace" included."""
+    """A bug in ipchain, including different traces from the same seed."""
 
     INTERRUPTED = 130
     """Stopped by the user; partial results are kept and marked."""
@@ -53,5 +53,5 @@ def strongest(codes: Iterable[Exit]) -> Exit:
 
 
 def under_exit_zero(code: Exit) -> Exit:
-    """What `--exit-zero` leaves of a code: 0, unless 2, 4 or 70."""
+    """The code under `--exit-zero`: 0, unless it is 2, 4 or 70."""
     return code if code in _KEPT_BY_EXIT_ZERO else Exit.HELD

@@ -25,7 +25,7 @@ def explain(
     timeline: Annotated[bool, flag("--timeline", help="Only what happens when.")] = False,
     allow_large: AllowLarge = False,
 ) -> Exit:
-    """Say a scenario, a word or an error in plain language."""
+    """Explain a scenario, a keyword or an error code in plain language."""
     what = _beside(what)
     if not _is_scenario(what):
         return _say(_office(what) or plainly.explain(what))

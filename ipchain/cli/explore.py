@@ -1,4 +1,4 @@
-"""`ipchain explore`: every order of events that a few offices can live through, until something breaks."""
+"""`ipchain explore`: model-check a protocol among a few offices."""
 
 import sys
 from collections.abc import Callable
@@ -43,7 +43,7 @@ def explore(
     worlds: Annotated[int, flag("--worlds", help="End after so many different worlds.", whole=True)] = 1_000_000,
     to: Annotated[Path | None, flag("--save", help="Write the story of what broke into this file.")] = None,
 ) -> Exit:
-    """Visit every order of events of a consensus MODEL among a few offices; or live a saved story again (FILE)."""
+    """Check every order of events of a consensus MODEL among a few offices, or replay a saved story (FILE)."""
     if what not in MODELS:
         if not Path(what).is_file():
             raise UsageError(f"'{shortened(what)}' is neither a model ({', '.join(MODELS)}) nor a file with a story")

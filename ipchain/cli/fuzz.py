@@ -1,7 +1,4 @@
-"""`ipchain fuzz`: drawn schedules of faults, by the thousand, until something breaks or all have held.
-
-What breaks is written as an ordinary scenario file that `ipchain run` plays to the same end.
-"""
+"""`ipchain fuzz`: run random fault schedules, and write each failing one as a scenario file."""
 
 import json
 import re
@@ -91,7 +88,7 @@ def fuzz(
     search: Search = _SEARCH,
     output: Output = PLAIN,
 ) -> Exit:
-    """Draw faults from seeds, by the thousand, and look for a promise that breaks."""
+    """Run random fault schedules and look for violations."""
     only_time = bool(search.time_budget) and search.seeds is None
     usual = _AS_MANY_AS_THERE_IS_TIME_FOR if only_time else "0-999"
     seeds = _seeds(usual if search.seeds is None else search.seeds, search.shard, target)
@@ -104,13 +101,13 @@ def fuzz(
     if search.liars and (target not in MODELS or MODELS[target].trust != "may lie"):
         able = ", ".join(name for name, model in MODELS.items() if model.trust == "may lie")
         raise UsageError(f"--liars is for a model that bears them ({able}), not for '{shortened(target)}'")
-    schedule_of(target, seeds[0], cells)  # a wrong scenario is told before anything is played
+    schedule_of(target, seeds[0], cells)  # report an invalid scenario before the first run
     budget_us = time_budget_us(search.time_budget) if search.time_budget else None
     if budget_us == 0:
         raise UsageError(f"--time-budget {search.time_budget} leaves no time to search; write --time-budget 8min")
     _room_for_results(search)
     campaign, deadline, began_ns = Campaign(target), Deadline.after(budget_us), monotonic_ns()
-    played_by = commit()  # now: in an hour the checkout may have another one
+    played_by = commit()  # read now: the checkout may change during a long campaign
     told_ns = began_ns
     digests: list[str] = []
     findings: dict[tuple[str, tuple[str, ...]], int] = {}
@@ -135,7 +132,7 @@ def fuzz(
     except KeyboardInterrupt:
         is_stopped = True
     except ComputerError as error:
-        no_room = error  # for a finding; there may be room for all that was counted
+        no_room = error  # a finding could not be written; still try the record
     record = {"commit": played_by, "liars": search.liars, **campaign.record((monotonic_ns() - began_ns) // 1000)}
     for path, text in ((search.record, json.dumps(record, indent=1) + "\n"), (search.digests, "".join(digests))):
         if path is not None:
@@ -179,7 +176,7 @@ def _cells(target: str, where: tuple[str, ...]) -> tuple[Choice, ...]:
 
 
 def _room_for_results(search: Search) -> None:
-    """Hours of searching are not lost for a place where nothing can be written. Raises UsageError and ComputerError."""
+    """Check the output paths before the campaign starts. Raises UsageError and ComputerError."""
     if search.record is not None and search.digests is not None and _is_same(search.record, search.digests):
         raise UsageError(f"--record and --digests both write {search.record}; write --digests with another file")
     for path, option in ((search.record, "--record FILE"), (search.digests, "--digests FILE")):
@@ -212,7 +209,7 @@ def _play(target: str, cells: tuple[Choice, ...], search: Search, seeds: list[in
 
 
 def _one(target: str, cells: tuple[Choice, ...], search: Search, seed: int) -> Played:
-    """One schedule. A fault of ours ends it and not the search: it is a finding like any other, with its traceback."""
+    """Run one schedule. A bug in ipchain becomes a finding with its traceback, and the campaign continues."""
     try:
         (played,) = find_violations(target, (seed,), signatures=search.signatures, cells=cells, liars=search.liars)
     except (MemoryError, ComputerError):
@@ -224,7 +221,7 @@ def _one(target: str, cells: tuple[Choice, ...], search: Search, seed: int) -> P
 
 
 def _tell(target: str, cells: tuple[Choice, ...], played: Played, search: Search) -> None:
-    """Say what broke, and leave it as a scenario; a schedule that ends otherwise the second time is our own fault."""
+    """Report the violations, check that they reproduce, and write the schedule as a scenario file."""
     for breach in played.breaches:
         print(f"seed {played.seed}: {breach.check}: {breach.observed}", flush=True)
     schedule = schedule_of(target, played.seed, cells, liars=search.liars)

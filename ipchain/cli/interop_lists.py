@@ -117,7 +117,7 @@ def _mapping(read: Codes, model: Codes, code: str) -> Line:
 
 
 def _loses(trip: Trip) -> str:
-    """What a reader wants to know first: how much of a record does not come back."""
+    """The share of a record that a round trip loses."""
     fields = f" ({', '.join(name.replace('_', ' ') for name in trip.gone)})" if trip.gone else ""
     if trip.loss is None or trip.least is None:
         return "what a record loses there and back is not measured"

@@ -1,10 +1,4 @@
-"""Several runs, one after another or in several processes.
-
-Configuration travels to a worker, not objects: it reads the scenario itself and sends back plain values.
-Results come in the order of the plan, whatever finishes first.
-
-Not here: other machines; independent runs over a cluster are a campaign's affair.
-"""
+"""Run several scenarios, sequentially or in worker processes. Results come in the order of the plan."""
 
 import multiprocessing
 import signal
@@ -48,7 +42,7 @@ class Failed:
 
 
 def time_budget_us(text: str) -> Micros:
-    """What `--time-budget` says. Raises UsageError."""
+    """Parse `--time-budget`. Raises UsageError."""
     length = duration(text)
     if isinstance(length, InvalidValue):
         raise UsageError(f"--time-budget: {length.message}; {length.note}")
@@ -63,7 +57,7 @@ class Deadline:
 
     @staticmethod
     def after(budget_us: Micros | None) -> "Deadline":
-        """So much real time from now."""
+        """A deadline this much real time from now."""
         return Deadline(None if budget_us is None else monotonic_ns() + budget_us * 1000)
 
     def left_us(self) -> Micros | None:
@@ -103,7 +97,7 @@ def in_processes(plan: Plan, manner: Manner, deadline: Deadline, enough: Enough,
     with ProcessPoolExecutor(jobs, mp_context=context, initializer=_begin_work, initargs=(stop,)) as pool:
         try:
             while True:
-                # No more than there are workers: what lies in the pool's own queue cannot be called back.
+                # Submit one run per worker at most: queued runs could not be cancelled.
                 while len(under_way) < jobs and not deadline.is_over:
                     # Runs of one name and seed compete for folders, so each waits for the one before it in the plan.
                     taken = set(folders.values())
@@ -146,10 +140,7 @@ def _answer_of(future: Future[Done | Failed]) -> Done | Failed:
 
 @contextmanager
 def terminated_like_interrupted() -> Iterator[None]:
-    """A build server that stops a job sends SIGTERM, a line that breaks SIGHUP: what is finished is kept all the same.
-
-    Whoever asked that SIGHUP be ignored (`nohup`) has it ignored.
-    """
+    """Treat SIGTERM and SIGHUP like Ctrl-C, so that finished results are kept. Ignored signals stay ignored."""
 
     def interrupt(_number: int, _frame: FrameType | None) -> None:
         raise KeyboardInterrupt
@@ -176,7 +167,7 @@ def _interrupts_ignored() -> Iterator[None]:
 
 
 _STOP: Final[list[Event]] = []
-"""In a worker: the parent's sign to end early. A pool hands its workers such things only through their start."""
+"""In a worker: the parent's stop event, which can be passed only through the initializer."""
 
 
 def _begin_work(stop: Event) -> None:

@@ -134,4 +134,4 @@ _DETAILED: Final[Mapping[What, Callable[[], Iterable[Line]]]] = {
     "pairs": pairs,
     "conflicts": conflicting,
 }
-"""Lists whose lines have more than a meaning: machines get the values too."""
+"""Lists whose JSON form has further values."""

@@ -63,7 +63,7 @@ NoColor = Annotated[bool, flag("--no-color", help="No colours (so does NO_COLOR)
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Output:
-    """How a command speaks."""
+    """Flags for the terminal output."""
 
     quiet: Quiet = False
     verbose: Verbose = 0

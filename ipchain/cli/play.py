@@ -1,4 +1,4 @@
-"""Play one planned run and file what it leaves: in this process, or as the work of another one."""
+"""Play one planned run and save its folder."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
@@ -26,7 +26,7 @@ KeepTrace = Literal["all", "failures", "none"]
 
 @dataclass(frozen=True, slots=True)
 class Manner:
-    """How every run of a command is played and kept; plain values, so that they travel to workers."""
+    """Settings for all runs of a command, as picklable values."""
 
     runs: Path
     signatures: Signatures
@@ -40,7 +40,7 @@ class Manner:
 
 @dataclass(frozen=True, slots=True)
 class Done:
-    """One run that is over and filed."""
+    """A finished, saved run."""
 
     planned: PlannedRun
     shown: Shown
@@ -91,7 +91,7 @@ def play(
 
 
 def code_of(summary: Summary) -> Exit:
-    """The exit code one run deserves by itself."""
+    """The exit code of one run."""
     if summary.ended == "interrupted":
         return Exit.INTERRUPTED
     if summary.verdict == "does-not-hold":

@@ -1,4 +1,4 @@
-"""`ipchain run`: play scenarios, judge them, keep what they leave, and exit by the verdict."""
+"""`ipchain run`: run scenarios, save the results, and exit with the verdict."""
 
 import os
 import sys
@@ -43,8 +43,6 @@ from ipchain.scenario.comparison import comparison_told
 from ipchain.scenario.explain import timeline
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import language_of
-
-# `ipchain run --dry-run`: the plan of a command, nothing run.
 
 
 def tell_plan(
@@ -114,9 +112,6 @@ def _row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
     }
 
 
-# The flags of a live run: where its messages travel, and how fast it is played.
-
-
 SLOWEST: Final = Fraction(1, 100)
 FASTEST: Final = Fraction(1000)
 
@@ -147,7 +142,7 @@ def _speed(text: str) -> Speed:
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choice:
-    """Which runs."""
+    """Flags that select runs."""
 
     seed: Annotated[int | None, flag("--seed", help="One seed instead of the file's.", whole=True)] = None
     seeds: Annotated[str, flag("--seeds", help="Several seeds: 1-30, or 1-10,42.")] = ""
@@ -165,7 +160,7 @@ class Choice:
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conduct:
-    """How they are played and judged."""
+    """Flags for running and judging."""
 
     transport: Annotated[
         Transport,
@@ -195,7 +190,7 @@ class Conduct:
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Keeping:
-    """What is kept, and where."""
+    """Flags for the files to write."""
 
     runs: RunsFolder = Path("runs")
     trace: Annotated[
@@ -219,7 +214,7 @@ def run(
     keeping: Keeping = _KEEPING,
     output: Output = PLAIN,
 ) -> Exit:
-    """Run scenarios, judge them and keep what they leave."""
+    """Run scenarios, judge them and save the results."""
     transport, speed = live_or_not(conduct.transport, conduct.speed)
     if conduct.jobs is not None and conduct.jobs < 1:
         raise UsageError(f"--jobs {conduct.jobs} leaves nobody to work; write --jobs 1 or more")
@@ -257,7 +252,7 @@ def run(
             usual = replace(manner, keep_trace=keeping.trace or "failures")
             compared.extend(stage.compared(comparisons, usual, work, deadline, finished))
     finally:
-        # Whatever stops us, a build server gets what the finished runs have shown.
+        # Write the reports of finished runs even after an error.
         _keep(finished, compared, keeping)
     code = _code(finished, compared, len(planned), len(comparisons), conduct)
     if planned:
@@ -300,7 +295,7 @@ def _code(
 ) -> Exit:
     codes = [*(done.code for done in finished), *(done.code for done in compared)]
     if len(finished) < planned or len(compared) < comparisons:
-        # What was never started was not tested; that is never a silent pass.
+        # Runs that never started count as not tested.
         codes.append(Exit.NOT_TESTED)
     code = strongest(codes)
     return under_exit_zero(code) if conduct.exit_zero else code
@@ -310,7 +305,7 @@ _ANOTHER: Final = "another file"
 
 
 def _keep(finished: Sequence[Done], compared: Sequence[ComparisonDone], keeping: Keeping) -> None:
-    """The pointer to the newest run, the extra copies, and what a build server reads."""
+    """Update `latest`, and write the JUnit file and the Markdown summaries."""
     if not finished and not compared:
         return
     newest = compared[-1].filed.folder if compared else finished[-1].shown.folder
@@ -343,7 +338,7 @@ def _how(manner: Manner) -> str:
 
 
 class _Stage:
-    """Where the command speaks: progress while it plays, verdicts as they come, the conclusion."""
+    """Prints progress, verdicts and the conclusion."""
 
     def __init__(self, output: Output, *, alone: bool) -> None:
         self._output = output
@@ -360,7 +355,7 @@ class _Stage:
             self._voice.say((header(replace(scenario, seed=run.seed), ipchain.__version__, _how(manner)),))
 
     def shower(self, planned: PlannedRun) -> AbstractContextManager[progress.Look]:
-        """What shows the progress of this run."""
+        """The progress display of this run."""
         if self._output.quiet:
             return nullcontext(progress.silence)
         name = "running" if self._alone else f"{visible_text(Path(planned.scenario).name)} seed {planned.seed}"
@@ -387,7 +382,7 @@ class _Stage:
         deadline: Deadline,
         finished: Sequence[Done],
     ) -> Iterator[ComparisonDone]:
-        """Make the comparisons one after another and tell each; none after an interruption, or when time is over."""
+        """Run and print the comparisons in order, until an interruption or the deadline."""
         if any(done.code is Exit.INTERRUPTED or (work.fail_fast and done.code is not Exit.HELD) for done in finished):
             return
         for planned in comparisons:

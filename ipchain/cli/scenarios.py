@@ -1,4 +1,4 @@
-"""`ipchain scenarios copy`: a shipped scenario as a file of one's own."""
+"""`ipchain scenarios copy`: copy a shipped scenario for editing."""
 
 import os
 from collections.abc import Mapping
@@ -14,8 +14,6 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.files import SUFFIX, shipped_scenarios
 
-# Shipped scenarios as files of one's own: find one by its name, write it where nothing is lost.
-
 
 def example(name: str) -> tuple[str, bytes]:
     """The file name and the bytes of a shipped scenario, named with or without its group. Raises UsageError."""
@@ -30,7 +28,7 @@ def example(name: str) -> tuple[str, bytes]:
 
 
 def write_files(files: Mapping[Path, bytes], *, force: bool) -> None:
-    """Write files of which none is there yet, or any with `force`. Raises UsageError or ComputerError."""
+    """Write the files; existing ones are replaced only with `force`. Raises UsageError or ComputerError."""
     for target in files:
         if not force and os.path.lexists(target):
             raise UsageError(f"{target} is already there; choose another folder, or --force to replace it")

@@ -13,9 +13,6 @@ from ipchain.report.summary import FORMAT, Summary
 from ipchain.scenario.json_schema import scenario_schema
 from ipchain.trace.events import KINDS
 
-# JSON Schemas of what runs leave, made from the types that write it, so that neither can lie about the other.
-
-
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
 

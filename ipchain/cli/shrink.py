@@ -44,7 +44,7 @@ def shrink_scenario(
     folder: Annotated[Path, flag("--folder", help="Where the small scenario is kept.")] = REGRESSIONS,
     output: Output = PLAIN,
 ) -> Exit:
-    """Leave out whatever a broken check does not need, and keep the rest as a scenario file."""
+    """Reduce a failing scenario to the smallest file that breaks the same check."""
     budget_us = time_budget_us(time_budget)
     if jobs is not None and jobs < 1:
         raise UsageError(f"--jobs {jobs} leaves nobody to work; write --jobs 1 or more")
@@ -56,7 +56,7 @@ def shrink_scenario(
         hint = did_you_mean(check, known) or f"checks: {listed(sorted(known))}"
         raise UsageError(f"{file} has no check '{shortened(check)}'; {hint}")
     ready(folder, _ELSEWHERE)
-    deadline = Deadline.after(budget_us * 9 // 10)  # the rest is for writing it plainly and playing it again
+    deadline = Deadline.after(budget_us * 9 // 10)  # the rest is for tidying and verifying the result
     for scenario in scenarios:
         small = shrink(scenario, check, left=deadline.left_us, where=WorkerPool(jobs), signatures=signatures)
         if small is not None:
@@ -65,22 +65,22 @@ def shrink_scenario(
                 print(told(small, path))
             return Exit.HELD
     with suppress(OSError):
-        folder.rmdir()  # made for nothing, unless something lies there
+        folder.rmdir()  # only if it is empty
     what = f"'{check}' does not break" if check else "no check breaks"
     print(visible_text(f"{file}: {what}, so there is nothing to shrink"))
     return Exit.NOT_TESTED
 
 
 def kept(small: Shrunk, folder: Path) -> Path:
-    """Where the small scenario lies now. The same finding, met again, stays in the file that it has.
+    """Save the small scenario and return its path. An existing file with the same failure is reused.
 
-    A file that no longer breaks shows a fault that was mended; it is kept, and this one gets a longer name.
+    An existing file that passes is the regression test of a fixed bug. It stays, and the new file gets a longer name.
     """
     short, long = folder / small.name, folder / small.longer_name
     for path in (short, long):
         if path.exists() and _breaks(path, small.check):
             return path
-    # Nothing but a damaged file of this very finding can have the longer name.
+    # Only a damaged copy of this file can have the longer name, so it may be overwritten.
     path = long if short.exists() else short
     write_whole(path, small.text(str(path)), _ELSEWHERE)
     return path
@@ -94,7 +94,7 @@ def _breaks(path: Path, check: str) -> bool:
 
 
 def told(small: Shrunk, path: Path) -> str:
-    """What became of it, and how to see it."""
+    """The result, and the command that reproduces it."""
     late = "" if small.is_whole else ", then the time was over"
     lines = (
         f"{small.check}: {small.observed}",

@@ -1,7 +1,4 @@
-"""`ipchain validate`: published measurements of consensus protocols, made again with ours.
-
-Each is shown as soon as it is done, and in between how far it is, because the whole takes minutes.
-"""
+"""`ipchain validate`: repeat published measurements, and print each as soon as it is done."""
 
 import sys
 from time import monotonic_ns
@@ -34,7 +31,7 @@ def validate(
     ] = False,
     output: Output = PLAIN,
 ) -> Exit:
-    """Make published measurements again with our protocols, and say how near they come. Takes minutes; --quick: one."""
+    """Repeat published measurements with our protocols and compare. Takes minutes; about one with --quick."""
     chosen = _chosen(only)
     voice = Voice(sys.stdout, colour=False)
     reruns: list[Rerun] = []

@@ -1,13 +1,10 @@
-"""How near a simulation comes to the same scenario played live: one against the other, delay by delay.
+"""Compare the latencies of a simulated run with those of a live run of the same scenario.
 
-Both runs ask the same at the same moments, so their delays are the same statistics of the same requests. Before it is
-compared, the simulation is told what this computer costs (`runtime.costs`); a live run pays that anyway.
+Both runs make the same requests at the same times. The simulation is given this computer's measured costs
+(`node.measured_costs`).
 
-What a record costs is taken from the live run itself where offices are processes. By itself a record is durable sooner
-than in an office that first has to be given a processor, on a disk that others write to as well; and both change within
-minutes.
-
-Not here: whether verdicts agree, which must hold without any figure.
+Where offices are processes, the disk latency is taken from the live run. An isolated write is faster than one in an
+office that shares processor and disk, and both vary within minutes.
 """
 
 from dataclasses import dataclass, replace
@@ -26,7 +23,7 @@ METRIC: Final = "time_to_final"
 STATS: Final = ("median", "p90", "p95", "max")
 
 MOST_APART: Final = {"median": Fraction(1, 10), "p95": Fraction(1, 5)}
-"""How far a simulation may be off before it is called that."""
+"""The largest accepted relative error of a simulation."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,21 +36,21 @@ class Pair:
 
     @property
     def off(self) -> Fraction:
-        """By which share of the live figure the simulated one is too high; negative when too low."""
+        """Relative error of the simulated figure; negative when it is too low."""
         return Fraction(self.simulated_us - self.live_us, self.live_us) if self.live_us else Fraction(0)
 
     @property
     def is_near(self) -> bool | None:
-        """Whether it is as near as it should be; None where nothing is asked of this statistic."""
+        """Whether the error is within the limit; None for a statistic without a limit."""
         most = MOST_APART.get(self.stat)
         return None if most is None else abs(self.off) <= most
 
 
 @dataclass(frozen=True, slots=True)
 class Fidelity:
-    """One scenario played both ways. `samples` are the requests behind the figures of each run.
+    """One scenario, run live and simulated. `samples` counts the requests of each run.
 
-    `disk_us` is what the simulation was told that a durable record takes.
+    `disk_us` is the write latency given to the simulation.
     """
 
     scenario: str
@@ -61,7 +58,7 @@ class Fidelity:
     pairs: tuple[Pair, ...]
     disk_us: Micros
     was_late: bool
-    """True when this computer was too late for the live run: then the difference says nothing."""
+    """True when the live run fell behind real time, which makes the comparison meaningless."""
 
 
 def compare_with_live(scenario: Scenario, costs: Costs, transport: Literal["memory", "mqtt"], speed: Speed) -> Fidelity:
@@ -83,9 +80,9 @@ def compare_with_live(scenario: Scenario, costs: Costs, transport: Literal["memo
 
 
 def durable_after_us(trace: Trace) -> Micros | None:
-    """How long offices took to make a request durable, in the middle; None where none was handed in.
+    """Median time to make a request durable; None without requests.
 
-    An office relays a request as soon as it is durable, so that is what can be seen of it.
+    It is measured up to the relay message, which an office sends as soon as the request is durable.
     """
     since: dict[OfficeId, Micros] = {}
     took: list[Micros] = []
@@ -98,7 +95,7 @@ def durable_after_us(trace: Trace) -> Micros | None:
 
 
 def costed(scenario: Scenario, costs: Costs, transport: Literal["memory", "mqtt"]) -> Scenario:
-    """The scenario with what this computer costs. In one process the disk is the scenario's own, waited for."""
+    """The scenario with this computer's costs. In-process runs keep the scenario's own disk latency."""
     disk_us = costs.disk_us if transport == "mqtt" else scenario.network.disk_us
     network = replace(scenario.network, disk_us=disk_us, handling_us=costs.handling_us(transport))
     return replace(scenario, network=network)

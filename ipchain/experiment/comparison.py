@@ -1,12 +1,12 @@
-"""A comparison: every cell of a scenario with the same seeds, each run judged, finished runs never made twice.
+"""Run every cell of a comparison with the same seeds.
 
-Seeds come first in the order of work: seed 1 in every cell, then seed 2. So whatever stops a comparison early, the
-cells have nearly the same seeds, and differences can be taken pair by pair.
+Runs are ordered by seed: seed 1 in every cell, then seed 2. A comparison that stops early therefore still has paired
+samples.
 
-A run that is over is put on the shelf at once. The next time, everything that is there already is taken from it, and
-only the rest is played. The same program making another trace from the same things is a fault of ours.
+Finished runs go into a cache at once and are not repeated. A different trace from the same code and inputs is a bug in
+ipchain.
 
-Not here: verdicts (`tally`), estimates and differences (`weighing`), files (`report`).
+Not here: verdicts (`tally`), estimates and differences (`estimates`), files (`report`).
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -41,12 +41,12 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import every_expectation, without_secrets
 
 Ended = Literal["completed", "interrupted", "budget", "failed"]
-"""`budget`: the time was over before all runs had begun; `failed`: it was asked to stop at the first that fails."""
+"""`budget`: the time budget ran out; `failed`: stopped at the first failure, as requested."""
 
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """How far a comparison is: runs that are over, of how many, and how many of them were on the shelf."""
+    """Progress of a comparison: finished runs, all runs, and runs taken from the cache (`from_shelf`)."""
 
     over: int
     total: int
@@ -56,11 +56,10 @@ class Standing:
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """Cells by seeds, and what became of every run.
+    """The results of all cells and seeds.
 
-    `cells` are the scenarios by the names of their cells, in order; `baseline` is one of the names. `runs` stand in
-    the order of cells and seeds; those that were left over are missing. `made` is how many were played now, the
-    others were on the shelf. Everything but `made` and `damaged` is the same however the work was done.
+    `cells` maps names to scenarios, and `baseline` is one of these names. `runs` holds the finished runs, by cell and
+    seed. `made` counts those that did not come from the cache. Only `made` and `damaged` depend on cache and workers.
     """
 
     scenario: Scenario
@@ -106,7 +105,7 @@ class Comparison:
         return word_of_run(run, asked_of(self.cells[run.cell], strict=self.strict), strict=self.strict)
 
     def broken_in(self, run: FinishedRun) -> tuple[Finding, ...]:
-        """What must hold in every run and does not in this one."""
+        """The checks that must hold in every run and fail in this one."""
         needed = needed_in(run, asked_of(self.cells[run.cell], strict=self.strict), strict=self.strict)
         return tuple(one for one in needed if one.word == "does-not-hold")
 
@@ -132,13 +131,13 @@ def compare(
     allow_large: bool = False,
     progress: Callable[[Standing], None] | None = None,
 ) -> Comparison:
-    """Play every cell with every seed and judge them; blocks. `scenario` is one whose file has `compare`.
+    """Run every cell with every seed and judge the results. Blocks.
 
-    `cells` and `seeds` choose among, or instead of, the file's. Finished runs are kept on the `shelf`, and taken from
-    it unless `fresh`. `budget_us` is real time after which no run begins; None means the file's. An interruption
-    (Ctrl-C) ends it early with what there is. Live runs (`transport`, `speed`) are played one after another unless
-    `where` says otherwise: several at once make one another late. Raises UsageError for a scenario that compares
-    nothing, ScenarioError, ComputerError, InvariantViolation for our own bugs.
+    `cells` and `seeds` replace the file's. Finished runs are stored in `cache`, and reused unless `fresh`. No run
+    starts after `budget_us` of real time; None means the file's budget. Ctrl-C returns the results so far. Live runs
+    delay each other, so they are sequential unless `where` says otherwise.
+
+    Raises UsageError for a scenario without `compare`, ScenarioError, ComputerError and InvariantViolation.
     """
     comparing = scenario.compare
     if comparing is None:
@@ -198,7 +197,7 @@ def again(
     ended: Ended,
     transport: Transport = "simulated",
 ) -> Comparison:
-    """The comparison that these runs came from, judged again; nothing is played. `cells` by their names."""
+    """Rebuild and judge a comparison from stored runs. `cells` are names."""
     comparing = scenario.compare
     invariant(comparing is not None, "comparison.compares", scenario=scenario.name)
     assert comparing is not None
@@ -255,7 +254,7 @@ def _chosen(
 
 
 class _Work:
-    """The runs as they come in."""
+    """Collects finished runs."""
 
     def __init__(
         self,
@@ -278,7 +277,7 @@ class _Work:
         self._total = 0
 
     def do(self, tasks: Iterable[Task], where: WorkerPool, gate: StartGate) -> Ended:
-        """Take from the shelf what is there, and make the rest. Whatever was made is on the shelf, come what may."""
+        """Take cached runs and play the rest. Each new run is cached at once."""
         tasks = list(tasks)
         self._total = len(tasks)
         to_do: list[Task] = []
@@ -311,7 +310,7 @@ class _Work:
         before = self._shelf.get(task.key)
         if before is not None and before.is_whole and run.is_whole and before.trace_sha256 != run.trace_sha256:
             raise InvariantViolation("run.same-seed-same-trace", cell=run.cell, seed=run.seed)
-        # A run that ran into its own limit of real time might come to its end another time.
+        # A run that exceeded its time budget is not cached: it may finish next time.
         if run.is_whole and before is None:
             self._shelf.put(task.key, run)
         self.made += 1

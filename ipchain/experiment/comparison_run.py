@@ -1,10 +1,7 @@
-"""One run of a comparison, from configuration to what is kept of it.
+"""One run of a comparison, as a worker performs it.
 
-A task is plain values: the text of the scenario, the cell, the seed. Whoever does it, in this process, in another one
-or on another machine, reads the scenario itself, and first makes sure that it is the same program with the same data:
-else its runs would stand beside others that they cannot be compared with.
-
-Not here: handing tasks out (`workers`).
+A task consists of plain values: scenario text, cell and seed. The worker parses the scenario itself. It first checks
+that it has the same code and data as the caller, so that all runs are comparable.
 """
 
 import hashlib
@@ -35,7 +32,7 @@ KNOWN_CELLS: Final = 64
 
 @dataclass(frozen=True, slots=True)
 class Task:
-    """One run to be made. `program` and `data` are the digests that whoever makes it must have too."""
+    """One planned run. `program` and `data` are digests that the worker must match."""
 
     text: ScenarioText
     choice: Choice
@@ -55,7 +52,7 @@ class Task:
 
     @property
     def key(self) -> str:
-        """The digest of everything that decides this run and what is kept of it."""
+        """The cache key: a digest of all inputs of the run and of the requested figures."""
         text = self.text
         return key_of(
             scenario=hashlib.sha256(text.source).hexdigest(),
@@ -90,7 +87,7 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
 
 
 def kept(result: Result, task: Task) -> FinishedRun:
-    """What a comparison keeps of a run. One that this computer was too late for has no figures."""
+    """The record of a run. A live run that fell behind real time has no figures."""
     settling = settling_of(result.scenario, result.trace) if task.find_warm_up else NOTHING_TO_SETTLE
     warm_up_us = settling.warm_up_us if task.find_warm_up else result.scenario.warm_up_us
     was_late = result.live is not None and result.live.lateness.is_too_much
@@ -110,7 +107,7 @@ def kept(result: Result, task: Task) -> FinishedRun:
 
 
 def data_of(scenario: Scenario) -> str:
-    """The digest of everything a cell's scenario says once defaults and the data of offices are filled in."""
+    """The digest of a cell's scenario, including defaults and office data."""
     return hashlib.sha256(resolved(scenario).encode()).hexdigest()
 
 

@@ -1,10 +1,10 @@
-"""The figures of a comparison: one number of each run, estimates with intervals, differences to the baseline.
+"""Estimates with confidence intervals for a comparison, and differences from its baseline.
 
-The unit is the run. Cells share their seeds, so differences are taken seed by seed. Resamples draw runs, the same ones
-for every figure of so many runs, from a stream under the scenario's seed: so no interval depends on which others were
-asked for. The p-values of all differences of a comparison are one family, and are adjusted together.
+Each run is one sample. Cells share their seeds, so differences are paired. All figures with the same sample size use
+the same resamples, drawn from the scenario's seed, so an interval does not depend on which other figures were
+requested. The p-values of one comparison are adjusted as one family.
 
-Not here: the methods (`ipchain.metrics.bootstrap`, `paired`), and counts of runs that broke (`tally`).
+Not here: the methods (`ipchain.metrics`), and counts of failed runs (`tally`).
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -27,7 +27,7 @@ MOST_TOGETHER: Final = 64
 
 @dataclass(frozen=True, slots=True)
 class Manner:
-    """How intervals are made: from which seed they draw, how sure they are to be, how many resamples they take."""
+    """Settings of the bootstrap: seed, confidence level and number of resamples."""
 
     seed: int
     confidence: Fraction = CONFIDENCE
@@ -36,9 +36,9 @@ class Manner:
 
 @dataclass(frozen=True, slots=True)
 class CellFigure:
-    """One figure of one cell: the number of each run by its seed, and what they say together.
+    """One figure of one cell: its value for each seed, and the estimate. All values are in `unit`.
 
-    `without` are the seeds whose runs had no sample for it. Everything is in `unit`.
+    `without` lists the seeds whose runs had no sample.
     """
 
     cell: str
@@ -53,7 +53,7 @@ class CellFigure:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """One figure of one cell less that of the baseline, pair by pair; `adjusted_p` is Holm's, None without a pair."""
+    """The paired difference between a cell and the baseline. `adjusted_p` is Holm's; None without a pair."""
 
     cell: str
     baseline: str
@@ -101,9 +101,9 @@ def differences(
     wanted: Sequence[tuple[Compared, str, str]],
     manner: Manner,
 ) -> tuple[Difference, ...]:
-    """One figure of a cell less that of another, seed by seed, for each figure, cell and other cell that is wanted.
+    """Paired differences for each requested figure and pair of cells.
 
-    `values` are the numbers of the runs, by figure and cell; no p-value is adjusted yet.
+    `values` holds the runs' values by figure and cell. The p-values are not adjusted yet.
     """
     paired = [pairs(values[figure, cell], values[figure, other]) for figure, cell, other in wanted]
     estimated = _estimated([one.differences for one in paired], manner)

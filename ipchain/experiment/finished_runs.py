@@ -1,10 +1,7 @@
-"""One run of a comparison that is over: what is kept of it, and the line it is kept as.
+"""Records of finished runs, and their cache: an append-only file with one JSON line per run.
 
-A run is known by its key: the digest of everything that decides it, the program included. So a stored run stands for
-the one that would be played now, or it is not found. Each line carries the digest of its own record, because a disk
-or an editor may have changed it since.
-
-Not here: the file of lines (`shelf`), and playing (`cell_run`).
+The key of a run is the digest of all its inputs, including the code, so a stale record is never found. Each line has a
+checksum, and is synced before its run counts as done. A truncated or changed line is reported, and its run is repeated.
 """
 
 import errno
@@ -27,7 +24,7 @@ EndedWord = Literal["completed", "interrupted", "budget", "halted", "late"]
 
 
 class Finding(Struct, frozen=True, kw_only=True):
-    """One check of one run, as in `checkers.verdict`. `told` is what was seen as plain values (`told.packed`)."""
+    """One check of one run, as in `checkers.verdict`. `told` is the observation as plain values."""
 
     id: str
     word: Word
@@ -46,12 +43,11 @@ class Finding(Struct, frozen=True, kw_only=True):
 
 
 class FinishedRun(Struct, frozen=True, kw_only=True):
-    """What a comparison keeps of a run.
+    """The record that a comparison keeps of a run.
 
-    `figures` has every figure that could be taken, as an exact
-    fraction in text, by `metric.stat`. `settled`: True where the warm-up was found by the run itself, False where no
-    steady state was seen, None where it was stated or there was no background load to find it by. `warm_up_us` is
-    what was left out.
+    `figures` maps `metric.stat` to an exact fraction, as text. `warm_up_us` is the excluded start of the run. `settled`
+    is True if the warm-up was detected, False if no steady state was found, and None if the scenario states it or has
+    no load.
     """
 
     cell: str
@@ -70,17 +66,17 @@ class FinishedRun(Struct, frozen=True, kw_only=True):
         return None if text is None else Fraction(text)
 
     def finding(self, check: str) -> Finding | None:
-        """What became of this check; None where it is not judged in this cell."""
+        """The result of this check; None if it does not apply to this cell."""
         return next((one for one in self.findings if one.id == check), None)
 
     @property
     def is_whole(self) -> bool:
-        """True when the run came to the end that its scenario and seed give it, and so would come to it again."""
+        """True when the run reached its deterministic end."""
         return self.ended in {"completed", "halted"}
 
 
 class DamagedRecord(IpchainError):
-    """A stored run that cannot be used; it is played again. Says where it stands and why."""
+    """A stored run is unusable and will be repeated. Carries its position and the reason."""
 
     def __init__(self, place: str, why: str) -> None:
         super().__init__(f"{place}: {why}; this run is done again")
@@ -127,19 +123,11 @@ def _seal(key: str, raw: bytes) -> str:
     return hashlib.sha256(key.encode() + b"\n" + raw).hexdigest()
 
 
-# The finished runs on disk: one file for each comparison, one line for each run, only ever added to.
-#
-# A line is written in one piece and is on the disk before the next run counts as done, so an interruption loses only
-# what was under way. A line that was cut short, or changed since, is found out, told, and its run is played again.
-#
-# Not here: what a line holds (`finished`).
-
-
 class RunCache:
     """Runs by their key. `damaged` are the lines that could not be used, in the order of the file."""
 
     def __init__(self, path: Path | None) -> None:
-        """Read what is there. None: keep nothing. Raises ComputerError when this computer cannot."""
+        """Read the file; with None, cache in memory only. Raises ComputerError."""
         self.path = path
         self.damaged: tuple[DamagedRecord, ...] = ()
         self._runs: dict[str, FinishedRun] = {}
@@ -154,7 +142,7 @@ class RunCache:
         return self._runs.get(key)
 
     def put(self, key: str, run: FinishedRun) -> None:
-        """Keep a run for good. Raises ComputerError when this computer cannot."""
+        """Store a run durably. Raises ComputerError."""
         self._runs[key] = run
         if self.path is None:
             return
@@ -173,7 +161,7 @@ class RunCache:
 
     @staticmethod
     def _own_line(descriptor: int) -> bytes:
-        """A line break first, where the last line was cut short: the next record must not go down with it."""
+        """A line break if the last line is truncated, so that the next record stays readable."""
         size = os.fstat(descriptor).st_size
         if not size:
             return b""
@@ -202,7 +190,7 @@ class RunCache:
             self._without_damage(path)
 
     def _without_damage(self, path: Path) -> None:
-        """The file with the sound lines only, so that damage is told once and not at every start."""
+        """Rewrite the file without damaged lines, so that they are reported only once."""
         fresh = path.with_name(f".{path.name}.{os.getpid()}")
         try:
             fresh.write_bytes(b"".join(line_of(key, run) for key, run in self._runs.items()))

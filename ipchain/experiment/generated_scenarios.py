@@ -1,6 +1,6 @@
-"""Scenarios made by program: invented networks of any size, for benchmarks, validation and drawn faults.
+"""Generated scenarios of any size, for benchmarks, validation and fuzzing.
 
-The offices are numbered places without a law of their own: one neutral profile, invented and marked so.
+The offices are numbered and share one invented, neutral legal profile.
 """
 
 from datetime import date

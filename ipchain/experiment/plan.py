@@ -35,7 +35,7 @@ class PlannedRun:
 
 @dataclass(frozen=True, slots=True)
 class Selection:
-    """What the flags choose among the files that were named."""
+    """The flags that select among the named files."""
 
     seeds: tuple[int, ...] = ()
     overrides: tuple[str, ...] = ()
@@ -157,14 +157,14 @@ def found(named: Sequence[str]) -> Iterator[str]:
 
 
 _ANSWERED_BY_STRICT: Final = frozenset({"W601"})
-"""Advice that guarantees are shown and not judged: `strict` judges them."""
+"""Advice that guarantees are reported but not enforced. It does not apply under `strict`."""
 
 
 def _loaded(wanted: Iterable[str], selection: Selection, *, strict: bool) -> list[tuple[str, Scenario]]:
     scenarios: list[tuple[str, Scenario]] = []
     problems: list[Problem] = []
     for where in wanted:
-        # The name of a file tells whether it was asked for; a mistake in another one is nobody's affair now.
+        # Files that `--only` excludes are not parsed, so their errors do not matter.
         if selection.only and Path(where).is_file() and short_name(Path(where).name) not in selection.only:
             continue
         scenario, told = examine(where, overrides=selection.overrides, allow_large=selection.allow_large)

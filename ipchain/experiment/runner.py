@@ -1,13 +1,10 @@
-"""Play one scenario once and judge it: the one function behind the command line, notebooks and campaigns.
+"""Run one scenario and judge it. The command line, the Python API and campaigns all use this.
 
-Who plays it, a simulation or offices in real time, makes no difference to the checks. But a live run is never the same
-twice, so it has no digest; and one that was too late for its scenario leaves untested what depends on time.
+Simulated and live runs get the same checks. A live run is not deterministic, so it has no trace hash. If it falls
+behind real time, checks that depend on timing are not tested.
 
-A run that is interrupted, over its budget, or late beyond repair, keeps what it has and says so: what it had shown by
-then stands, and what only its end could have shown is not tested. A broken invariant is our own bug and passes through
-as `InvariantViolation`.
-
-Not here: files (`report`), several runs (`campaign`), and the words on a terminal (`report.terminal`).
+A run that is interrupted, over its budget or too late keeps its findings; checks that need its end are not tested.
+`InvariantViolation`, a bug in ipchain, propagates.
 """
 
 import time
@@ -47,10 +44,10 @@ Ended = Literal["completed", "interrupted", "budget", "halted", "late"]
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """How far a run is: its own time, entries final at the office that has most, faults begun so far.
+    """Progress of a run: its time, the most final entries at any office, and the faults begun.
 
-    `late_us` is by how much a live run was too late so far; 0 while it is in order. `is_over`: it has been played and
-    judged, and its report is being written.
+    `late_us` is how far a live run fell behind; 0 while that is tolerable. `is_over` is set while the report is
+    written.
     """
 
     now_us: Micros
@@ -64,10 +61,10 @@ class Progress:
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """One run and what became of it. `digest` is the SHA-256 of the trace, in hexadecimal; empty for a live run.
+    """The result of a run. `digest` is the SHA-256 of the trace, in hexadecimal; empty for a live run.
 
-    `finding` is the verdict over all checks that must hold (under `strict`, over all); `ended` says whether the
-    run reached its end. `ledgers` are the offices' own copies: blocks with the proofs beside them.
+    `finding` is the verdict over all checks that must hold (under `strict`, over all). `ledgers` holds each office's
+    blocks with their proofs.
     """
 
     scenario: Scenario
@@ -85,7 +82,7 @@ class Result:
 
     @property
     def seed(self) -> int:
-        """The one source of chance of this run."""
+        """The random seed."""
         return self.scenario.seed
 
     @property
@@ -95,7 +92,7 @@ class Result:
 
     @property
     def interrupted(self) -> bool:
-        """True when somebody stopped the run."""
+        """True when the user stopped the run."""
         return self.ended == "interrupted"
 
     @property
@@ -120,13 +117,13 @@ def run(
     transport: Transport = "simulated",
     speed: Speed = Fraction(1),
 ) -> Result:
-    """Play the scenario (a value, a shipped name or a path) and judge it. Blocks; also fine in a notebook.
+    """Run the scenario (a value, a shipped name or a path) and judge it. Blocks; also works in a notebook.
 
-    `strict` lets every `should` count as a `must`. `wall_time_us` ends the run early when so much real time has
-    gone; None means the scenario's own budget. `progress` is told about 200 times in a run. Where nobody reads
-    figures, `measured` False saves the work. `transport` says where
-    messages travel; a live run plays `speed` seconds in a real one, or as many as it can (`max`). Raises
-    ScenarioError before anything runs, InvariantViolation for our own bugs.
+    `strict` treats `should` as `must`. `wall_time_us` limits the real time; None means the scenario's budget.
+    `progress` is called about 200 times. `measured=False` skips the metrics. A live `transport` runs at `speed` times
+    real time, or as fast as possible (`max`).
+
+    Raises ScenarioError before the run starts, and InvariantViolation for a bug in ipchain.
     """
     played = with_chaos(_chosen(scenario, seed))
     if played.compare is not None:
@@ -134,7 +131,7 @@ def run(
     if transport != "simulated":
         check_plays_live(played, has_bytes=transport in BY_PROCESSES)
     if transport in BY_PROCESSES:
-        signatures = "ed25519"  # an ideal notary would have to sit in every process
+        signatures = "ed25519"  # ideal signatures need shared memory
     checkers: list[Checker] = []
     counter = _Counter(played.duration_us, is_live=transport != "simulated")
 
@@ -157,7 +154,7 @@ def run(
     lateness = world.lateness
     if lateness is not None:
         verdicts = judged_in_time(played, verdicts, lateness)
-    # What is not asked of every run of a comparison does not decide over a single one.
+    # A check that must hold in only some runs of a comparison does not decide a single run.
     asked_of_some = {one.id for one in played.expect if not one.runs.is_all}
     return Result(
         scenario=played,
@@ -176,7 +173,7 @@ def run(
 
 
 def run_through(scenario: Scenario, *, signatures: Signatures, wall_time_us: Micros | None = None) -> Result:
-    """`run` for those who count runs or compare them: an interruption ends them too, and no half run is judged."""
+    """`run` for campaigns: an interruption raises KeyboardInterrupt instead of giving a partial result."""
     result = run(scenario, signatures=signatures, keep_messages=False, measured=False, wall_time_us=wall_time_us)
     if result.interrupted:
         raise KeyboardInterrupt
@@ -234,7 +231,7 @@ class _Counter:
 
     @property
     def listeners(self) -> Listeners:
-        """What it wants to see."""
+        """The events that it observes."""
         return {EntryExecuted: (self._observe,), FaultBegan: (self._observe,)}
 
     def _observe(self, _now: Micros, event: Event) -> None:

@@ -1,10 +1,10 @@
-"""What became of every check of a comparison: in each cell, and over all the cells it applies to.
+"""Verdicts of a comparison's checks, per cell and over all cells.
 
-A check that must hold in every run is judged cell by cell. One that must hold in some runs (`runs: at least 1`) is
-judged over all the runs of all its cells together, and its word is the same in each of them. Three words, as for a
-run: what a seed that was never played might have shown is not tested, and decides nothing unless it could have.
+A check that must hold in every run is judged per cell. One that must hold in some runs (`runs: at least 1`) is judged
+over all its cells together. Seeds that were not played make a check NOT TESTED only if they could have changed its
+verdict.
 
-Not here: what one run showed (`ipchain.checkers`), and how far a count may be off (`ipchain.metrics.binomial`).
+Not here: verdicts of single runs (`ipchain.checkers`), and intervals of counts (`ipchain.metrics`).
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -50,7 +50,7 @@ class InCell:
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """A check that somebody wrote down for a cell. `needed`: the verdict depends on it."""
+    """An expectation of the scenario file for a cell. `needed`: the verdict depends on it."""
 
     id: str
     needed: bool
@@ -59,7 +59,7 @@ class Asked:
 
 @dataclass(frozen=True, slots=True)
 class Check:
-    """One check over all the cells it applies to. `built_in`: a guarantee nobody wrote down."""
+    """One check over all its cells. `built_in`: a guarantee that the file does not list."""
 
     id: str
     built_in: bool
@@ -69,12 +69,12 @@ class Check:
     cells: tuple[InCell, ...]
 
     def cell(self, name: str) -> InCell | None:
-        """What became of it in this cell; None where it does not apply."""
+        """Its result in this cell; None if it does not apply."""
         return next((one for one in self.cells if one.cell == name), None)
 
 
 def asked_of(scenario: Scenario, *, strict: bool) -> tuple[Asked, ...]:
-    """What the scenario of a cell asks for, in the order of the file; `strict`: a `should` counts as a `must`."""
+    """The expectations of a cell, in file order. `strict` treats `should` as `must`."""
     return tuple(Asked(one.id, is_needed(one.severity, strict=strict), one.runs) for one in scenario.expect)
 
 
@@ -86,10 +86,10 @@ def checks_of(
     *,
     strict: bool = False,
 ) -> tuple[Check, ...]:
-    """Every check: what was asked, in the stated order of their names, then the guarantees.
+    """All checks: the expectations in the given order, then the built-in guarantees.
 
-    `cells` has what is asked by the names of the cells, in their order. A guarantee that is promised in some cells
-    only, because more lie in the others than their model bears, is two checks: one needed, one not.
+    `cells` maps cell names to their expectations. If some cells have more liars than their model tolerates, a guarantee
+    becomes two checks: one needed, one not.
     """
     by_cell: dict[str, dict[int, FinishedRun]] = {name: {} for name in cells}
     for run in runs:
@@ -100,7 +100,7 @@ def checks_of(
         where = [cell for cell, asked in cells.items() if any(one.id == name for one in asked)]
         parts = tuple(_in_cell(name, cell, by_cell[cell], seeds) for cell in where)
         found.append(_check(written[name], parts, built_in=False))
-    # A guarantee that the file names for some cells is judged there in the writer's words.
+    # Where the file lists a guarantee as an expectation, that expectation replaces it.
     guarantees: dict[str, dict[bool, dict[str, None]]] = {}
     for cell in cells:
         for finding in (one for run in by_cell[cell].values() for one in run.findings if one.built_in):
@@ -123,7 +123,7 @@ def word_of_cell(checks: Iterable[Check], cell: str) -> VerdictWord:
 
 
 def needed_in(run: FinishedRun, asked: Iterable[Asked], *, strict: bool = False) -> tuple[Finding, ...]:
-    """What was found of everything that must hold in every run."""
+    """The findings of the checks that must hold in every run."""
     every_run = {one.id: one.needed and one.runs.is_all for one in asked}
     return tuple(one for one in run.findings if every_run.get(one.id, is_needed(one.severity, strict=strict)))
 
@@ -187,7 +187,7 @@ def _check(asked: Asked, parts: tuple[InCell, ...], *, built_in: bool) -> Check:
 
 
 def _over_all(runs: Runs, parts: Sequence[InCell]) -> Word:
-    """So many of all runs must hold: enough did, or enough still could, or never."""
+    """Whether enough runs held, could still hold, or cannot."""
     held = sum(len(part.held) for part in parts)
     unknown = sum(len(part.untested) + len(part.left_over) for part in parts)
     needed = runs.needed(held + unknown + sum(len(part.broke) for part in parts))

@@ -1,9 +1,7 @@
-"""Which world plays a scenario: simulated, or live, with the offices of one process or of several.
+"""Choose the world for a transport: simulated, live in one process, or live with one process per office.
 
-All of them leave the same trace and are judged alike (`runner`). A live world says how late it was.
-
-Not here: the worlds themselves (`ipchain.simulation.world`, `ipchain.live.in_process.world`,
-`ipchain.live.processes.world`).
+All worlds write the same kind of trace. Live runs use real disks and clocks, so they cannot play every fault; such a
+scenario is refused before it starts (E607).
 """
 
 from collections.abc import Callable, Mapping
@@ -26,21 +24,21 @@ from ipchain.trace import Listeners, Trace
 from ipchain.trace.lateness import Lateness
 
 Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
-"""`mqtts` is `mqtt` with what a real network has: TLS, and a certificate for every office."""
+"""`mqtts` is `mqtt` with TLS and a certificate for every office."""
 
 BY_PROCESSES: Final = ("mqtt", "mqtts")
 """Transports between offices that are processes."""
 
 Speed = Fraction | Literal["max"]
-"""Seconds of the run in a real one; `max` leaves out every moment in which nobody works, and takes no other time."""
+"""Scenario seconds per real second; `max` skips all idle time."""
 
 Watchers = Callable[[Verifier], tuple[Listeners, ...]]
-"""Who wants to see the events of the run, once its keys are known."""
+"""Creates the listeners of a run once its keys are known."""
 
 
 @dataclass(frozen=True, slots=True)
 class LiveRun:
-    """What a run in real time has that a simulated one has not."""
+    """Transport, speed and lateness of a live run."""
 
     transport: Transport
     speed: Speed
@@ -52,7 +50,7 @@ class PlayedWorld(Protocol):
 
     @property
     def trace(self) -> Trace:
-        """What happened, in the order of its moments; `RunEnded` is the last of it."""
+        """The events in time order, ending with `RunEnded`."""
         ...
 
     @property
@@ -70,7 +68,7 @@ class PlayedWorld(Protocol):
 
 
 def budget_us(scenario: Scenario, transport: Transport, speed: Speed) -> Micros | None:
-    """How long this run may take by its scenario. That is meant for work; what a live run has to wait comes on top."""
+    """The real-time limit of a run: the scenario's budget, plus the waiting time of a live run."""
     own = scenario.budget.wall_time_us
     if own is None or transport == "simulated" or speed == "max":
         return own
@@ -86,7 +84,7 @@ def world_for(
     keep_messages: bool,
     speed: Speed,
 ) -> PlayedWorld:
-    """The world that plays this scenario. `speed` is for live ones, which pay for handling a message by themselves."""
+    """The world for this transport. `speed` applies to live worlds, where processing costs are real."""
     if transport != "simulated":
         scenario = replace(scenario, network=replace(scenario.network, handling_us=0, processing_us=0))
     match transport:
@@ -126,14 +124,6 @@ def world_for(
             )
         case _:
             assert_never(transport)
-
-
-# Faults that a simulation can play and a live run cannot.
-#
-# A live run has the disks and clocks of this computer, and its offices say what their program says.
-# Nothing is left out in silence: a live run of such a scenario is refused before it begins (E607).
-#
-# Not here: everything else that can be wrong with a scenario (`loader`).
 
 
 def is_simulated_only(what: Mishap) -> bool:

@@ -1,9 +1,6 @@
-"""What a folder vouches for: `provenance.json` has the SHA-256 of every file that was written beside it.
+"""Verify the files of a run or comparison against the SHA-256 checksums in its `provenance.json`.
 
-Whoever reads a run or a comparison again reads through here, so that a file that was changed, taken from another
-folder, or lost its vouching file never speaks for the run. It says nothing against somebody who changes both.
-
-Not here: what the files mean.
+This detects changed and swapped files, but not an attacker who also changes the checksums.
 """
 
 import hashlib
@@ -21,14 +18,14 @@ class Damaged(UsageError):
 
 
 class Checksums(Struct):
-    """The part of `provenance.json` that is asked here."""
+    """The checksums in `provenance.json`."""
 
     code_sha256: str
     files_sha256: dict[str, str]
 
 
 def vouching(folder: Path) -> Checksums:
-    """What was written down about the files of this folder. Raises Damaged when nobody can tell."""
+    """The checksums of this folder. Raises Damaged if they cannot be read."""
     path = folder / VARIES
     try:
         return msgspec.json.decode(path.read_bytes(), type=Checksums)
@@ -43,12 +40,12 @@ def vouching(folder: Path) -> Checksums:
 
 
 def is_what_was_written(folder: Path, file: str, content: bytes) -> bool:
-    """False when the folder vouches for other bytes under this name. Raises Damaged, see `vouching`."""
+    """Whether the content matches the file's checksum. Raises Damaged without checksums."""
     return vouching(folder).files_sha256.get(file) == hashlib.sha256(content).hexdigest()
 
 
 def written(folder: Path, file: str) -> bytes:
-    """The bytes of a file for which the folder vouches. Raises FileNotFoundError, OSError, and Damaged for others."""
+    """Read a file and verify its checksum. Raises OSError and Damaged."""
     content = (folder / file).read_bytes()
     if not is_what_was_written(folder, file, content):
         raise Damaged(f"{folder / file} is damaged: it is not the file that was written; make the run again")

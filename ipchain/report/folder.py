@@ -1,10 +1,9 @@
-"""Write a run folder whole or not at all.
+"""Write folders and files atomically.
 
-Everything goes into a hidden sibling first, which is then renamed: an interruption, a full disk or a crash
-leaves either the folder as it was or the folder as it shall be. A folder that is replaced is moved aside
-until the new one stands.
+The contents go into a hidden sibling, which is then renamed. After an interruption, a full disk or a crash the folder
+is either the old or the new one. The old folder is moved aside until the new one is in place.
 
-Not here: which name a run gets (`place`) and what is written (`contents`).
+Not here: the name of a run's folder (`folder_names`) and its contents (`run_files`).
 """
 
 import errno
@@ -24,11 +23,11 @@ Contents = Iterable[tuple[str, Iterable[bytes]]]
 LATEST: Final = "latest"
 LATEST_TEXT: Final = "latest.txt"
 VARIES: Final = "provenance.json"
-"""The one file that differs between two identical runs, wherever it lies: it holds clock times and the machine."""
+"""The only file that differs between identical runs: it holds clock times and machine details."""
 
 
 class PlaceTaken(Exception):
-    """Somebody else put a folder under this name meanwhile; the caller looks for a place again."""
+    """Another process took this folder name; the caller must choose again."""
 
 
 RUNS: Final = "another folder with --runs DIR"
@@ -52,10 +51,10 @@ def write_new(folder: Path, contents: Contents) -> None:
 
 
 def write_again(folder: Path, contents: Contents) -> bool:
-    """Write a folder in place of the one there. True when every file is the same, `provenance.json` apart.
+    """Replace a folder. True when all files but `provenance.json` are unchanged.
 
-    What somebody else put into it (notes, exported tables, the page in another language) is kept.
-    Raises PlaceTaken when the old one has gone meanwhile, ComputerError with the old one kept.
+    Files added later (notes, exports, other languages) are kept. Raises PlaceTaken if the old folder has vanished, and
+    ComputerError with the old folder intact.
     """
     aside = folder.with_name(f".{folder.name}.{os.getpid()}.old")
     with on_this_computer(folder), _beside(folder, contents) as made:
@@ -119,7 +118,7 @@ def _rename_to_free(made: Path, folder: Path) -> None:
 
 
 def _keep_what_others_left(aside: Path, folder: Path, *, same: bool) -> None:
-    """Move what the old folder held beside its own files; a page of ours in another language only if it still fits."""
+    """Move files that were added to the old folder into the new one, except outdated pages."""
     written = set(_written(aside))
     for name in _files(aside):
         is_stale_page = not same and PurePath(name).match("report.*.html")
@@ -157,7 +156,7 @@ def _equal(first: Path, second: Path) -> bool:
 
 
 def write_whole(path: Path, content: str | bytes, instead: str) -> None:
-    """Write one file whole or not at all: what was there stays until the new one stands. Raises ComputerError."""
+    """Write a file atomically. Raises ComputerError."""
     raw = content.encode() if isinstance(content, str) else content
     with on_this_computer(path, instead):
         if path.exists() and not path.is_file():
@@ -173,7 +172,7 @@ def write_whole(path: Path, content: str | bytes, instead: str) -> None:
 
 
 def writable(path: Path, instead: str) -> None:
-    """Raises ComputerError where this file could not be written: before the work whose result it is to hold."""
+    """Check in advance that this file can be written. Raises ComputerError."""
     is_new = not path.exists()
     with on_this_computer(path, instead):
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -184,11 +183,11 @@ def writable(path: Path, instead: str) -> None:
 
 @contextmanager
 def on_this_computer(path: Path, instead: str = RUNS) -> Iterator[None]:
-    """What the system refuses here becomes a ComputerError that says what to choose `instead`."""
+    """Turn an OSError into a ComputerError that suggests `instead`."""
     try:
         yield
     except OSError as error:
-        # "File exists" says a folder that cannot be made because a file has its name.
+        # `mkdir` reports "File exists" when a file has the folder's name.
         no_folder = isinstance(error, FileExistsError)
         why = os.strerror(errno.ENOTDIR) if no_folder else error.strerror or type(error).__name__
         advice = f"Make room or choose {instead}."

@@ -1,11 +1,10 @@
-"""Which folder a run gets: `<name>-<seed>`, then `-2`, `-3`, ... for what was made from something else.
+"""Choose a run's folder: `<name>-<seed>`, then `-2`, `-3`, ... for runs with other inputs.
 
-Our runs are deterministic, so what a run was made from is its identity. The same run again replaces its
-folder; a changed scenario, version or setting is put beside it, and its summary says what differs.
-An interrupted run never takes the place of a whole one. The same program making another trace from the same
-things is a fault of ours, and both are kept.
+Simulated runs are deterministic, so their inputs identify them. The same run replaces its folder. A changed scenario,
+version or setting gets a new folder, whose summary says what differs. An interrupted run never replaces a complete one.
+Different traces from the same code and inputs are a bug in ipchain, and both are kept.
 
-A live run has no trace that could be made again. So a whole one is never replaced: the next one is put beside it.
+A complete live run cannot be repeated, so it is never replaced.
 """
 
 import hashlib
@@ -21,12 +20,6 @@ import msgspec
 
 from ipchain.report.summary import Differs, MadeFrom
 
-# Names of files and folders made from names of users: `[a-z0-9-]`, 1 to 64 characters, never a device.
-#
-# A scenario's name comes from a file somebody sent. Nothing in it may choose where a run is written: no
-# separators, no dots, no drive letters, no Windows device names.
-
-
 LONGEST: Final = 64
 
 _DEVICES: Final = frozenset(
@@ -35,9 +28,10 @@ _DEVICES: Final = frozenset(
 
 
 def slug(name: str, longest: int = LONGEST) -> str:
-    """The name as `[a-z0-9-]{1,longest}`. A name that loses letters on the way keeps six digits of its hash.
+    """The name as `[a-z0-9-]{1,longest}`, with six digits of its hash if letters were dropped.
 
-    Two different names may still meet in one slug; the caller compares what lies in the folder.
+    Names are untrusted, so a slug has no separators, dots, drive letters or Windows device names. Two names may share a
+    slug; the caller compares the folder's contents.
     """
     plain = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode("ascii").lower()
     words = re.sub(r"[^a-z0-9]+", "-", plain).strip("-")
@@ -55,7 +49,7 @@ How = Literal["new", "again", "beside"]
 
 @dataclass(frozen=True, slots=True)
 class Kept:
-    """What decides whether two runs are the same one. `code` is the digest of the program that made it."""
+    """The identity of a run. `code` is the digest of the program that made it."""
 
     made_from: MadeFrom
     trace_sha256: str
@@ -65,7 +59,7 @@ class Kept:
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A folder for a run. `contradicts`: the same program made another trace from the same things."""
+    """A folder for a run. `contradicts`: the same code and inputs gave another trace before."""
 
     folder: Path
     how: How
@@ -96,7 +90,7 @@ def first_name(name: str, seed: int) -> str:
 
 
 def read_kept(folder: Path) -> Kept | None:
-    """What lies in a run folder; None when it is no run folder of ours, or of another version of its files."""
+    """The identity of the run in this folder; None if it holds no run of this format."""
     if folder.is_symlink():
         return None
     try:
@@ -147,7 +141,7 @@ def _what_differs(kept: Kept | None, run: Kept) -> tuple[str, ...]:
         return ("unreadable",)
     theirs, ours = msgspec.structs.asdict(kept.made_from), msgspec.structs.asdict(run.made_from)
     names = [name for name, value in ours.items() if theirs[name] != value]
-    # Whatever else changed also changes the scenario as it is written out; by itself it means other data of ours.
+    # Every other change also changes the resolved scenario, so it is named only when it differs alone.
     if names != ["resolved_sha256"]:
         names = [name for name in names if name != "resolved_sha256"]
     if not names and kept.code != run.code:

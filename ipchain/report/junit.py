@@ -19,7 +19,7 @@ from ipchain.report.visible_text import visible_text
 
 @dataclass(frozen=True, slots=True)
 class Suite:
-    """One run: its summary, the file it came from as builds should show it, and its wall time if told."""
+    """One run: its summary, its scenario file, and optionally its wall time."""
 
     summary: Summary
     file: str

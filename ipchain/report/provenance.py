@@ -25,7 +25,7 @@ FORMAT: Final = "ipchain.provenance/1"
 
 @dataclass(frozen=True, slots=True)
 class Making:
-    """The circumstances of one run: the command's words, when it began, how long it took."""
+    """The command, start time and duration of a run."""
 
     command: tuple[str, ...]
     began_at: datetime
@@ -48,7 +48,7 @@ class Provenance(Struct, frozen=True, kw_only=True):
     seed: int
     trace_sha256: str
     reproducible: bool = True
-    """False for a live run: nobody can make the same one again."""
+    """False for a live run."""
     began_at: str
     took_us: int
     files_sha256: dict[str, str]

@@ -1,6 +1,6 @@
-"""Write the page of a comparison again, in another language, from its folder alone.
+"""Write the page of a stored run or comparison again, in another language or for another reader.
 
-Not here: the pages of single runs (`again`).
+Such a page gets its own name beside the original.
 """
 
 from pathlib import Path
@@ -19,12 +19,6 @@ from ipchain.report.page.sections import Reader
 from ipchain.report.visible_text import json_visible
 from ipchain.sentences.catalogue import Language
 
-# Write the page of a run again: in another language or for another reader, from the run folder alone.
-#
-# The page the run wrote is never replaced by a different one: a page in another language, or for another reader,
-# gets a name of its own beside it.
-
-
 PAGE: Final = "report.html"
 """The page that every run writes."""
 
@@ -32,9 +26,9 @@ USUAL_READER: Final[Reader] = "member"
 
 
 def write_page_again(run: Path, language: Language | None, reader: Reader, into: Path | None) -> Path:
-    """Write the page and return where it lies. `language` None: the one that the run's own page is in.
+    """Write the page and return its path. `language` defaults to that of the original.
 
-    Raises UsageError for a folder that is no run, Damaged for a damaged one, ComputerError when it cannot be written.
+    Raises UsageError for a folder that is no run, Damaged for a damaged one, and ComputerError.
     """
     dossier, is_vouched = read_dossier(run)
     usual = dossier.language
@@ -51,7 +45,7 @@ def _page(dossier: RunData, language: Language, reader: Reader, run: Path, *, is
     try:
         return page(dossier, language, reader)
     except (LookupError, ArithmeticError, ValueError, TypeError, InvariantViolation) as error:
-        # What this program wrote and cannot show is a bug of ours. What nobody vouches for may say anything.
+        # Failing on data that this code wrote is a bug. Other data may be invalid.
         if is_vouched:
             raise
         told = "is damaged, or of another version of ipchain: it says what no run of this version says"
@@ -64,7 +58,7 @@ def _name(language: Language, usual: Language, reader: Reader) -> str:
 
 
 SHOWN: Final = "data/comparison.json"
-"""Where the dossier of a comparison lies in its folder."""
+"""The page data of a comparison, relative to its folder."""
 
 
 def shown_as_json(shown: ComparisonShown) -> bytes:
@@ -73,9 +67,9 @@ def shown_as_json(shown: ComparisonShown) -> bytes:
 
 
 def write_comparison_page_again(folder: Path, language: Language | None, into: Path | None) -> Path:
-    """Write the page and return where it lies. `language` None: the one that its own page is in.
+    """Write the page and return its path. `language` defaults to that of the original.
 
-    Raises UsageError for a folder without a dossier, Damaged for a damaged one, ComputerError.
+    Raises UsageError for a folder without page data, Damaged for a damaged one, and ComputerError.
     """
     shown = read_shown(folder)
     wanted = language or shown.language
@@ -93,7 +87,7 @@ def write_comparison_page_again(folder: Path, language: Language | None, into: P
 
 
 def read_shown(folder: Path) -> ComparisonShown:
-    """The dossier of a comparison. Raises UsageError for a folder that has none, Damaged for a damaged one."""
+    """The page data of a comparison. Raises UsageError if it is missing, and Damaged."""
     path = folder / SHOWN
     try:
         content = path.read_bytes()

@@ -1,4 +1,9 @@
-"""What a run leaves: which files lie in its folder, and the bytes of each."""
+"""Write the files of a run's folder.
+
+`ledger/<OFFICE>.jsonl` holds an office's ledger in a form that needs no ipchain: a header line, then one line per
+block. Bodies, signatures and proofs are their canonical bytes in base64, so all hashes and signatures can be verified
+from the file.
+"""
 
 import hashlib
 from collections.abc import Iterable, Iterator
@@ -27,13 +32,6 @@ from ipchain.report.rewrite import PAGE
 from ipchain.report.summary import Summary, as_json, made_from, summarise
 from ipchain.scenario.writer import kept_source, resolved
 from ipchain.sentences.catalogue import Language
-
-# `ledger/<OFFICE>.jsonl`: each office's own copy of the ledger, readable when this program is gone.
-#
-# JSON lines: the first says what the file is, then one line per block with its entries. Bodies, signatures and
-# proofs are the canonical bytes in base64, digests are hexadecimal; so everything that is signed or hashed can
-# be checked again from the file alone. Why lines and not a database: docs/decisions/.
-
 
 FORMAT: Final = "ipchain.ledger/1"
 _NOTE: Final = "Simulated, no legal effect."
@@ -96,7 +94,7 @@ Outcome = Literal["new", "identical", "replaced", "beside"]
 
 @dataclass(frozen=True, slots=True)
 class Filed:
-    """A run that lies on disk. `identical`: every file was already there, byte for byte."""
+    """A saved run. `identical`: the folder already held the same bytes."""
 
     folder: Path
     outcome: Outcome
@@ -106,11 +104,10 @@ class Filed:
 def file_run(
     result: Result, runs: Path, making: Making, *, keep_trace: bool, language: Language | None = None
 ) -> Filed:
-    """Write the run's folder below `runs`, whole or not at all. `language` is that of the page; None: the scenario's.
+    """Write the run's folder below `runs` atomically. `language` is the page's; None means the scenario's.
 
-    Raises ComputerError when this computer cannot; InvariantViolation, after writing, when the same program
-    once made another trace from the same things. Where the page cannot be made, which is a bug of ours, everything else
-    is written, always with the trace, before that error goes on.
+    Raises ComputerError. Raises InvariantViolation, after writing, if the same code and inputs gave another trace
+    before. If a bug prevents the page, all other files and the trace are written before the error propagates.
     """
     resolved_yaml = resolved(result.scenario).encode()
     origin = made_from(result, resolved_yaml)
@@ -142,7 +139,7 @@ def _write(place: Place, contents: Contents) -> Outcome:
 
 
 def _pages(result: Result, summary: Summary, language: Language | None) -> tuple[dict[str, bytes], Exception | None]:
-    """The page and what it is made from, by file; none of them, and why, where they cannot be made."""
+    """The page and its data by file name, or the error that prevented them."""
     try:
         dossier = collect_run_data(result, summary, language)
         return {PAGE: page(dossier, dossier.language), dossier_file.FILE: dossier_file.as_json(dossier)}, None

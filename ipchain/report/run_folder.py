@@ -1,7 +1,4 @@
-"""A run folder read again: its summary, its scenario, and its events if it kept them.
-
-Not here: the dossier of its page (`dossier.file`), and folders of comparisons (`comparison_folder`).
-"""
+"""Read a run folder: its summary, scenario and events."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -35,7 +32,7 @@ class DamagedRun(UsageError):
 
 @dataclass(frozen=True, slots=True)
 class RunTold:
-    """One run as its folder tells it. `records` is None where the run did not keep its events."""
+    """A stored run. `records` is None if its events were not kept."""
 
     summary: Summary
     scenario: Scenario

@@ -1,9 +1,9 @@
-"""A scenario file as pytest collects it: one test for each cell and seed.
+"""Collect a scenario file as pytest tests: one per cell and seed.
 
-What is asked only of some runs of a comparison (`runs: at least 1`) cannot be judged in any one of them, nor by tests
-that may run in different processes. Such a file has one test more, `together`, which plays the comparison by itself.
+A check that must hold in only some runs (`runs: at least 1`) needs all runs in one process. Such a file gets an extra
+test, `together`, which runs the whole comparison.
 
-Not here: the words of a failure (`words`).
+A failure message has at most 25 lines and ends with the command that reproduces it.
 """
 
 import os
@@ -32,11 +32,6 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
 from ipchain.testing.lock import difference
 from ipchain.testing.plugin import REGRESSIONS, WishUnmet
-
-# What a test says whose scenario does not hold: at most 25 lines, the last one the command that shows it again.
-#
-# Not here: the page of a run, which that command writes (`ipchain.report.page`).
-
 
 MOST_LINES: Final = 25
 _MOST_CHECKS: Final = 4
@@ -93,7 +88,7 @@ def _failure(
     if summary.ended in ENDED:
         yield ENDED[summary.ended]
     wrong = [check for check in summary.checks if check.needs_attention]
-    # What broke the run comes first, and wishes last.
+    # Failed `must` checks come first, `should` checks last.
     wrong.sort(key=lambda check: (check.severity == "should", check.verdict != "does-not-hold"))
     for check in wrong[:_MOST_CHECKS]:
         yield from _check(check, path, lines)
@@ -118,18 +113,18 @@ def _check(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
 _ORDERS: Final = frozenset(
     {"asyncio", "filterwarnings", "parametrize", "skip", "skipif", "timeout", "usefixtures", "xfail"}
 )
-"""Marks that tell pytest what to do. A tag is a word to select by, and must not skip a run."""
+"""Marks that control pytest. Tags only select tests, so these are not applied."""
 
 
 class Unmet(Exception):
-    """What must hold does not, or was not tested. The words are all there is to say: no traceback helps."""
+    """A required check failed or was not tested. Reported without a traceback."""
 
 
 class ScenarioFile(pytest.File):
     """One scenario file."""
 
     def collect(self) -> Iterator[pytest.Item]:
-        """One test for each cell and seed. A mistake in the file is told as `ipchain check` tells it."""
+        """One test per cell and seed. Errors in the file are reported as by `ipchain check`."""
         try:
             yield from self._items(load(_as_typed(self.path)))
         except NothingToRun:
@@ -175,24 +170,24 @@ class _ScenarioItem(pytest.Item):
 
     @property
     def broke_once(self) -> bool:
-        """True for what lies in a folder `regressions`."""
+        """True for files in a folder named `regressions`."""
         root = self.config.rootpath
         return REGRESSIONS in (self.path.relative_to(root) if self.path.is_relative_to(root) else self.path).parts
 
     def fail(self, word: str, said: str) -> None:
-        """End the test as its verdict asks: what was not tested is skipped only if somebody wants that."""
+        """Fail the test, or skip it if it is not tested and `--ipchain-untested=skip` is set."""
         if word == "not-tested" and self.config.getoption("ipchain_untested") == "skip":
             pytest.skip(f"not tested\n{said}")
         raise Unmet(said)
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], *args: Any, **how: Any) -> Any:
-        """The words of the verdict; the traceback only of what is no verdict."""
+        """Show a verdict as text, and other exceptions with their traceback."""
         if isinstance(excinfo.value, Unmet | WishUnmet):
             return str(excinfo.value)
         return super().repr_failure(excinfo, *args, **how)
 
     def reportinfo(self) -> tuple[Path, int | None, str]:
-        """Where it stands."""
+        """The location of the test."""
         return self.path, 0, self.name
 
 
@@ -210,7 +205,7 @@ class RunItem(_ScenarioItem):
         if result.interrupted:
             raise KeyboardInterrupt
         summary = summarise(result, made_from(result, resolved(result.scenario).encode()), None)
-        # What never reached its end has not shown that it holds.
+        # An incomplete run does not pass.
         word = "not-tested" if summary.verdict == "holds" and not result.complete else summary.verdict
         self.user_properties += [
             ("ipchain", ipchain.__version__),
@@ -232,7 +227,7 @@ class RunItem(_ScenarioItem):
 
 
 class TogetherItem(_ScenarioItem):
-    """What is asked of some runs of a comparison, judged over all of them."""
+    """Judges the checks that must hold in only some runs of a comparison."""
 
     def __init__(self, *, scenario: Scenario, cells: Sequence[Cell], seeds: Sequence[int], **usual: Any) -> None:
         super().__init__(**usual)
@@ -263,7 +258,7 @@ class TogetherItem(_ScenarioItem):
 
 
 def _as_typed(path: Path) -> str:
-    """The path as somebody would type it here."""
+    """The path, relative to the working directory where possible."""
     here = Path.cwd()
     return os.fspath(path.relative_to(here) if path.is_relative_to(here) else path)
 

@@ -1,10 +1,7 @@
-"""The file `ipchain.lock`: one line for each run, with the hash of its trace.
+"""The file `ipchain.lock`: the trace hash of each run.
 
-A trace follows from scenario, seed and program alone. So another hash means that a scenario or ipchain has changed,
-also where every check still holds. The file is written by the process that collects all reports: workers of
-pytest-xdist only play.
-
-Not here: what is played (`items`).
+A different hash means that the scenario or ipchain changed, even if all checks still hold. Under pytest-xdist only the
+controller writes the file.
 """
 
 from pathlib import Path
@@ -20,9 +17,9 @@ NAME: Final = "ipchain.lock"
 
 
 def read(root: Path) -> dict[str, str]:
-    """The hash of every run by its test; nothing where there is no file. Lines without a hash are remarks.
+    """The hashes by test id; empty without a file. Lines without a hash are comments.
 
-    Raises pytest.UsageError for a file that is none.
+    Raises pytest.UsageError for an invalid file.
     """
     path = root / NAME
     try:
@@ -45,7 +42,7 @@ def check_writable(root: Path) -> None:
 
 
 def difference(root: Path, test: str, digest: str) -> str:
-    """What is wrong with this run by the file; nothing when it is the run that was written down."""
+    """A message if this run differs from the lock file, else an empty string."""
     known = read(root).get(test)
     if known == digest:
         return ""

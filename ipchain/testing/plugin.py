@@ -1,9 +1,6 @@
-"""What pytest calls: options, which files are scenarios, their order, and the fixtures.
+"""The pytest plugin: options, collection, order and fixtures.
 
-pytest loads this module at every start, also for suites without a scenario. So it imports nothing of the simulator
-until somebody asks for it.
-
-Not here: playing and judging (`items`), and the words of a failure (`words`).
+pytest loads this module at every start, so the simulator is imported only when a test needs it.
 """
 
 from collections.abc import Callable, Iterator
@@ -54,7 +51,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Refuse seeds that are none before anything is collected."""
+    """Validate the options before collection."""
     if config.getoption("ipchain_update_lock") and not hasattr(config, "workerinput"):
         from ipchain.testing.lock import Writer, check_writable  # noqa: PLC0415 - see above
 
@@ -76,7 +73,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_report_header(config: pytest.Config) -> str:
-    """What decides the runs, also where all of them pass."""
+    """Show the version and the seeds."""
     seeds = config.getoption("ipchain_seeds")
     return f"ipchain: {ipchain.__version__}, {f'seeds {seeds}' if seeds else 'seeds of the scenarios'}, simulated"
 
@@ -92,7 +89,7 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Play first what broke once; everything else stays in its order."""
+    """Run regressions first, and keep the order otherwise."""
     items.sort(key=lambda item: not getattr(item, "broke_once", False))
 
 

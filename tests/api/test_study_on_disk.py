@@ -1,4 +1,4 @@
-"""Every run below a folder as one table; what is damaged is told and never counted."""
+"""`load_runs` reads all runs below a folder, and refuses damaged ones."""
 
 import json
 import shutil

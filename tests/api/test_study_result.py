@@ -262,7 +262,7 @@ def test_a_run_that_is_saved_twice_is_saved_once(tmp_path):
 
 
 def test_a_notebook_gets_the_page_as_it_is_in_a_frame_without_scripts(tmp_path):
-    """The style of the page counts by its hash: one letter more or less, and it would stand there bare."""
+    """The page's style is allowed by its hash, so any changed byte would disable it."""
     page = ipchain.run(small(tmp_path)).report()
     frame = Elements(page._repr_html_())
 

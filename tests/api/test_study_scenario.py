@@ -1,4 +1,4 @@
-"""A scenario as a value: read, told, changed the way `--set` changes it, and never in place."""
+"""A scenario is immutable; `set` changes a copy as `--set` does."""
 
 import pytest
 from studied import TWO, small, two

@@ -66,7 +66,7 @@ SEQUENTIAL_US = 1100 * MILLISECOND
 
 
 def patient(model: str) -> dict[str, object]:
-    """Settings by which no leader is given up under full load, and nobody tells by the clock alone how he stands."""
+    """Settings without leader timeouts under full load, and without periodic status messages."""
     kind = MODELS[model].settings
     minute = 60 * SECOND
     names = [one for one in fields(kind) if "timeout" in one.name or one.name == "status_interval_us"]
@@ -144,7 +144,7 @@ def measure(model: str, members: int, decisions: int, rounds: int, load_name: st
     warm_up()
     _, world, _ = simulate(consortium(model, members, decisions, per_second))
     last_us = max(now for now, event in world.trace if type(event) is BlockCommitted)
-    # What offices say to one another when all is decided is no work that the figures are about.
+    # Messages after the last decision do not count.
     scenario = consortium(model, members, decisions, per_second, ends_us=last_us + SECOND)
     ratios, rates = [], []
     for _ in range(rounds):
@@ -285,7 +285,7 @@ def main() -> None:
 
 
 def again(*arguments: str) -> str:
-    """What this file says in a process of its own."""
+    """The output of this script in a new process."""
     return subprocess.run([sys.executable, __file__, *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout
 
 

@@ -113,7 +113,7 @@ def cpu_of(pid):
 
 
 def measure(system, size, windows, seconds):
-    """One life of a system: each window once."""
+    """Start a system and measure each window once."""
     seen = {}
     with system.start(size=size) as running:
         for window in windows:
@@ -124,7 +124,7 @@ def measure(system, size, windows, seconds):
 
 
 def say(words):
-    """What is going on, where somebody watches."""
+    """Print progress on a terminal."""
     if sys.stderr.isatty():
         print(f"\r\033[K{words}", end="", file=sys.stderr, flush=True)
 
@@ -152,7 +152,7 @@ def ratio_of(ours, theirs, window):
 
 
 def goals(size, seen, windows):
-    """What we want of ourselves, and what came out."""
+    """Print each goal with its result."""
     for rival in RIVALS:
         if rival.ours in seen and rival.theirs in seen:
             for window in (one for one in rival.windows if one in windows):

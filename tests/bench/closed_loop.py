@@ -1,6 +1,6 @@
-"""So many commands under way at any time: whoever has an answer asks again at once. The same for every system.
+"""A closed-loop client: it keeps a fixed number of commands in flight.
 
-Plain Python: PySyncObj's node imports this without anything of ours.
+It has no dependencies, because PySyncObj's node imports it.
 """
 
 import statistics
@@ -8,7 +8,7 @@ import time
 from typing import NamedTuple
 
 WARM_SHARE = 0.25
-"""Of the measured time, before it: connections, caches and the first batches are none of the question."""
+"""Warm-up time as a share of the measured time."""
 
 
 FEWEST = 20
@@ -73,7 +73,7 @@ class ClosedLoop:
 
     @property
     def measured(self):
-        """What came of it."""
+        """The measurement."""
         cuts = statistics.quantiles(self._waits, n=20, method="inclusive")
         rate = len(self._waits) / (self._last - self._from)
         return Measured(rate, 1000 * statistics.median(self._waits), 1000 * cuts[18], self._answered)

@@ -34,7 +34,7 @@ def missing_etcd():
 
 
 def free_ports(number):
-    """So many that nobody listens on at this moment."""
+    """Ports that are unused at this moment."""
     with ExitStack() as held:
         sockets = [held.enter_context(socket.socket()) for _ in range(number)]
         for one in sockets:

@@ -1,7 +1,6 @@
-"""Our offices as `bench_throughput` puts them to work: in one process, and one process each over a broker.
+"""Our offices for `bench_throughput`: in one process, or one process each over a broker.
 
-What is left out where a row says so is left out here, in the benchmark: a keeper that forgets at once instead of the
-store, a hand that signs with zeros and an eye that believes them. The offices themselves know no such mode.
+Rows without disk or signatures use stand-ins defined here. The product has no such mode.
 """
 
 import asyncio
@@ -93,7 +92,7 @@ def scenario_of(model, size, interval_us):
 
 
 class Unsigned:
-    """Signs with zeros and believes everybody."""
+    """Signs with zeros and accepts every signature."""
 
     def __init__(self, office=None):
         self.office = office
@@ -112,7 +111,7 @@ class Unsigned:
 
 
 class Forgetful:
-    """A keeper for whom everything is durable at once, and gone as soon."""
+    """A record writer that acknowledges at once and stores nothing."""
 
     def __init__(self, *_store):
         pass
@@ -359,7 +358,7 @@ def _store(folder, office):
 
 
 class OverBroker:
-    """Offices that are processes; their client sits at the window of the first, which leads."""
+    """Offices as processes. The client uses the control socket of the first, which leads."""
 
     def __init__(self, folder, pids, broker_pid):
         self._folder = folder

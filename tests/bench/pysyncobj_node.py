@@ -25,7 +25,7 @@ SOON = {"connectionRetryTime": 0.1}
 """Nodes start one after the other; by default they would look for one another again only after 5 s."""
 
 LATER = {"raftMinTimeout": 30.0, "raftMaxTimeout": 31.0, "connectionTimeout": 60.0}
-"""Who follows waits longer for its first election, so the node with the client leads. Nothing else depends on it."""
+"""Followers have a longer first election timeout, so the node with the client leads."""
 
 PATIENCE_S = 60
 
@@ -47,7 +47,7 @@ class Register(SyncObj):
 
 
 def main(how, role, me, partners):
-    """Live until the input ends."""
+    """Run until the input ends."""
     settings = SOON | (TUNED if how == "tuned" else {})
     if role == "follows":
         settings |= LATER

@@ -1,16 +1,14 @@
-"""Enter texts that must not be found, and look for them everywhere: canaries in six encodings. `make canaries` runs it.
+"""Enter secret texts (canaries) and search for them in six encodings. `make canaries` runs it.
 
     python tests/campaign/canaries.py 50
 
-Two networks live over a real broker.
+Two networks run over a real broker:
 
-- *Offices of their own*: one `ipchain node` each, with keys under a passphrase. Whatever passes to and from the broker
-  goes through a tap that keeps it. Looked through are the tap, the data folders, the key files, the recordings of whole
-  lives, the logs, and all events. Secrets are the confidential texts, every secret key and every passphrase.
-- *A run*: `ipchain run --transport mqtt`, with everything it leaves and says.
+- Separate nodes, with keys under a passphrase. A proxy records all broker traffic. The search covers that traffic, data
+  folders, key files, recordings, logs and events. It looks for confidential texts, secret keys and passphrases.
+- `ipchain run --transport mqtt`, with all its files and output.
 
-A search that finds nothing proves nothing by itself. So there is a control in every place: a public word, entered
-beside each text, that must be found there.
+As a positive control, a public word is entered beside each text and must be found in every place.
 """
 
 import argparse
@@ -71,13 +69,13 @@ STEP = """\
 
 
 def drawn(count, kind):
-    """So many words that stand nowhere else; with a letter beyond ASCII, which programs like to escape."""
+    """Unique words with a non-ASCII letter, which programs tend to escape."""
     dice = random.Random(f"{kind}/{time.time_ns()}")
     return [f"{kind}-{dice.getrandbits(96):024x}-{'ö' if kind == 'text' else 'o'}-{number}" for number in range(count)]
 
 
 class Tap:
-    """Stands between clients and a server, and keeps every byte that passes."""
+    """A proxy that records every byte."""
 
     def __init__(self, port):
         self.kept = {"to the broker": bytearray(), "from the broker": bytearray()}
@@ -103,7 +101,7 @@ class Tap:
 
     def close(self):
         with suppress(OSError):
-            self._listening.shutdown(socket.SHUT_RDWR)  # wakes who waits for the next one
+            self._listening.shutdown(socket.SHUT_RDWR)  # wakes the thread that waits for a connection
         self._listening.close()
 
 
@@ -172,7 +170,7 @@ class Offices:
 
 
 async def until(holds):
-    """Ask again and again, not for ever."""
+    """Poll until the condition holds or the time is up."""
     latest = time.monotonic() + PATIENCE_S
     while not await holds():
         assert time.monotonic() < latest, "it never came"
@@ -215,7 +213,7 @@ def judged(contents, secrets, controls, read):
 
 
 def of_offices(count):
-    """Faults of a network of offices of their own, and how much was looked through."""
+    """The problems found with separate nodes, and how much was searched."""
     texts, words = drawn(count, "text"), drawn(count, "control")
     (folder_word,) = drawn(1, "folder")
     with TemporaryDirectory(prefix="canaries-") as room, ExitStack() as ends:
@@ -245,7 +243,7 @@ def of_offices(count):
 
 
 def of_a_run(count, transport="mqtt"):
-    """Faults of `ipchain run`, and how much was looked through. The writer's own file is not among it."""
+    """The problems found with `ipchain run`, and how much was searched. The scenario file is excluded."""
     texts, words = drawn(count, "text"), drawn(count, "control")
     seconds = 8 + count // 5
     story = STORY.format(offices=", ".join(OFFICES), seconds=seconds)

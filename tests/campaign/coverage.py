@@ -1,11 +1,10 @@
-"""How often an interval holds the truth: many experiments on runs drawn from distributions whose mean is known.
+"""Measure the coverage of confidence intervals on distributions with a known mean.
 
     python tests/campaign/coverage.py                       2,000 experiments each, some minutes
     python tests/campaign/coverage.py --shapes exponential --trials 500
 
-Prints one line per distribution, with the share of 95 % intervals of the mean that held it, for each way of making
-them. The share is itself uncertain: by 1 percentage point with 2,000 experiments, as the last column says. The
-figures in docs/statistics.md and docs/decisions/0010 come from here.
+For each distribution and method it prints the share of 95 % intervals that contain the mean. The last column gives the
+uncertainty of that share: 1 percentage point with 2,000 experiments.
 """
 
 import argparse
@@ -42,7 +41,7 @@ def table_of(shape):
 
 
 def covered(task):
-    """In how many of these experiments each way of making an interval held the truth."""
+    """For each method, how many intervals contained the true mean."""
     shape, runs, draws, first, last = task
     table = table_of(shape)
     truth = Fraction(runs * sum(table), WORDS)
@@ -93,7 +92,7 @@ def main():
             flush=True,
         )
         if shape != "log-normal":
-            # The share is drawn too: only what its own bounds rule out is a broken promise.
+            # The share is an estimate too, so fail only if its own interval excludes the target.
             kept = kept and usual.low <= PROMISED[1] and usual.high >= PROMISED[0]
     print(f"95 % +- 1.5 points: {'kept by' if kept else 'NOT kept by'} widened BCa, as far as so many experiments tell")
     return 0 if kept else 1

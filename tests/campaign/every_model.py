@@ -31,9 +31,11 @@ LESS = {
         "the-end-of-the-story",
     ],
 }
-"""Where a model promises less than a scenario expects. Nobody takes the place of a hub that is down or has forgotten
-what it said, and a hub whose cable is cut decides alone, so that the sale at the office beside it comes first. Under
-Raft nobody signs votes, so there is none to test."""
+"""Where a model guarantees less than a scenario expects.
+
+A hub that is down or lost its store is not replaced. An isolated hub decides alone, so the sale beside it comes first.
+Raft has no signed votes to test.
+"""
 
 
 def allowed(name, model):

@@ -1,13 +1,12 @@
-"""Every twin schedule of three rounds: who leads and who hears whom, freely chosen for each round.
+"""Run every twin schedule of three rounds, with any leader and partition in each round.
 
     python tests/campaign/every_twin.py pbft                 # 262,144 schedules on all processors, in an hour
     python tests/campaign/every_twin.py pbft --every 997     # a slice of them
 
-Four offices, one of which runs twice with one key, make five machines. In each of three rounds they are parted in one
-of 16 ways; the first three turns to lead belong to any of the four, however the protocol has it: (16 * 4) ** 3.
-Every machine has an entry of its own, so the two of one office propose different ones. After the rounds all lines are
-open again, and the offices that run once must hold one ledger.
-Whence: S. Bano and others, "Twins: BFT Systems Made Robust", OPODIS 2021, section 4.
+Four offices and one twin make five machines. Each round has one of 16 partitions and one of 4 leaders: (16 * 4) ** 3.
+Each machine has its own entry, so twins propose different ones. Afterwards all links open, and the honest offices must
+hold one ledger.
+Source: S. Bano and others, "Twins: BFT Systems Made Robust", OPODIS 2021, section 4.
 """
 
 import argparse
@@ -34,7 +33,7 @@ LEADERS = tuple(product(range(MEMBERS), repeat=ROUNDS))
 PARTINGS = tuple(product(SIDES, repeat=ROUNDS))
 SCHEDULES = len(LEADERS) * len(PARTINGS)
 ROUND_US = 5 * SECOND
-"""About as long as a leader is waited for."""
+"""About one leader timeout."""
 
 LOOKS_EVERY_US = 250 * MILLISECOND
 SETTINGS = {"pbft": {"view_change_timeout_cap_us": 4 * SECOND}, "hotstuff": {"leader_window": 4}, "tendermint": {}}
@@ -67,7 +66,7 @@ def elected(leaders):
 
 
 def parts_the_ledger(model, rounds):
-    """Play one schedule, with whoever is elected."""
+    """Whether this schedule forks the ledger under the current leader order."""
     running = Running(usual(model, **SETTINGS[model]), MEMBERS, Lines(40 * MILLISECOND), twins=1)
     honest = running.places[1:MEMBERS]
 
@@ -89,7 +88,7 @@ def parts_the_ledger(model, rounds):
 
 
 def with_leaders(order, model, every):
-    """This order of leaders: how many schedules were played, and the numbers of those that part the ledger."""
+    """For this leader order: the number of schedules, and those that fork the ledger."""
     first = order * len(PARTINGS)
     chosen = range(-first % every, len(PARTINGS), every)
     with elected(LEADERS[order]):
@@ -103,7 +102,7 @@ def every_schedule(model, every=1, jobs=None):
 
 
 def main():
-    """Play and tell. Returns 1 when a ledger was parted."""
+    """Run and print. Returns 1 after a fork."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("model", choices=tuple(SETTINGS))
     parser.add_argument("--every", type=int, default=1)

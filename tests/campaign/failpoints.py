@@ -1,13 +1,12 @@
-"""Kill a real office at each named place, and see what is lost: nothing may be.
+"""Kill a real office at each failpoint, and check that nothing is lost.
 
     python tests/campaign/failpoints.py raft
     python tests/campaign/failpoints.py pbft after-keep-Prepared before-say-CommitVote
 
-One network for all places. For each of them an office starts that will drop dead there; entries are handed in
-everywhere, and when it lives too long, whoever leads stands still for a while, so that others must. After its death the
-office starts again from its disk, and then every office must have every entry that any of them had taken in, on ledgers
-with the same head. Places that a run never comes to are counted, and are no failure: `ipchain.node.failpoints`
-has them all, also for the other protocol.
+One network serves all failpoints. For each, one office starts with the failpoint set, and entries are submitted
+everywhere. If it is not reached soon, the leader is paused to force a leader change. After the crash the office
+restarts from its disk. All offices must then have the same head and every acknowledged entry. Unreached failpoints are
+counted, but are no failure: the list covers all protocols.
 """
 
 import argparse
@@ -40,7 +39,7 @@ SETTINGS = {
     "pbft": "{model: pbft, checkpoint_interval: 4, view_change_timeout: 1 s}",
     "tendermint": "{model: tendermint, propose_timeout: 500 ms, vote_timeout: 250 ms}",
 }
-"""Elections, checkpoints and changes of view often enough to fall at them."""
+"""Frequent elections, checkpoints and view changes, so that their failpoints are reached."""
 
 DAY = date(2026, 3, 2)
 STANDS_STILL_S = 1.5
@@ -58,7 +57,7 @@ class _Lines(list):
 
 
 class Village:
-    """The offices of one network, forked from this process: loading the program takes longer than their lives."""
+    """The offices of one network. They are forked, because importing takes longer than they run."""
 
     def __init__(self, network, patience_s):
         self.network = network
@@ -68,7 +67,7 @@ class Village:
         self.taken_in = 0
         self.asked = 0
         self.open = set()
-        """Numbers of the marks that some office had taken in and not all were seen to have."""
+        """Numbers of acknowledged marks that were not yet seen at every office."""
 
     def start(self, office, failpoint=None):
         """A process for this office."""
@@ -91,7 +90,7 @@ class Village:
     async def _live(self, office, failpoint, *, is_new):
         config = {"failpoint": None if failpoint is None else Failpoint(failpoint)}
         async with self.network.living(office, is_new=is_new, **config):
-            # Nobody outlives the campaign, however it ends; and an office that fails is a process that ends.
+            # The child exits when the campaign ends or the office fails.
             life = self.network.lives[office]
             while os.getppid() == self.pid and not life.done():
                 await asyncio.wait([life], timeout=1)
@@ -102,7 +101,7 @@ class Village:
         return os.waitstatus_to_exitcode(status)
 
     def is_dead(self, office):
-        """Without burying it."""
+        """Check without reaping the process."""
         return os.waitid(os.P_PID, self.living[office], os.WEXITED | os.WNOHANG | os.WNOWAIT) is not None
 
     def end(self):
@@ -111,7 +110,7 @@ class Village:
             self.reap(office)
 
     async def all_are_there(self):
-        """Everybody's window is open, so its store is made: whoever dies before that has nothing to come back to."""
+        """Wait for every control socket: an office killed earlier would have no store to restart from."""
         for office in self.living:
             async with connect(self.network.data(office), patience_s=STARTS_WITHIN_S):
                 pass
@@ -119,7 +118,7 @@ class Village:
     # ---- while they live -------------------------------------------------------------------------
 
     async def feed_until_dead(self, victim):
-        """Hand in entries everywhere until the victim is dead; False when it lives on."""
+        """Submit entries everywhere until the victim exits; False if it does not."""
         began = time.monotonic()
         stopped_at = began
         while not self.is_dead(victim):
@@ -140,7 +139,7 @@ class Village:
                     self.taken_in += 1
                     self.open.add(number)
         except (OfficeGone, TimeoutError):
-            pass  # nothing was promised
+            pass  # not acknowledged
 
     async def _let_another_lead(self, victim):
         leader = None
@@ -157,7 +156,7 @@ class Village:
     # ---- afterwards ------------------------------------------------------------------------------
 
     async def lost(self):
-        """What some office had taken in and not every office has in the end."""
+        """Acknowledged entries that some office lacks at the end."""
         latest = time.monotonic() + PATIENCE_S
         async with AsyncExitStack() as calls:
             windows = [

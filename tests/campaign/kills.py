@@ -1,17 +1,16 @@
-"""Kill real offices under load, many times, and see what is lost: nothing may be. `make kills` runs it.
+"""Kill real offices under load, and check that nothing is lost. `make kills` runs it.
 
     python tests/campaign/kills.py 500 --model raft
 
-Each round is one live run over a real broker (`ipchain.live.processes`): offices are processes, and every second or
-so one of them gets SIGKILL, now the one that leads, now any. Then the run goes quiet, and:
+Each round is a live run over a real broker. About once a second the leader or a random office gets SIGKILL. After a
+quiet period:
 
-- every transaction that an office had taken in for good is entered on every ledger exactly once;
-- no two ledgers differ in any block, read from the disks of offices that were killed once more;
-- in everything that the offices ever said, none has voted or led in two ways.
+- every acknowledged transaction is on every ledger exactly once;
+- the ledgers are equal, read from disk after a final kill;
+- no office has sent conflicting votes or proposals.
 
-With `--broker` the broker itself is killed now and then, and starts again a second or so later.
-
-How long offices need to come back is printed, and judged by nobody: it depends on the computer.
+`--broker` also kills and restarts the broker. Recovery times are printed but not judged, because they depend on the
+computer.
 """
 
 import argparse
@@ -36,7 +35,7 @@ MOST_KILLS = 20
 
 EVERY_MS = 1500
 BROKER_EVERY = 3
-"""Looks at the run, which come every second or two."""
+"""In progress callbacks, which come every second or two."""
 
 DOWN_MS = 500
 MOST_QUIET_S = 300
@@ -90,7 +89,7 @@ class Outcome:
 
     @property
     def faults(self):
-        """What must not be, in words."""
+        """The violations, as text."""
         found = []
         if not self.completed:
             found.append("the run was cut short")
@@ -120,7 +119,7 @@ def _entered(world, office, blocks):
 
 
 def _back(trace):
-    """How long each killed office is up before it enters a block. Who is killed again before that is not back yet."""
+    """Time from each restart to the office's next block, unless it is killed again first."""
     waited, since = {}, {}
     for now, event in trace:
         if isinstance(event, OfficeStopped):

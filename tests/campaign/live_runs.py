@@ -26,7 +26,7 @@ from conformance import both, committed, differences, messages
 
 
 def in_the_way(scenario, transport):
-    """Why a scenario is not played like this; nothing when it is."""
+    """Why the scenario cannot run with these settings; empty if it can."""
     if scenario.compare is not None:
         return "is a comparison"
     if transport in BY_PROCESSES and changes_keys(scenario):

@@ -1,10 +1,10 @@
-"""Live runs of the shipped scenarios, written down and lived again: every effect must be the same, byte for byte.
+"""Record live runs of the shipped scenarios and replay them. Every effect must be identical.
 
     python tests/campaign/replays.py 50
     python tests/campaign/replays.py 10 --transport mqtt --minutes 3
 
-Scenarios, models and seeds take turns; every fifth run is one of processes over a broker, unless a transport is named.
-It does not matter how late a run was: an office is a function of its inputs at any speed. Prints one line a run.
+Scenarios, models and seeds rotate. By default every fifth run uses processes and a broker. Lateness does not matter,
+because an office is a function of its inputs. Prints one line per run.
 """
 
 import argparse
@@ -31,7 +31,7 @@ from ipchain.scenario.yaml.problems import ScenarioError
 from ipchain.scenario_driver.host import StopRun
 
 FASTER = Fraction(10)
-"""Than real, for processes."""
+"""The speed of runs with processes."""
 
 
 def plays() -> Iterator[Scenario]:
@@ -49,7 +49,7 @@ def plays() -> Iterator[Scenario]:
 
 
 def lives_of(scenario: Scenario, transport: str, folder: Path, minutes: int) -> list[Replayed]:
-    """Play it live for so long at most, and live every life again."""
+    """Run live for at most this long, and replay every recording."""
 
     def enough(now: int) -> None:
         if now >= minutes * MINUTE:

@@ -1,4 +1,4 @@
-"""Looks for secrets in whatever lies about: raw, and in the encodings in which programs leave them by mistake."""
+"""Search files for secrets, raw and in common encodings."""
 
 import sqlite3
 from base64 import b32encode, b64encode, urlsafe_b64encode

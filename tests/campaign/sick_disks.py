@@ -1,13 +1,13 @@
-"""Many drawn runs in which disks fall ill, within what the model tolerates: nothing final is lost, nobody votes twice.
+"""Random disk faults within the model's bound: no final entry is lost, and no office votes twice.
 
     python tests/campaign/sick_disks.py 0-199 --model pbft
 
-Each seed draws up to as many offices as the model can do without; only their disks are ill, and only they crash, at
-drawn moments and at drawn points. Every line may be slow or lose messages for a while. Every guarantee is judged.
+Each seed picks a tolerated number of offices. Only they get disk faults and crashes. Any link may be slow or lossy for
+a while. All guarantees are checked.
 
-A disk that is set back as a whole (`lying`, `rolled-back`) is noticed only by whoever heard the words it lost
-(docs/storage.md, "Limits"). Lines are never cut here, and one office is down at a time. Still nobody may have heard
-them, and then the office comes back with less: seed 58 of `raft` and seeds 50 and 87 of `hub` break `nothing-lost`.
+A disk that is rolled back as a whole (`lying`, `rolled-back`) is detected only by a peer that received the lost
+messages (docs/operating.md). Links are never cut here, and one office is down at a time. Still, no peer may have
+received them: seed 58 of `raft` and seeds 50 and 87 of `hub` break `nothing-lost`.
 """
 
 import argparse
@@ -34,11 +34,11 @@ def drawn(model, seed):
     """The faults of one seed."""
     chance = RandomStream(seed, f"sick-disks:{model}")
     offices = office_codes(MEMBERS)
-    may_fail = offices[1:] if model == "hub" else offices  # the hub is the first, and nobody can do without it
+    may_fail = offices[1:] if model == "hub" else offices  # the first office is the hub, which is indispensable
     ill = chance.sample(may_fail, chance.between(1, max(1, MODELS[model].tolerated(MEMBERS))))
     faults = []
     for number, office in enumerate(ill):
-        # One after the other: whoever is down cannot tell what it has heard.
+        # One at a time: an office that is down cannot report what it received.
         begins, length = 5 + number * 40 // len(ill), 40 // len(ill)
         ends = begins + chance.between(length // 2, length - 1)
         faults.append(_fault("disk", DiskFault((office,), chance.choose(get_args(DiskTrouble))), begins, ends, number))

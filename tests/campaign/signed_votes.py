@@ -1,7 +1,6 @@
-"""What offices bind themselves to in their frames, and whether one ever said two different things about one question.
+"""Detect conflicting votes and proposals in signed frames.
 
-Looks at the traffic alone, not at what offices tell of themselves: an office that forgot a vote in a crash does not
-know that it contradicts itself.
+Only the traffic is used, because an office that forgot a vote does not know that it contradicts itself.
 """
 
 from msgspec import msgpack

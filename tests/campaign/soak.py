@@ -1,13 +1,12 @@
-"""Let real offices run for long, with load and a fault every 30 s, and see whether anything grows. `make soak` runs it.
+"""Run real offices for a long time with load and a fault every 30 s, and watch their memory. `make soak` runs it.
 
     python tests/campaign/soak.py --minutes 60
 
-One live run over a real broker (`ipchain.live.processes`). The faults take turns: a frozen office, one cut off, a
-slow line, lost messages, a killed office. The one that is killed is always the same, so that the others grow as old as
-the run. Of those the memory is looked at all the while; the first sixth of the run does not count.
+The faults rotate: pause, isolation, slow link, message loss, kill. The same office is always killed, so the others run
+throughout. Their memory is sampled, ignoring the first sixth of the run.
 
-At the end every transaction that was taken in stands on every ledger once, and no two ledgers differ.
-What offices must keep, a ledger, grows with every entry: the load is what a quiet network of registers has.
+At the end all ledgers are equal and hold every acknowledged transaction once. The load is light, because ledgers grow
+with every entry.
 """
 
 import argparse

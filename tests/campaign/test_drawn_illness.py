@@ -1,4 +1,4 @@
-"""A slice of `sick_disks.py`: ill disks within the bound cost nothing that was final, under every model."""
+"""A slice of `sick_disks.py`: disk faults within the bound lose no final entry, under every model."""
 
 import pytest
 from sick_disks import play

@@ -44,7 +44,7 @@ def test_where_a_model_promises_less_just_that_is_missing(name, model):
 
 
 def test_what_does_not_hold_is_seen(tmp_path):
-    """Nobody hears of a filing at another office in a millisecond, whatever the model."""
+    """No model brings a filing to another office within a millisecond."""
     file = tmp_path / "hasty.ipchain.yaml"
     file.write_text(HASTY, encoding="utf-8")
     assert broken(str(file), "raft") == ["hasty"]

@@ -1,4 +1,4 @@
-"""A few kills of real offices under load, and proof that whoever looks for losses finds them."""
+"""A few kills of real offices under load, and planted losses that the check must find."""
 
 import pytest
 from kills import Outcome, play, scenario_of
@@ -13,7 +13,7 @@ from ipchain.node.wire.sealing import Sealer
 
 KILLS = 3
 EVERY_MS = 4000
-"""On a busy computer too there is a leader again by then: whoever is to kill the leader kills nobody without one."""
+"""Long enough for an election on a busy computer, so that there is a leader to kill."""
 
 
 @pytest.fixture(scope="module")

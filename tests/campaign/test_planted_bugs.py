@@ -109,7 +109,7 @@ def test_a_hub_that_tells_before_it_writes_down_is_caught(monkeypatch):
             return sorted(super().timeout(now, timer), key=lambda effect: type(effect) is not Broadcast)
 
     calm = drawn("hub", 0)
-    # At no steady beat: what offices tell again every two seconds would meet the next crash each time.
+    # Irregular times, or the retransmission every two seconds would always meet the next crash.
     crashes = tuple(
         Fault(
             f"crash-{at}",

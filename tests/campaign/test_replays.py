@@ -1,4 +1,4 @@
-"""Five live runs lived again; `make replays` has fifty."""
+"""Replay five live runs; `make replays` has fifty."""
 
 from itertools import islice
 

@@ -1,4 +1,4 @@
-"""What drawn schedules find gets about as small as any such failure can be; the whole table is `shrinking.py`."""
+"""Failing schedules shrink to nearly their minimum size; `shrinking.py` has the whole table."""
 
 import pytest
 from shrinking import LEAST, shrunk

@@ -70,7 +70,7 @@ class Finding(Exception):
 
 
 def yardstick():
-    """A fixed piece of work: what a slow, shared or traced processor takes longer for, it takes longer for here."""
+    """A fixed piece of work that measures the processor's current speed."""
     for _ in range(100_000):
         pass
 
@@ -211,9 +211,9 @@ class Target:
         self.settle()
 
     def settle(self):
-        """A new replica, as after a restart, so that one message does not hide the next for long.
+        """Replace the replica, so that one message does not mask later ones.
 
-        The ear stays the same for the whole run: what it remembers must not grow without end.
+        The receiver stays, because its memory must be bounded over the whole run.
         """
         wire = self.wire
         verifier = wire.epoch_members.verifier.inner
@@ -243,7 +243,7 @@ class Target:
 def frame_for(target, dice, number):
     """The input with this number: where it came from, the topic, and the bytes."""
     wire = target.wire
-    # Every input is of a life of the peer of its own, so that no earlier input makes it a repetition.
+    # Each input has its own start number, so it is never rejected as a replay.
     header = {"instance": INSTANCE + number, "sequence": dice.choice((1, 2**64 - 1, dice.randrange(1, 10_000)))}
     match dice.choices(("structure", "golden", "resealed", "raw", "elsewhere"), (40, 20, 20, 15, 5))[0]:
         case "structure":
@@ -283,7 +283,7 @@ def resident_bytes():
 
 
 DECODED = (Reason.SHAPE, Reason.NOT_CANONICAL, Reason.RANGE, Reason.VIEW_AHEAD, Reason.EPOCH)
-"""Who answers so has decoded the payload."""
+"""Answers that imply a decoded payload."""
 
 
 def is_harmless(payload):
@@ -336,7 +336,7 @@ def judged(target, topic, frame, now):
 
 @contextmanager
 def settled_heap():
-    """What stands so far is no business of the garbage collector's: its walk over it is not the wire's time."""
+    """Freeze the heap, so that garbage collection does not count as the wire's time."""
     gc.collect()
     gc.freeze()
     try:

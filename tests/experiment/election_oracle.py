@@ -1,6 +1,6 @@
-"""Raft's elections once more, in forty lines that share nothing with ipchain: what a right answer looks like.
+"""An independent model of Raft's elections, as a test oracle.
 
-No logs to copy, no disk, no terms on paper: only timers, requests and votes, as section 5.2 of the Raft paper has them.
+It has only the timers, requests and votes of section 5.2 of the Raft paper.
 """
 
 from heapq import heappop, heappush

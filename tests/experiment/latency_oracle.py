@@ -1,9 +1,9 @@
-"""How long one decision takes on lines with random delays, from order statistics alone; shares nothing with ipchain.
+"""An independent oracle for decision latency under random delays, from order statistics.
 
-Nobody computes or writes anything; a quorum is n - f, the first office leads, `down` others are silent. Each function
-returns one sample of when every office that is up has the decision.
+Computing and writing take no time. A quorum is n - f, the first office leads, and `down` others are silent. Each
+function returns one sample of the decision times of all running offices.
 
-As a script it prints the expected times of many runs: `python latency_oracle.py 100000`.
+As a script it prints the expected times: `python latency_oracle.py 100000`.
 """
 
 import sys
@@ -35,7 +35,7 @@ def pbft(delay, members, down):
 
 
 def hotstuff(delay, members, down):
-    """Three rounds of votes and a last word; each proposal builds on the one before, so none is of use without that."""
+    """Three voting rounds and a final message; each proposal needs its parent."""
     up, quorum, now = range(1, members - down), members - (members - 1) // 3, 0
     has = dict.fromkeys(up, 0)
     for _ in range(3):

@@ -22,7 +22,7 @@ def calm(model):
 
 
 def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_like_any(monkeypatch):
-    """Found by this very schedule: everybody waited for an office with 16 patiences of delay."""
+    """Found by this schedule: all offices waited for one whose delay was 16 timeouts."""
     schedule = drawn("raft", 641)
     assert play(schedule).broken == ()
 

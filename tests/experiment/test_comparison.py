@@ -1,4 +1,4 @@
-"""A whole comparison: the same however it is played, gone on with after an interruption, never silently wrong."""
+"""Comparisons give the same results with any workers, resume after interruptions, and report errors."""
 
 from dataclasses import replace
 

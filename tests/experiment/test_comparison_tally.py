@@ -1,4 +1,4 @@
-"""What became of a check over many runs: three words, and seeds that were never played."""
+"""Verdicts of a check over many runs, including seeds that were not played."""
 
 from fractions import Fraction
 
@@ -83,7 +83,7 @@ def test_what_must_hold_in_so_many_runs(told, asked, word):
 
 
 def test_so_many_runs_are_counted_over_all_cells_together():
-    """users.md 6.2: Raft breaks in at least one of its 60 runs, whichever cell it is in."""
+    """Raft must fail in at least one of its 60 runs, in any cell."""
     found = check(("---", "+--"), Runs(1), ("a", "b"))
     assert (found.word, [part.word for part in found.cells]) == ("holds", ["holds", "holds"])
     assert [len(part.held) for part in found.cells] == [0, 1]
@@ -121,7 +121,7 @@ def test_a_broken_guarantee_decides():
 
 
 def test_a_guarantee_decides_only_where_it_is_promised():
-    """More offices lie in cell a than its model bears; in cell b they do not."""
+    """Cell a has more liars than its model tolerates; cell b does not."""
     (weak,), (strong,) = runs("a", "+"), runs("b", "+")
     weak, strong = (
         structs.replace(run, findings=(*run.findings, finding("ledger", word, built_in=True, severity=severity)))

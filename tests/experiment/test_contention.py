@@ -1,4 +1,4 @@
-"""A right that everybody deals with at once, while things go wrong: what clients are told stays in order."""
+"""Concurrent sales and reads of one right stay linearizable under faults."""
 
 import pytest
 

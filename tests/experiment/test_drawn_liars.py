@@ -1,4 +1,4 @@
-"""Drawn schedules with liars: never more than the protocol bears, and nothing that it promises breaks."""
+"""Random schedules stay within the bound on liars, and all guarantees hold."""
 
 import pytest
 
@@ -54,7 +54,7 @@ def test_where_nobody_may_lie_the_schedule_stays():
 
 
 def test_nobody_lies_among_members_that_became_too_few():
-    """It parted from the others in seed 49: of four members one was expelled, and three bear no liar."""
+    """Seed 49 forked: one of four members was expelled, and three tolerate no liar."""
     assert play(drawn("pbft", 49, liars=True)).breaches == ()
 
 

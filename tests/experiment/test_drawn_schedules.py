@@ -1,4 +1,4 @@
-"""What every drawn schedule keeps to: its phases, and a core that is able to go on."""
+"""Every random schedule has its phases, and a core that can make progress."""
 
 import pytest
 
@@ -22,7 +22,7 @@ def test_the_storm_is_over_before_the_core_has_to_go_on(model):
         scenario = drawn(model, seed)
         healed_us = next(step.at_us for step in scenario.steps if step.id == "core-settles")
         broken = [fault for fault in scenario.faults if fault.id.startswith("broken-")]
-        # Liars may go on: their model bears them.
+        # Liars may continue: their model tolerates them.
         liars = [fault for fault in scenario.faults if fault.kind == "byzantine"]
         storm = [fault for fault in scenario.faults if fault not in broken + liars]
         away = {fault.id.removeprefix("broken-") for fault in broken} | {fault.what.office for fault in liars}
@@ -62,9 +62,9 @@ def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
     ("model", "seed"),
     [
         ("hotstuff", 61167),  # one office gave up the leader whom all others followed, having missed what went before
-        ("tendermint", 12063),  # one office went on thanks to a vote that nobody else had heard, and never would
-        ("tendermint", 58098),  # the last member, alone since the others left, fell after its vote and counted no other
-        ("tendermint", 17638),  # a liar with two minds showed a decision that only its other mind had counted
+        ("tendermint", 12063),  # one office advanced on a vote that no other office ever received
+        ("tendermint", 58098),  # the only remaining member crashed after its vote and counted no other
+        ("tendermint", 17638),  # a twin showed a decision that only its other half had counted
     ],
 )
 def test_what_once_broke_holds(model, seed):

@@ -1,4 +1,4 @@
-"""The situations that a search must have reached: each is told from events, and not from events that are only near."""
+"""Coverage situations are detected from their events, and not from similar ones."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What a message costs beside its way: measured, told to the simulation, and held against live runs."""
+"""Processing costs are measured, given to the simulation, and compared with live runs."""
 
 from dataclasses import replace
 from fractions import Fraction
@@ -48,7 +48,7 @@ def test_a_live_run_does_not_wait_for_a_cost_that_it_pays(healthy):
 
 def test_both_ways_ask_the_same_requests_and_a_wrong_cost_is_seen_to_be_off(healthy, monkeypatch):
     right = compare_with_live(healthy, FREE, "memory", "max")
-    monkeypatch.setattr(Costs, "handling_us", lambda *_: 300_000)  # planted: a cost nobody pays
+    monkeypatch.setattr(Costs, "handling_us", lambda *_: 300_000)  # planted: a cost that the live run does not have
     wrong = compare_with_live(healthy, FREE, "memory", "max")
 
     assert right.samples[0] == right.samples[1] > 0

@@ -1,4 +1,4 @@
-"""Finished runs on disk: what was written comes back, what was damaged is told and never used."""
+"""The run cache returns what was written, and reports damaged records instead of using them."""
 
 from fractions import Fraction
 
@@ -51,7 +51,7 @@ def test_every_single_changed_byte_is_found_out():
 
 
 def test_a_record_under_another_key_is_refused():
-    """Somebody who exchanges keys makes one run stand for another."""
+    """Swapped keys would substitute one run for another."""
     line = line_of("k", run())
     with pytest.raises(DamagedRecord, match="here:3: the record was changed"):
         read_line(line.replace(b'"key":"k"', b'"key":"l"'), "here:3")

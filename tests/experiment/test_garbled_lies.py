@@ -1,4 +1,4 @@
-"""A line that changes bytes also changes what liars say, and what honest offices say about them."""
+"""Byte corruption also applies to liars' messages and to evidence against them."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Where the start of a run is over: looked for before the first fault, only where there is something to settle."""
+"""Warm-up detection uses only the time before the first fault, and only runs with load."""
 
 from dataclasses import replace
 

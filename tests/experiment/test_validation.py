@@ -1,6 +1,6 @@
-"""Published measurements made again: the slice for every day holds, and a planted fault does not.
+"""The quick slice of the published measurements holds, and fails with planted bugs.
 
-The published figures are worked out once more by scripts that share nothing with ipchain, where they can be.
+Where possible, independent scripts recompute the published figures.
 """
 
 from functools import partial

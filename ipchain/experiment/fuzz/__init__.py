@@ -1,1 +1,1 @@
-"""Drawn fault schedules: one seed makes one scenario, thousands of them look for a broken promise."""
+"""Fuzzing: each seed generates one scenario with random faults."""

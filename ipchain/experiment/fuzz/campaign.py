@@ -1,8 +1,7 @@
-"""What many schedules came to: how many, what was tested, what broke, and which situations were never reached.
+"""Run random schedules, and count violations and coverage.
 
-A campaign that is green because nothing happened in it proves nothing: every listed situation must have occurred.
-
-Not here: the situations (`probes`).
+`find_violations` is the function behind `ipchain fuzz`; tests with planted bugs call it too. A campaign passes only if
+it reached every situation listed in `coverage`.
 """
 
 from collections import Counter
@@ -25,16 +24,10 @@ from ipchain.scenario.expectations import is_needed
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
 
-# Play drawn schedules and keep what matters of each: what broke, and which situations were reached.
-#
-# `find_violations` is the function behind `ipchain fuzz`; a test that plants a bug calls it too.
-#
-# Not here: how schedules are drawn (`schedule`, `overlay`), and handing them to several processes.
-
 
 @dataclass(frozen=True, slots=True)
 class Breach:
-    """One check that must hold and does not: its id, what was seen, and which kind of sentence says so."""
+    """A violated check: its id, the observation, and the sentence keys that classify it."""
 
     check: str
     observed: str
@@ -43,10 +36,10 @@ class Breach:
 
 @dataclass(frozen=True, slots=True)
 class Played:
-    """One schedule and what became of it; plain values, fit to be sent to another process.
+    """The result of one schedule, as picklable values.
 
-    `digest` is that of its trace, `lasted_us` simulated time. `tested` are the checks that were put to the test,
-    `reached` the situations of `probes` that occurred. `uncounted` broke too, where nobody promised that they hold.
+    `digest` is the trace hash and `lasted_us` the simulated time. `tested` lists the exercised checks, `reached` the
+    situations of `coverage`, and `uncounted` the failed checks that the model does not guarantee.
     """
 
     seed: int
@@ -65,10 +58,10 @@ class Played:
 
 
 def schedule_of(target: str, seed: int, cells: Sequence[Choice] = (), *, liars: bool = False) -> Scenario:
-    """The schedule of a seed: for a consensus model a drawn one, else that scenario with drawn faults on top.
+    """The schedule of a seed: generated for a consensus model, or a scenario with random faults added.
 
-    The cells of a comparison take turns, seed by seed; `cells` are those to take, none means all. `liars`: in every
-    drawn schedule somebody lies, where the model bears it.
+    Seeds rotate through the `cells` of a comparison; empty means all. With `liars`, every generated schedule has
+    Byzantine offices if the model tolerates them.
     """
     if target in MODELS:
         return drawn(cast("ModelName", target), seed, liars=liars)
@@ -122,11 +115,11 @@ def find_violations(
 
 
 ENOUGH: int = 1_000
-"""Schedules from which on every listed situation must have been reached; fewer may miss a rare one."""
+"""A campaign of this many schedules must reach every listed situation; a smaller one may miss rare ones."""
 
 
 class Campaign:
-    """Adds up what became of schedules. `target` is a consensus model or a scenario."""
+    """Totals over schedules. `target` is a consensus model or a scenario."""
 
     def __init__(self, target: str) -> None:
         self.target = target
@@ -158,7 +151,7 @@ class Campaign:
 
     @property
     def is_tested(self) -> bool:
-        """False when so many schedules left a listed situation out, when there were none, or nothing was checked."""
+        """False if a large campaign missed a situation, no schedule ran, or no check was exercised."""
         return bool(self.tested) and (len(self.seeds) < ENOUGH or not self.unreached)
 
     def record(self, wall_us: Micros) -> dict[str, object]:

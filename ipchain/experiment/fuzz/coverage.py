@@ -1,9 +1,7 @@
-"""Situations that a campaign must have reached, or it has not tested what it claims to.
+"""Situations that a fuzzing campaign must reach.
 
-Each is told from the events of a run alone, so no protocol knows of them. Most are one event of a certain kind; a few
-are a value that survives from one round into a later one, or two things that happen close together.
-
-Not here: how often each must come (`campaign`).
+They are detected from the trace alone. Most are a single event; others are a value that survives into a later round, or
+two events close together.
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -29,7 +27,7 @@ Record = tuple[Micros, Event]
 Probe = Callable[[Iterable[Record]], bool]
 
 FAR_BEHIND: Final = 5
-"""Blocks that an office lacks, so that it gets them from the ledger of another instead of the talk of the day."""
+"""A lag, in blocks, at which an office catches up from a peer's ledger."""
 
 MEMBERSHIP: Final = frozenset(("admit-office", "expel-office"))
 
@@ -47,7 +45,7 @@ def _an(family: type[Event], /, **fields: object) -> Probe:
 
 
 def _survives(bound: str, again: str) -> Probe:
-    """Somebody voted for a value in the phase `bound`, and somebody for the same in `again` of a later round."""
+    """A value gets a vote in the phase `bound`, and another in the phase `again` of a later round."""
 
     def found(records: Iterable[Record]) -> bool:
         seen: dict[tuple[int, str], int] = {}
@@ -79,7 +77,7 @@ def _divided(phase: str) -> Probe:
 
 
 def _held_back_by_a_lock(records: Iterable[Record]) -> bool:
-    """An office that is bound to a value votes for none, while another office votes for a different one."""
+    """An office that is locked on a value votes nil while another office votes for a different value."""
     bound: dict[tuple[OfficeId, int], str] = {}
     refused: dict[tuple[int, int], set[str]] = {}
     wanted: dict[tuple[int, int], set[str]] = {}
@@ -110,7 +108,7 @@ def _left_before_it_began(records: Iterable[Record]) -> bool:
 
 
 def _branches(records: Iterable[Record]) -> bool:
-    """Two nodes stand on one parent: at most one of them can become final."""
+    """Two nodes have the same parent, so at most one can become final."""
     child: dict[str, str] = {}
     return any(
         child.setdefault(event.parent, event.node) != event.node for _, event in records if type(event) is NodeProposed
@@ -209,5 +207,5 @@ PROBES: Final[Mapping[str, Mapping[str, Probe]]] = {
 
 
 def situations_reached(model: str, records: Iterable[Record]) -> tuple[str, ...]:
-    """The listed situations that occurred. `records` can be gone through again and again."""
+    """The listed situations that occurred. `records` is iterated several times."""
     return tuple(name for name, found in PROBES[model].items() if found(records))

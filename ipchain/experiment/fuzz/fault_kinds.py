@@ -1,10 +1,10 @@
-"""What can go wrong in a drawn schedule: one row per kind of fault, and a few patterns of several faults.
+"""The faults of a random schedule: single kinds, and a few patterns of several faults.
 
-Each schedule first draws which kinds are on and how many there will be (swarm testing, Groce et al. 2012): a mix of
-everything hides what one kind alone brings to light. Which kinds there are says `staging.chaos.DRAWN`: a row there is
-drawn here too, with its times shortened to the pace of the consortium.
+Each schedule first draws which kinds are enabled and how many faults it has (swarm testing, Groce et al. 2012), because
+a mix of all kinds hides bugs that one kind alone exposes. The kinds come from `scenario_driver.random_faults`, with
+times scaled to the consortium's timeouts.
 
-Not here: what a fault does (`ipchain.scenario_driver.faults`), and what stays broken afterwards (`schedule`).
+Not here: the faults that remain afterwards (`schedule`).
 """
 
 from collections.abc import Callable, Mapping
@@ -41,7 +41,7 @@ _LONGEST_US: Final[Micros] = 2 * SECOND
 
 @dataclass(frozen=True, slots=True)
 class Scene:
-    """Whom faults can hit, how many of them may be away at a time, and how quick the consortium is."""
+    """The offices that faults can hit, how many may be down at once, and the consortium's timing."""
 
     offices: tuple[OfficeId, ...]
     tolerated: int
@@ -49,7 +49,7 @@ class Scene:
 
 
 def storm(chance: RandomStream, scene: Scene, until_us: Micros) -> tuple[Fault, ...]:
-    """Everything that goes wrong between 0 and `until_us`; all of it is over by then."""
+    """Random faults that begin and end between 0 and `until_us`."""
     kinds = chance.sample(KINDS, chance.between(1, len(KINDS)))
     faults: list[Fault] = []
     for number in range(chance.between(3, _MOST)):
@@ -65,9 +65,9 @@ def storm(chance: RandomStream, scene: Scene, until_us: Micros) -> tuple[Fault, 
 
 
 def silences(chance: RandomStream, pace: Pace, until_us: Micros) -> tuple[Fault, ...]:
-    """Again and again nobody hears anybody for about as long as a message takes.
+    """Repeated total outages of about one message delay.
 
-    Words that are said once are then lost everywhere at one stroke.
+    They drop all copies of a message that is sent only once.
     """
     faults: list[Fault] = []
     begins = chance.below(until_us // 2)
@@ -108,7 +108,7 @@ def _leader_hunt(chance: RandomStream, scene: Scene, until_us: Micros) -> list[F
 
 
 def _some(chance: RandomStream, scene: Scene) -> Target:
-    """Whom it hits: the leader, some within the bound, sometimes more, or everybody at once."""
+    """The targets: the leader, a tolerated number of offices, sometimes more, or all."""
     roll = chance.below(10)
     if roll < 4:
         return TargetRole("leader")
@@ -120,13 +120,13 @@ def _some(chance: RandomStream, scene: Scene) -> Target:
 
 
 def _crash(chance: RandomStream, scene: Scene) -> Mishap:
-    """At once, or between two given deeds."""
+    """A crash, immediate or at a crash point."""
     points: tuple[Boundary, ...] = get_args(Boundary)
     return Crash(_some(chance, scene), chance.choose(points) if chance.happens(1, 2) else None)
 
 
 def _skew(chance: RandomStream, scene: Scene) -> Mishap:
-    """A clock that is ahead takes twice as long to be right again: this much is gone soon after the storm."""
+    """A fast clock needs twice its offset to recover, so the offset is small enough to end soon after the storm."""
     most_ms = scene.pace.patience_us // (2 * MILLISECOND)
     shape, target = chance.below(4), _some(chance, scene)
     if shape == 0:
@@ -139,7 +139,7 @@ def _skew(chance: RandomStream, scene: Scene) -> Mishap:
 
 
 def _busy(chance: RandomStream, scene: Scene) -> Busy:
-    """So slow that messages pile up, and not so slow that what piled up outlasts the storm by much."""
+    """Slow enough to build a backlog, but one that clears soon after the storm."""
     return Busy((chance.choose(scene.offices),), chance.between(1, max(1, scene.pace.delay_us // 10)))
 
 
@@ -147,11 +147,11 @@ _OWN: Final[Mapping[FaultKind, Callable[[RandomStream, Scene], Mishap]]] = {
     "crash": _crash,
     "pause": lambda chance, scene: Pause(_some(chance, scene)),
     "busy": _busy,
-    # A disk that loses what it was given stays without it, and its office away from the core.
+    # Data loss is permanent, and would keep the office out of the healthy core.
     "disk": lambda chance, scene: FullDisk(_some(chance, scene)),
     "skew": _skew,
 }
-"""Kinds that are drawn otherwise here than for a written scenario: harder, or so that they are over in time."""
+"""Kinds that are drawn differently than in written scenarios: harsher, or ending in time."""
 
 KINDS: Final = tuple(DRAWN)
 """Every kind of fault that can be drawn."""
@@ -164,7 +164,7 @@ def _mishap(kind: FaultKind, chance: RandomStream, scene: Scene) -> Mishap:
 
 
 def _quickened(kind: FaultKind, what: Mishap, pace: Pace) -> Mishap:
-    """The same mishap for a consortium whose patience is not a second, but this short."""
+    """The same fault, scaled from a leader timeout of one second to this one."""
 
     def quick(length_us: Micros) -> Micros:
         return -(-length_us * pace.patience_us // SECOND)

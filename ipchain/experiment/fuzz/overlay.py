@@ -1,9 +1,7 @@
-"""The story of a scenario file once more, with drawn faults on top.
+"""Add random faults to a written scenario.
 
-What the writer expects of single steps need not hold then: a filing may well take longer than he allows. What is
-promised at every moment must, and so must what the registers come to after the last fault.
-
-Not here: schedules drawn as a whole (`schedule`).
+Expectations about single steps are dropped, because faults may delay any step. Invariants remain, and the registers
+must agree after the last fault.
 """
 
 from dataclasses import replace
@@ -18,14 +16,14 @@ from ipchain.scenario.expectations import Always, Expectation
 from ipchain.scenario.model import Budget, Scenario
 
 _PACE: Final = Pace(50 * MILLISECOND, SECOND, SECOND, 500, tiny=False)
-"""That of a consortium with usual settings."""
+"""The timing of a consortium with default settings."""
 
 _CALM_US: Final[Micros] = MINUTE + SECOND
-"""After the story: the time in which the registers must agree."""
+"""Fault-free time at the end, in which the registers must agree."""
 
 
 def troubled(scenario: Scenario, seed: int) -> Scenario:
-    """The scenario under this seed, with a storm of faults from its beginning to its end, and a minute of calm."""
+    """The scenario with this seed, random faults throughout, and a fault-free minute at the end."""
     offices = tuple(office.code for office in scenario.offices)
     tolerated = MODELS[scenario.consensus.model].tolerated(len(scenario.consensus.members))
     drawn = storm(RandomStream(seed, "fuzz:overlay"), Scene(offices, tolerated, _PACE), scenario.duration_us)
@@ -33,7 +31,7 @@ def troubled(scenario: Scenario, seed: int) -> Scenario:
         scenario,
         name=f"{scenario.name}-{seed}",
         seed=seed,
-        budget=Budget(),  # a schedule that is cut short says nothing; the search has a budget of its own
+        budget=Budget(),  # a truncated schedule proves nothing, and the campaign has its own budget
         duration_us=scenario.duration_us + _CALM_US,
         faults=(*scenario.faults, *(replace(fault, id=f"drawn-{fault.id}") for fault in drawn)),
         expect=tuple(one for one in scenario.expect if _is_promised(one)),
@@ -41,7 +39,7 @@ def troubled(scenario: Scenario, seed: int) -> Scenario:
 
 
 def not_judged(scenario: Scenario) -> int:
-    """How many expectations of the story say nothing about it under drawn faults."""
+    """How many of the scenario's expectations are dropped under random faults."""
     return sum(not _is_promised(one) for one in scenario.expect)
 
 

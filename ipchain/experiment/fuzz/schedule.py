@@ -1,20 +1,17 @@
-"""Drawn fault schedules: one seed decides the consortium, its network, the load, votes and everything that goes wrong.
+"""Random schedules: one seed determines the consortium, network, load, votes and faults.
 
-A schedule has three phases (TigerBeetle's simulator does the first two alike):
+A schedule has three phases; TigerBeetle's simulator has the first two:
 
-1. Storm. Anything may fail, any number of offices at a time. What is promised at every moment must hold.
-2. Core. A drawn part of the offices that is enough to go on is healed wholly. The others stay broken: down, cut off or
-   slow. What is filed at the core must become final there within a bound that follows from the schedule (`bounds`).
-3. Calm, in one schedule of five. Everybody is healed, and all must come to hold the same ledger with every request
-   that was ever taken in.
+1. Storm. Any number of offices may fail in any way. All invariants must hold.
+2. Core. A random quorum of offices is healed. The others stay down, cut off or slow. A filing at the core must become
+   final there within a bound derived from the schedule (`time_bounds`).
+3. Calm, in one schedule of five. All offices are healed and must reach the same ledger, with every accepted request.
 
-In one of five, where the protocol bears liars, some offices lie instead of being broken (`liars`).
-In half of the schedules the offices also vote (`motions`), in three of ten, where the protocol can change its members,
-about who agrees on blocks (`comings`). In a quarter, where offices can find out whether their copy is the latest,
-everybody deals with one right (`contention`). A schedule is an ordinary scenario, so what it finds can be written as
-a file.
+Where the protocol supports it, one schedule in five has Byzantine offices, three in ten change the membership, and one
+in four has concurrent sales and linearizable reads of one right. Half of all schedules have motions (`votes`). A
+schedule is an ordinary scenario, so a failing one can be written to a file.
 
-Not here: which faults there are (`trouble`), how the protocols are tuned (`tuning`), how long they may take (`bounds`).
+Not here: the faults (`fault_kinds`) and the protocol settings (`tuning`).
 """
 
 from dataclasses import replace
@@ -38,24 +35,17 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.offices import INVENTED_CODES, Party, invented_profile
 from ipchain.scenario.steps import Act, Assign, Extend, Query, Register, Step, Verb
 
-# One right that everybody deals with at once: drawn sales at all offices, and clients who ask for the latest copy.
-#
-# Filings of their own never meet. Sales of one right do: whoever comes second is refused, and whoever asks must not be
-# told what is over. What clients were told then makes a history worth judging (`checkers.histories`).
-#
-# Not here: motions (`motions`) and members who come and go (`comings`).
-
-
 CONTESTED: Final = RightId("contested")
 _PARTIES: Final = (PartyId("first"), PartyId("second"))
 
 
 def with_contested_right(scenario: Scenario, chance: RandomStream, until_us: Micros) -> Scenario:
-    """The scenario with a trade mark at every office, and 4 to 12 sales of it before `until_us`, each with questions.
+    """Add a trade mark at every office, and 4 to 12 sales of it before `until_us`.
 
-    Somebody asks elsewhere soon after every sale: that is when an old copy shows.
+    Independent filings never conflict. Sales of one right do, which gives the linearizability checker a useful history.
+    A read at another office follows each sale closely, when a stale copy would show.
 
-    For models whose offices can find out whether their copy is the latest (`catalogue.Model.confirms`).
+    Only for models with linearizable reads (`catalogue.Model.confirms`).
     """
     offices = tuple(office.code for office in scenario.offices)
     home, *others = chance.sample(offices, len(offices))
@@ -80,44 +70,40 @@ def _step(name: str, verb: Verb, act: Act, at_us: Micros) -> Step:
     return Step(name, verb, act, at_us, None, "final", "", "", 0)
 
 
-# Drawn liars: some offices of a drawn schedule are dishonest instead of broken.
-#
-# Whoever is left out of the core lies from the beginning until the others have shown that they go on without it; where
-# the core is everybody, one office lies in the storm. Never more lie than the protocol can bear, so nothing that it
-# promises may break. Each liar draws one to three ways to lie, of those that its protocol has words for.
-#
-# Not here: the ways to lie (`ipchain.adversary`).
-
-
 MOST_WAYS: Final = 3
 
 WHOLE_BLOCKS: Final = 500
-"""Entries in a block, from which on nothing queues."""
+"""The block size from which entries do not queue."""
 
 OUT_OF_THE_CORE: Final = "broken-"
-"""How faults are called that keep an office out of the core (`schedule`)."""
+"""Id prefix of the faults that keep an office out of the core."""
 
 ASKED_OF_CORE: Final = "core-"
-"""How the filings are called by which the core shows that it goes on."""
+"""Id prefix of the filings that test the core's liveness."""
 
 
 def sometimes_with_liars(scenario: Scenario, chance: RandomStream, *, always: bool = False) -> Scenario:
     """One schedule of five has liars, or every one; the others stay as they are."""
     if chance.happens(1, 5):
         return with_liars(scenario, chance)
-    # Another schedule of the same seed has a name of its own.
+    # It differs from the seed's usual schedule, so it needs another name.
     return with_liars(replace(scenario, name=f"{scenario.name}-with-liars"), chance) if always else scenario
 
 
 def with_liars(scenario: Scenario, chance: RandomStream) -> Scenario:
-    """The same schedule with liars; as it is where the protocol bears none, and where it has some already."""
+    """Add Byzantine offices, unless the protocol tolerates none or the schedule has some.
+
+    Offices outside the core lie from the start until the core has shown progress. If all are in the core, one lies
+    during the storm. Their number stays within the protocol's bound, and each draws one to three behaviours
+    (`ipchain.adversary`).
+    """
     model = scenario.consensus.model
     if MODELS[model].trust != "may lie" or byzantine_offices(scenario):
         return scenario
     away = [fault for fault in scenario.faults if fault.id.startswith(OUT_OF_THE_CORE)]
     if away:
         liars = chance.sample(away, chance.between(1, len(away)))
-        # Where a block holds few entries, an office less in the storm leaves more of them than can be owed in time.
+        # With small blocks, losing an office in the storm leaves a backlog beyond the time bound.
         lies_in_the_storm = scenario.consensus.settings.block_size >= WHOLE_BLOCKS
         lies = []
         for absence in liars:
@@ -127,7 +113,7 @@ def with_liars(scenario: Scenario, chance: RandomStream) -> Scenario:
         kept = tuple(fault for fault in scenario.faults if fault not in liars)
         return replace(scenario, faults=(*kept, *lies))
     if MODELS[model].tolerated(least_members(scenario)) < 1:
-        scenario = without_expulsions(scenario)  # those who stayed would be too few to bear a liar
+        scenario = without_expulsions(scenario)  # too few members would remain to tolerate a liar
     asked = [step for step in scenario.steps if isinstance(step.act, Register) and step.id.startswith(ASKED_OF_CORE)]
     speakers = {step.act.at_office for step in asked if isinstance(step.act, Register)}
     others = [office for office in scenario.consensus.members if office not in speakers]
@@ -146,7 +132,7 @@ _OWNER: Final = PartyId("ann")
 
 
 def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
-    """The schedule of this seed for this model. Any whole number is a seed. With `liars` none is without them."""
+    """The schedule of this seed and model. Any integer is a seed. `liars` forces Byzantine offices."""
     chance = RandomStream(seed, f"fuzz:{model}")
     size = chance.choose((3, 3, 3, 5, 5, 7) if MODELS[model].smallest < 4 else (4, 4, 4, 5, 7))
     offices = INVENTED_CODES[:size]
@@ -154,7 +140,7 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
     tuned = settings(model, quick, chance)
     storm_us = chance.between(1_000, 4_000) * MILLISECOND
     scene = Scene(offices, MODELS[model].tolerated(size), quick)
-    # Liveness is not owed under more load than small blocks can take.
+    # Liveness is not guaranteed under more load than small blocks can take.
     rate = Fraction(chance.between(1, 6) if quick.block_size >= 500 else 1)
     loss = Fraction(chance.choose((0, 0, 0, 1, 3, 8)), 100)
     network = uniform_network(
@@ -188,7 +174,7 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
         parties=(Party(_OWNER, "Ann", offices[0]),),
     )
     speaker = chance.choose(offices)
-    # Drawn from streams of their own: schedules without votes stay what they are when votes change.
+    # Separate random streams: changing how votes are drawn leaves other schedules unchanged.
     voting = RandomStream(seed, f"fuzz:{model}:motions")
     if voting.happens(1, 2):
         comings = RandomStream(seed, f"fuzz:{model}:members")
@@ -204,13 +190,13 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
 
 
 def _healed(scenario: Scenario, model: ModelName, scene: Scene, speaker: OfficeId, chance: RandomStream) -> Scenario:
-    """After the storm: a core is well and must go on, the others stay broken; sometimes all are healed in the end."""
+    """After the storm the core must make progress while the others stay faulty. Sometimes all heal at the end."""
     healed_us, quick, tuned = scenario.duration_us, scene.pace, scenario.consensus.settings
     # The hub alone orders everything: it is the first office, and always of the core.
     spared = {speaker, scene.offices[0]} if model == "hub" else {speaker}
     others = tuple(office for office in scene.offices if office not in spared)
     if model == "hub":
-        # It goes on alone; but after a crash it speaks only once somebody has told it what was heard from it before.
+        # The hub decides alone, but after a crash it needs one peer to confirm its store.
         most = len(scene.offices) - 1 - MODELS[model].restart_quorum(len(scene.offices))
     else:
         most = may_be_away(tuned, model, least_members(scenario))
@@ -218,7 +204,7 @@ def _healed(scenario: Scenario, model: ModelName, scene: Scene, speaker: OfficeI
     core = tuple(office for office in scene.offices if office not in away)
     broken = {office: _for_good(chance, office, quick) for office in away}
     mishaps = [what for _, what in broken.values()]
-    # Filed a moment after the healing: before it, the word of it might still get lost.
+    # Filed just after the healing, so that the relay message is not lost.
     first_us = healed_us + MILLISECOND
     settled_us = first_us + settles_us(scenario, quick, mishaps)
     core_until_us = settled_us + goes_on_us(tuned, quick, mishaps)
@@ -264,12 +250,12 @@ def _filing(name: str, office: OfficeId, at_us: Micros) -> Step:
 
 
 def _final(step: Step, offices: tuple[OfficeId, ...], within_us: Micros) -> Expectation:
-    """What is filed there becomes final at all these offices in time."""
+    """Expect this filing to become final at all these offices in time."""
     check = Eventually("entry", offices, step.id)
     return Expectation(f"{step.id}-is-final", "eventually", check, "must", "", "", "", 0, within_us=within_us)
 
 
 def _everybody_agrees(within_us: Micros) -> Expectation:
-    """All hold one ledger in time, with everything that was taken in."""
+    """Expect all offices to reach one ledger in time, with every accepted request."""
     check = Always("registers-agree-after-faults")
     return Expectation("all-agree", "always", check, "must", "", "", "", 0, within_us=within_us)

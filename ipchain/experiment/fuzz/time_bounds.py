@@ -1,29 +1,24 @@
-"""How long a healed core may take to decide again: derived from what its schedule contains, term by term.
+"""Liveness bounds: how long a healed core may take to decide again, derived from its schedule.
 
-What is filed at the moment of the healing is final at every office of the core after at most the sum of
+The unit is the leader timeout. A filing made at the healing is final in the whole core after at most the sum of:
 
-1. **Starts.** Where disks may forget, an office that was down speaks only when enough others have said what they heard
-   from it. One that is broken does not answer, and one that starts itself answers only the second time (`STARTS_US`).
-2. **New leads.** `WAITS` patiences. A wait that grew in the storm is at its cap of 8, and as many offices as may stay
-   broken, two where waits grow, can have their turn to lead first: 3 waits of 8, and one to see that the old leader is
-   silent. Under Raft nothing grows; but a leader behind a slow line hands over after 3 patiences, its last word arrives
-   up to 16 later, and an election takes 2. Tendermint's waits have no cap and grow by 3/4 with every round: in a storm
-   of 4 s they reach 8, and 15 where heights fail one after the other, which makes `WAITS_WITHOUT_CAP`.
-3. **What waits already.** Everything handed in before may wait still, and older entries go first. Blocks may have room
-   for one entry only. Each costs the pause between two and some message delays (`_DELAYS`); where offices take turns,
-   the turns of those that are still broken fail again and again (`_failed_turns_us`). A Raft leader whose messages hold
-   one block each hands old ones to two followers at a time; the last of six waits for the others (`_old_blocks_us`).
+1. **Restarts.** Where disks may lose data, a restarted office waits for enough peers to confirm its store. A faulty
+   peer does not answer, and a restarting one answers only the second request (`STARTS_US`).
+2. **Leader changes.** `WAITS` timeouts. After the storm, backoff is at its cap of 8, and up to two faulty offices may
+   lead first: 3 waits of 8, and one to detect the silent leader. Raft has no backoff, but a leader on a slow link hands
+   over after 3 timeouts, its last message arrives up to 16 later, and an election takes 2. Tendermint's timeouts grow
+   by 3/4 per round without a cap: to 8 in a storm of 4 s, or 15 if successive heights fail (`WAITS_WITHOUT_CAP`).
+3. **Backlog.** All earlier entries may still be pending, and blocks may hold only one. Each block costs the block
+   interval and some message delays (`_DELAYS`). With rotating leaders, the turns of faulty offices keep failing
+   (`_failed_turns_us`). A Raft leader that sends one block per message serves two lagging followers at a time
+   (`_old_blocks_us`).
 
-A leader outside the core whose lines lose messages leads on under Raft as long as a majority hears it, and no timer
-runs against it. Then there is no new lead to wait for, but words are lost: each is said again after 2 patiences at
-most, and `_repeats` says how often that may be necessary. The longer of the two counts.
+A Raft leader outside the core keeps leading over lossy links as long as a majority hears it. Retransmissions then
+replace the leader change: each takes at most 2 timeouts, and `_repeats` bounds their number. The longer time counts.
 
-What is filed later finds nothing before it. `GOES_ON` patiences are left for a leader that is found too slow only then.
+Later filings meet no backlog. They get `GOES_ON` timeouts, in case a slow leader is replaced only then.
 
-Most schedules need two patiences. A protocol that waits for something that never comes breaks any such bound; the
-planted mistakes of `tests/mutants` show it.
-
-Not here: how a consortium is tuned (`tuning`), and what goes wrong (`trouble`).
+Most schedules need two timeouts. A stuck protocol exceeds any bound, as the planted bugs of `tests/mutants` show.
 """
 
 from collections.abc import Collection, Mapping
@@ -49,7 +44,7 @@ WAITS_WITHOUT_CAP: Final = 50
 GOES_ON: Final = 15
 
 AGREE_US: Final[Micros] = 8 * SECOND
-"""For all offices in the end, beside old blocks. Offices tell one another only every 2 s again what waits with them."""
+"""Time for the final agreement, excluding catch-up. Offices retransmit pending entries only every 2 s."""
 
 _DELAYS: Final[Mapping[str, int]] = {
     "raft": 2, "pbft": 4, "hotstuff": 2, "tendermint": 4, "authority": 2, "hub": 1,
@@ -59,11 +54,11 @@ PBFT: three phases, and the checkpoint that moves the window. HotStuff: a propos
 phases, and the last vote on its way to the next proposer. Authority: a turn with entries and one without."""
 
 _SELDOM: Final = Fraction(1, 10_000)
-"""In so few of the schedules that have such a leader a word may be lost more often than is allowed for."""
+"""The accepted probability that a lossy leader needs more retransmissions than the bound allows."""
 
 
 def settles_us(scenario: Scenario, pace: Pace, broken: Collection[Mishap]) -> Micros:
-    """For what is filed when the core has just been healed; `broken` is what the offices outside of it suffer from."""
+    """The bound for a filing right after the healing. `broken` holds the faults of offices outside the core."""
     settings = scenario.consensus.settings
     waits = WAITS_WITHOUT_CAP if isinstance(settings, TendermintSettings) else WAITS
     starts_us = STARTS_US if is_needed(scenario) else 0
@@ -72,19 +67,19 @@ def settles_us(scenario: Scenario, pace: Pace, broken: Collection[Mishap]) -> Mi
 
 
 def goes_on_us(settings: Settings, pace: Pace, broken: Collection[Mishap]) -> Micros:
-    """For what is filed after that."""
+    """The bound for later filings."""
     return max(GOES_ON, _repeats(settings, broken)) * pace.patience_us
 
 
 def agrees_us(scenario: Scenario, pace: Pace) -> Micros:
-    """Until all offices hold one ledger, once everybody is well. Whoever missed blocks must get every one of them."""
+    """The bound for all offices to reach one ledger after all are healed, including catch-up."""
     return AGREE_US + _old_blocks_us(scenario, pace)
 
 
 def _repeats(settings: Settings, broken: Collection[Mishap]) -> int:
-    """Patiences until a word has most probably passed the worst line of a Raft leader, said again after every second.
+    """Timeouts until a message, resent every second timeout, has very likely passed a Raft leader's worst link.
 
-    An office that loses more than half of what it says and hears is soon no leader any more.
+    A leader that loses more than half of its messages is soon replaced.
     """
     losses = [what.share for what in broken if isinstance(what, MessageFault)]
     if not losses or not isinstance(settings, RaftSettings):
@@ -96,10 +91,10 @@ def _repeats(settings: Settings, broken: Collection[Mishap]) -> int:
 
 
 def _queue_us(scenario: Scenario, pace: Pace, broken: int) -> Micros:
-    """Until everything is decided that was handed in before the healing, if all of it still waits."""
+    """Time to decide all entries submitted before the healing, if all are still pending."""
     blocks = -(-_handed_in(scenario) // pace.block_size)
     each_us = pace.block_interval_us + _DELAYS[scenario.consensus.model] * _jittered_us(pace)
-    # Fewer may sit than there are offices; but those who are well are always more than the others.
+    # There may be fewer members than offices, but the healthy ones are always a majority.
     working = max(len(scenario.consensus.members) - broken, broken + 1)
     return (
         _old_blocks_us(scenario, pace)
@@ -109,7 +104,7 @@ def _queue_us(scenario: Scenario, pace: Pace, broken: int) -> Micros:
 
 
 def _handed_in(scenario: Scenario) -> int:
-    """Entries, at most: applications, and what the steps ask for."""
+    """Upper bound on the entries from load and steps."""
     rate = sum((load.rate for load in scenario.load), Fraction(0))
     filed = int(rate * scenario.duration_us / SECOND) + 1
     asked = sum(
@@ -121,7 +116,7 @@ def _handed_in(scenario: Scenario) -> int:
 
 
 def _jittered_us(pace: Pace) -> Micros:
-    """What a message takes at most on a line that is well."""
+    """The longest delay of a healthy link."""
     return pace.delay_us * 8 // 5
 
 

@@ -1,11 +1,8 @@
-"""How a drawn consortium is tuned: the settings of each protocol, in proportion to how long messages travel.
+"""Random protocol settings, in proportion to the message delay.
 
-Everything follows from one figure, the patience: how long a silent leader is waited for. It is a few message delays, so
-that a whole story of failures fits into a few simulated seconds. In some schedules the limits are tiny as well (blocks
-of one entry, checkpoints every other block, one entry per message): the places where code that was only tried with
-generous ones goes wrong (FoundationDB calls it "buggify").
-
-Not here: what goes wrong (`trouble`), when (`schedule`), and how long a healed core may take (`bounds`).
+All times derive from the leader timeout. It is a few message delays, so that many failures fit into a few simulated
+seconds. Some schedules also have tiny limits (one entry per block or message, a checkpoint every other block), which
+reach rarely used code. FoundationDB calls this "buggify".
 """
 
 from collections.abc import Callable, Mapping
@@ -29,9 +26,9 @@ ModelName = Literal["raft", "pbft", "hotstuff", "tendermint", "authority", "hub"
 
 @dataclass(frozen=True, slots=True)
 class Pace:
-    """How quick the consortium is. `delay_us`: one message; `patience_us`: how long silence is borne at first.
+    """The timing of a consortium: message delay, initial leader timeout, block interval and block size.
 
-    `block_interval_us` and `block_size` are those of its settings. `tiny`: other limits are as small as they go.
+    With `tiny`, all other limits are minimal.
     """
 
     delay_us: Micros
@@ -42,7 +39,7 @@ class Pace:
 
 
 def pace(chance: RandomStream) -> Pace:
-    """Drawn: delays of 2 to 30 ms, patience of 6 to 15 of them, and 100 ms at least."""
+    """Draw a delay of 2 to 30 ms, and a leader timeout of 6 to 15 delays but at least 100 ms."""
     delay_us = chance.between(2, 30) * MILLISECOND
     patience_us = max(100 * MILLISECOND, delay_us * chance.between(6, 15))
     interval_us = chance.choose((0, 0, 10, patience_us // 4000)) * MILLISECOND
@@ -61,10 +58,10 @@ def settings(model: ModelName, pace: Pace, chance: RandomStream) -> Settings:
 
 
 def with_other_guards(settings: Settings, chance: RandomStream) -> Settings:
-    """Now and then Raft without its guards against offices that disturb a leader: users may choose so.
+    """Sometimes switch off Raft's guards against disruptive offices, as users may.
 
-    Without them nothing may be forked, nor read that is over. But an office that stays broken could hold up all others,
-    so this is for schedules in which none does.
+    Forks and stale reads stay forbidden. A permanently faulty office could then block all others, so this is only for
+    schedules without one.
     """
     if not isinstance(settings, RaftSettings) or chance.happens(2, 3):
         return settings
@@ -98,7 +95,7 @@ def _pbft(pace: Pace, chance: RandomStream) -> PbftSettings:
         view_change_timeout_cap_us=8 * pace.patience_us,
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
-        # New members sit from a checkpoint on, so it must not be far away.
+        # Membership changes take effect at a checkpoint, so checkpoints must be frequent.
         checkpoint_interval=chance.choose((1, 2, 4)) if pace.tiny else 8,
         status_interval_us=4 * pace.patience_us,
         rotate_after=chance.choose((None, None, 1, 5)),

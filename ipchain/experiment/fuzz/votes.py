@@ -1,7 +1,7 @@
-"""Motions and ballots made by program: steps that propose and vote, and drawn ones for campaigns.
+"""Generate motions, ballots and membership changes for random schedules.
 
-What is drawn is neither sensible nor fair: constitutions of every model, motions that cannot be, ballots that come
-twice, too late, or from offices without a vote. All of it must be judged alike by every office.
+They include invalid ones on purpose: impossible motions, and ballots that are repeated, late or cast without a vote.
+Every office must judge them alike, under every kind of constitution.
 """
 
 from dataclasses import replace
@@ -134,23 +134,16 @@ def _model(chance: RandomStream, offices: tuple[OfficeId, ...], longest_us: Micr
             return RotatingChair(chance.sample(offices, chance.between(1, len(offices))), longest_us // 4)
 
 
-# Members who come and go in the middle of everything that goes wrong: drawn votes that change who agrees on blocks.
-#
-# All members say yes, so most of these motions are adopted as soon as enough of them can be heard. Some offices only
-# read at first.
-#
-# Not here: motions about anything else (`motions`).
-
-
 _MOST_CHANGES: Final = 6
 
 
 def with_changing_members(
     scenario: Scenario, chance: RandomStream, fewest: int, until_us: Micros, spared: OfficeId
 ) -> Scenario:
-    """The scenario with at least `fewest` members at first, and drawn motions before `until_us` on who they are.
+    """Start with at least `fewest` members, and add random membership motions before `until_us`.
 
-    `spared` is a member from the start, and nobody moves to expel it.
+    The other offices start as observers. All members vote yes, so most motions pass once a quorum is reachable.
+    `spared` is a member throughout.
     """
     offices = tuple(office.code for office in scenario.offices)
     others = tuple(office for office in offices if office != spared)
@@ -180,12 +173,12 @@ def with_changing_members(
 
 
 def least_members(scenario: Scenario) -> int:
-    """The fewest members there can be once everything that is moved has been adopted."""
+    """The smallest membership if all motions are adopted."""
     return len(set(scenario.consensus.members) - set(_expulsions(scenario).values()))
 
 
 def without_expulsions(scenario: Scenario) -> Scenario:
-    """The scenario in which nobody moves to expel a member, nor votes on it."""
+    """The scenario without expulsion motions and their ballots."""
     moved = _expulsions(scenario)
     kept = tuple(
         step
@@ -196,7 +189,7 @@ def without_expulsions(scenario: Scenario) -> Scenario:
 
 
 def _expulsions(scenario: Scenario) -> dict[str, OfficeId]:
-    """Whom the members are asked to expel, by the step that moves it."""
+    """The office to expel, by the step that proposes it."""
     return {
         step.id: step.act.content.office
         for step in scenario.steps

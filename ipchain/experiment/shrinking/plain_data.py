@@ -1,9 +1,6 @@
-"""A scenario file as plain data: what the shrinker cuts, and how it is written down again.
+"""A scenario file as dicts, lists and strings, for the shrinker to edit.
 
-A mapping is a dict, a row is a list, and a single value is the text that stands for it in the file, quotes included.
-Whether the data make sense only the loader knows.
-
-Not here: what is cut (`cutting`, `simpler`).
+A scalar is its source text, including quotes. Only the loader validates the data.
 """
 
 import json
@@ -19,12 +16,12 @@ _WIDTH = 110
 
 
 def file_of(text: str) -> File:
-    """The data of a scenario file. Raises ScenarioError where it is none."""
+    """Parse a scenario file. Raises ScenarioError."""
     return cast("File", _plain(read_tree(text, "the scenario")))
 
 
 def bare(value: Plain) -> str:
-    """What a single value says, without quotes; nothing for a group."""
+    """A scalar without its quotes; empty for a list or mapping."""
     if not isinstance(value, str):
         return ""
     return str(json.loads(value)) if value.startswith('"') else value
@@ -37,7 +34,7 @@ def items(file: File, section: str) -> list[dict[str, Plain]]:
 
 
 def named(file: File, section: str) -> list[str]:
-    """How the entries of a section are called: by their ids, or by their keys."""
+    """The ids or keys of a section's entries."""
     found = file.get(section, [])
     return list(found) if isinstance(found, dict) else [bare(item.get("id", "")) for item in items(file, section)]
 

@@ -1,9 +1,11 @@
-"""Say the same with less: defaults instead of settings, round times, a shorter run, filings instead of a load.
+"""Ways to make a scenario smaller: remove parts, use defaults, round times, end earlier, turn load into steps.
 
-A load draws its filings from the seed. Written as steps with their exact moments they stay where they are, whatever
-else is taken away, and can be left out one by one.
+Removing a part also removes everything that refers to it. Requests to a removed office move to another one.
 
-Not here: leaving out what has a name (`cutting`).
+A load draws its filings from the seed. As steps they keep their times when other parts are removed, and can be removed
+one by one.
+
+Not here: the order of attempts (`search`).
 """
 
 from collections.abc import Collection, Iterable, Iterator
@@ -14,14 +16,6 @@ from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.scenario.figures import span_text
 from ipchain.scenario.yaml.values import InvalidValue, duration
 from ipchain.trace import Requested
-
-# Leave something out of a scenario file, together with all that speaks of it.
-#
-# Without an office there is nobody to crash; without the filing of a right, nobody can assign it. What an office that
-# is left out was to do for somebody, another one does.
-#
-# Not here: which parts are tried (`search`), and whether what is left makes sense, which the loader says.
-
 
 STORY: Final = ("faults", "steps", "load", "expect")
 """The sections whose entries have ids."""
@@ -47,7 +41,7 @@ def without(file: File, section: str, names: Collection[str]) -> File:
 
 
 def _right_of(item: dict[str, Plain]) -> str:
-    """The right that a step brings into the world."""
+    """The right that a step registers."""
     filing = item.get("register")
     return bare(filing.get("right", "")) if isinstance(filing, dict) else ""
 
@@ -64,7 +58,7 @@ def _moved(value: Plain, gone: Collection[str], heir: str) -> Plain:
 
 
 def _purged(file: File, gone: set[str]) -> File:
-    """Nothing speaks of what is gone any more; steps that went for it take others along."""
+    """Remove all references to these names, transitively."""
     left: File = {}
     lost: set[str] = set()
     for key, value in file.items():
@@ -114,7 +108,7 @@ _ONLY_WORDS: Final = frozenset({"say", "why", "severity", "workstream"})
 
 
 def optional(file: File) -> list[Path]:
-    """Where something stands that may have a default: settings, facts of offices, and facts of faults and steps."""
+    """Paths of values that may have a default: settings, and fields of offices, faults and steps."""
     found: list[Path] = [(key,) for key in file if key not in _ALWAYS_SAID]
     for key, value in file.items():
         if key in STORY:
@@ -139,13 +133,13 @@ def optional(file: File) -> list[Path]:
 
 
 def harmless(file: File) -> list[Path]:
-    """Of these, what can be left out without giving anybody less time, slower lines or longer faults."""
+    """The optional paths whose removal cannot shorten a deadline, slow a link or prolong a fault."""
     slower = {"consensus", "network", "faults", "load"}
     return [path for path in optional(file) if path[0] not in slower and path[-1] not in {"at", "after"}]
 
 
 def times(file: File) -> list[Path]:
-    """Where a length of time stands in steps, loads and faults, with a finer one than a second."""
+    """Paths of times in steps, loads and faults that are not whole seconds."""
     return [
         path
         for section in ("steps", "load", "faults")
@@ -155,7 +149,7 @@ def times(file: File) -> list[Path]:
 
 
 def rounded(file: File, paths: Iterable[Path], to_us: Micros) -> File:
-    """These times rounded down, but not to nothing."""
+    """Round these times down, but not to zero."""
 
     def shorter(value: Plain) -> Plain:
         lasts = length(value)
@@ -167,14 +161,14 @@ def rounded(file: File, paths: Iterable[Path], to_us: Micros) -> File:
 
 
 def without_keys(file: File, paths: Iterable[Path]) -> File:
-    """The file without what stands there."""
+    """The file without the values at these paths."""
     for path in sorted(paths, key=len, reverse=True):
         file = _changed(file, path, None)
     return file
 
 
 def ended(file: File, at_us: Micros) -> File:
-    """The run ends at this moment: what begins later is left out, what lasts longer ends with it."""
+    """End the run at this time: drop later items and truncate longer ones."""
     left: File = {**file, "duration": span_text(at_us)}
     for section in ("steps", "faults", "load"):
         kept: list[Plain] = []
@@ -194,7 +188,7 @@ def ended(file: File, at_us: Micros) -> File:
 
 
 def filed(file: File, requests: Iterable[Requested]) -> File:
-    """What the load filed in a run, as ordinary steps."""
+    """Replace the load by one step for each of its requests."""
     kinds = {bare(load.get("id", "")): _kind(load) for load in items(file, "load")}
     parties = cast("dict[str, Plain]", file.get("parties") or {"ann": {"name": "Ann", "home": _first_office(file)}})
     steps: list[Plain] = [
@@ -247,7 +241,7 @@ def _first_office(file: File) -> str:
 
 
 def length(value: Plain) -> Micros:
-    """The length of time that stands there; 0 where there is none."""
+    """The value as a duration; 0 if it is none."""
     found = duration(value) if isinstance(value, str) and value[:1] != '"' else 0
     return 0 if isinstance(found, InvalidValue) else found
 
@@ -267,7 +261,7 @@ def _at(value: Plain, path: Path) -> Plain:
 
 
 def _changed(file: File, path: Path, new: Plain | None) -> File:
-    """The file with another value there; with None, without it. What is gone already stays so."""
+    """Replace the value at this path, or remove it with None. A missing path is ignored."""
     return cast("File", _replaced(file, path, new))
 
 

@@ -1,10 +1,7 @@
-"""Whether a smaller scenario still breaks the same promise, in the same way.
+"""Decide whether a smaller scenario reproduces a failure.
 
-The same way means: the same check says the same kind of sentence. It also has to be fair. A scenario in which more
-offices lie than the protocol bears, or in which too few are left to decide in time, breaks promises without any bug;
-to stop there would show nothing.
-
-Not here: what is made smaller (`search`).
+The same check must fail with the same kind of sentence. The scenario must also stay within the protocol's fault bound
+("fair"): with too many liars or too few healthy offices, checks fail without any bug.
 """
 
 from dataclasses import dataclass, replace
@@ -25,10 +22,10 @@ from ipchain.sentences.sentence import Sentence
 
 @dataclass(frozen=True, slots=True)
 class Goal:
-    """What a smaller scenario must still show. `text` is the scenario that it comes from, without its source.
+    """The failure to reproduce. `text` supplies the name and neighbouring files of the original.
 
-    `is_fair`: the first one was, so all must be. `is_timed`: something had to come about in time; then nobody may be
-    given less time or slower lines.
+    `is_fair`: the original is within the fault bound, so candidates must be too. `is_timed`: the check has a deadline,
+    so candidates may not get less time or slower links.
     """
 
     check: str
@@ -48,14 +45,14 @@ class Broken:
 
 
 def kind_of(observed: object) -> tuple[str, ...]:
-    """Which sentence it is, with those inside it, whatever its moments, offices and figures are."""
+    """The keys of a sentence and of its nested sentences, without times, offices and figures."""
     if not isinstance(observed, Sentence):
         return ()
     return (observed.key, *(key for fact in observed.facts.values() for key in kind_of(fact)))
 
 
 def read(goal: Goal, text: str) -> Scenario | None:
-    """The scenario of a text; None where it is none."""
+    """Parse a candidate; None if it is invalid."""
     try:
         return load_text(replace(goal.text, source=text.encode()))
     except ScenarioError:
@@ -63,7 +60,7 @@ def read(goal: Goal, text: str) -> Scenario | None:
 
 
 def breaks(goal: Goal, text: str, wall_time_us: Micros | None = None) -> Broken | None:
-    """Play the text; None where it is no scenario, not a fair one, or breaks nothing or something else."""
+    """Run a candidate. None if it is invalid, unfair, or does not fail in the same way."""
     scenario = read(goal, text)
     if scenario is None or (goal.is_fair and not is_fair(scenario, goal.check)):
         return None
@@ -88,13 +85,13 @@ def expectation(scenario: Scenario, check: str) -> Expectation | None:
 
 
 def is_timed(scenario: Scenario, check: str) -> bool:
-    """True when the check asks for something to come about, and not for something never to happen."""
+    """True for a liveness check or a limit, False for a safety check."""
     asked = expectation(scenario, check)
     return asked is not None and (asked.within_us is not None or asked.kind in {"eventually", "limit", "settles"})
 
 
 def is_fair(scenario: Scenario, check: str) -> bool:
-    """True when the protocol promises this: not too many lie, and those who are asked for something are enough."""
+    """True when the liars and the unavailable offices are within the protocol's bound."""
     asked = expectation(scenario, check)
     if asked is not None and isinstance(asked.check, Eventually) and asked.check.offices:
         members = scenario.consensus.members

@@ -1,13 +1,12 @@
 """Delta debugging of scenarios (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002).
 
-Parts are left out in large pieces first, then in ever smaller ones, until nothing can be spared. Candidates are played
-over all processors; of several that still break, the first in order is taken, so the result does not depend on how
-many processors there are.
+The search removes large chunks first, then smaller ones. Candidates run in parallel, and the first failing one in order
+wins, so the result does not depend on the number of processors.
 
-Taking something away moves the draws of everything after it, and a bug that needs luck may then hide. So once nothing
-can be spared any more, each part is left out once more under other seeds.
+Removing a part shifts later random draws, which may hide the bug. So at the end each remaining part is removed again
+under other seeds.
 
-Not here: which parts there are (`cutting`, `simpler`), and what counts as the same break (`playing`).
+Not here: the candidates (`reductions`), and what counts as the same failure (`reproduction`).
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -37,7 +36,7 @@ from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.trace import Requested
 
 OTHER_SEEDS: Final = range(1, 11)
-"""Under how many seeds a part is left out that could not be spared."""
+"""The seeds under which the removal of a remaining part is retried."""
 
 Part = TypeVar("Part")
 TimeLeft = Callable[[], Micros | None]
@@ -49,7 +48,7 @@ def endless() -> None:
 
 
 class TimeIsOver(Exception):
-    """The budget is spent; what was found so far stands."""
+    """The time budget is spent."""
 
 
 class Search:
@@ -87,7 +86,7 @@ class Search:
         return int(str(self.file.get("seed", "1")))
 
     def _story(self) -> None:
-        """Leave out what happens, and to whom. A short run first: all others are then quick."""
+        """Remove events and participants. Shorten the run first, which speeds up all later attempts."""
         self._end_early()
         for section in ("expect", "faults", "load", "steps"):
             self._spare(partial(named, section=section), partial(_left_out, section))
@@ -97,7 +96,7 @@ class Search:
             self._spare(partial(named, section=section), partial(_left_out, section))
 
     def _settings(self) -> None:
-        """Back to defaults, where nobody was promised anything in a given time."""
+        """Reset settings to their defaults, except those that a deadline depends on."""
         if self._goal.is_timed:
             self._spare(harmless, _lighter)
             return
@@ -108,7 +107,7 @@ class Search:
                 self._take([rounded(self.file, [path], to_us)])
 
     def _plainly(self) -> None:
-        """Other words, and a case that can hold one day: with time for it, and with the promise asked for by name."""
+        """Tidy the file, and let it pass once the bug is fixed: give it enough time and name the check."""
         self._take([{key: value for key, value in self.file.items() if value not in ([], {})}])
         self._take([short_names(self.file)])
         self._without_defaults()
@@ -116,12 +115,12 @@ class Search:
             now_us = length(self.file["duration"])
             self._take({**self.file, "duration": f"{end} s"} for end in (30, 10, 5, 2) if end * SECOND > now_us)
         if self._goal.check not in named(self.file, "expect"):
-            # A guarantee that finds nothing to check is silent. Asked for, it is not tested, and so no pass.
+            # A built-in guarantee passes when it has nothing to check. A named one is NOT TESTED instead.
             asked: Plain = {"id": self._goal.check, "always": self._goal.check}
             self._take([{**self.file, "expect": [*items(self.file, "expect"), asked]}])
 
     def _without_defaults(self) -> None:
-        """Settings that say what holds anyway need not be said."""
+        """Remove settings that equal their default."""
         now = read(self._goal, text_of(self.file))
         for path in optional(self.file):
             file = without_keys(self.file, [path])
@@ -144,7 +143,7 @@ class Search:
         self._take([filed(self.file, [event for _, event in trace if isinstance(event, Requested)])])
 
     def _under_other_seeds(self) -> bool:
-        """Leave out one more part under any of a few seeds; False where none can be spared."""
+        """Try to remove one more part under other seeds; False if none can go."""
         return self._take(
             {**_left_out(section, self.file, [name]), "seed": str(seed)}
             for section in ("offices", *STORY[:2])
@@ -172,7 +171,7 @@ class Search:
         return self._first(candidates) is not None
 
     def _first(self, candidates: Iterable[File]) -> int | None:
-        """The place of the first that still breaks, which is the smallest file from now on."""
+        """Adopt the first candidate that still fails, and return its index."""
         waiting = enumerate(candidates)
         while batch := list(islice(self._new(waiting), self._where.processes)):
             left_us = self._left_us()

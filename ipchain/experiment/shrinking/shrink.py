@@ -1,12 +1,10 @@
-"""Shrink a scenario that breaks a check, and say what came of it: an ordinary scenario file with a few lines on top.
+"""Shrink a failing scenario to a small scenario file.
 
     small = shrink(load("found/drawn-pbft-7.ipchain.yaml"))
-    small.text                          # ready to be written as small.name
+    small.text(small.name)
 
-A finding is known by its outline: who takes part, what is done and what goes wrong, without moments and seed. The same
-finding, met twice, has one name.
-
-Not here: the folder that it is kept in (`ipchain.cli.shrink`), and how it gets smaller (`search`).
+The file is named after its outline: participants, steps and faults, without times and seed. The same failure therefore
+always gets the same name.
 """
 
 import hashlib
@@ -39,7 +37,7 @@ EVERYWHERE: Final = WorkerPool()
 
 @dataclass(frozen=True, slots=True)
 class Size:
-    """How much there is to understand. `filings` are those of a load; those of steps are steps."""
+    """The size of a scenario. `filings` counts those of the load only."""
 
     offices: int
     steps: int
@@ -54,9 +52,9 @@ class Size:
 
 @dataclass(frozen=True, slots=True)
 class Shrunk:
-    """The smallest scenario found that breaks `check`. `body` is the file without the lines on top.
+    """The smallest scenario found that breaks `check`. `body` is the file without its header.
 
-    `is_whole`: nothing more can be spared; else the time was over before.
+    `is_whole` is False when the time budget ended the search.
     """
 
     check: str
@@ -87,7 +85,7 @@ class Shrunk:
         return ", ".join(pairs).capitalize()
 
     def text(self, path: str) -> str:
-        """The whole file; `path` is where it will lie."""
+        """The whole file, to be written at `path`."""
         more = "" if self.is_whole else " More might be spared."
         return (
             f"# Written by ipchain shrink. Smallest known scenario that breaks '{self.check}'.{more}\n"
@@ -104,9 +102,9 @@ def shrink(
     where: WorkerPool = EVERYWHERE,
     signatures: Signatures = "ideal",
 ) -> Shrunk | None:
-    """The smallest scenario that breaks this check, or the first that must hold and breaks; None when nothing does.
+    """Shrink for this check, or for the first failing `must`. None if nothing fails.
 
-    When no time is `left`, whatever is smallest then is the answer.
+    When no time is `left`, the smallest scenario so far is returned.
     """
     scenario = with_chaos(scenario)
     result = run_through(scenario, signatures=signatures)
@@ -146,7 +144,7 @@ def shrink(
 
 
 def size_of(scenario: Scenario) -> Size:
-    """What there is to understand in a scenario."""
+    """Count offices, steps, faults and filings."""
     filings = sum(
         load.rate * (1 if load.shared else len(load.at_offices)) * (load.until_us - load.from_us) / SECOND
         for load in scenario.load
@@ -155,7 +153,7 @@ def size_of(scenario: Scenario) -> Size:
 
 
 def _without_made_captions(scenario: Scenario) -> Scenario:
-    """The scenario with its writer's own captions alone: one that was made would name offices that are spared later."""
+    """Drop generated captions, which may name offices that are removed later."""
     names = Names({one.code: one.name for one in scenario.offices}, {one.id: one.name for one in scenario.parties})
     return replace(
         scenario,

@@ -1,1 +1,1 @@
-"""Published measurements of consensus protocols, made again with ours: one module for each, `catalogue` lists them."""
+"""Published measurements of consensus protocols, repeated with ours. `catalogue` lists them."""

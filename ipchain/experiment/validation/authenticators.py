@@ -1,16 +1,15 @@
-"""V9: how the number of signatures that travel grows with the consortium (HotStuff paper, table 1).
+"""V9: growth of the number of signatures sent with the number of offices (HotStuff paper, table 1).
 
-Every message bears its sender's signature, and perhaps others. A certificate counts as one where the paper assumes
-threshold signatures, which put many into one; ours lists them one by one, and so costs up to one power of n more.
-The remark beside such a row says how much.
+Every message carries its sender's signature, and perhaps others. A certificate counts as one where the paper assumes
+threshold signatures. Ours list each signature, which costs up to one more power of n; the row's remark gives that
+figure.
 
-What grows like a power of n is a straight line on logarithmic paper. The figure is its slope, fitted over consortia of
-16 to 64 offices: in smaller ones n - 1, the number of the others, grows visibly faster than n. "Leader fails" counts
-all that is said from the crash until the next decision, as the paper does, questions after what was missed included.
+The exponent is the slope of a log-log fit over 16 to 64 offices; below that, n - 1 grows visibly faster than n. As in
+the paper, "leader fails" counts all messages from the crash to the next decision, including catch-up requests.
 
-A protocol is responsive when the next leader decides as fast as the lines allow, however long the timeouts are.
+A protocol is responsive if a new leader decides at network speed, regardless of timeouts.
 
-Not here: bytes, and how long it takes to check a signature.
+Not here: bytes, and verification time.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -30,16 +29,16 @@ from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.portable_math import ln
 
 NORMAL: Final = {"pbft": (2, 0.1), "tendermint": (2, 0.1), "hotstuff": (1, 0.1)}
-"""The published power of n under a correct leader, and what the fitted one may be off."""
+"""The published exponent under a correct leader, and the tolerance."""
 
 FAILURE: Final = {"pbft": (3, 0.2), "hotstuff": (1, 0.1)}
-"""The same for what a leader that fails causes."""
+"""The same for a leader failure."""
 
 THRESHOLD: Final = frozenset({"hotstuff"})
-"""Whose paper counts a certificate as one signature."""
+"""Protocols whose paper counts a certificate as one signature."""
 
 TIMEOUTS: Final = {"pbft": "view_change_timeout_us", "hotstuff": "pacemaker_timeout_us"}
-"""What a responsive protocol does not wait for once the next leader leads."""
+"""Timeouts that must not delay the new leader of a responsive protocol."""
 
 _SIZES: Final = (16, 32, 64)
 _LINE: Final = Lines(40 * MILLISECOND)
@@ -65,13 +64,13 @@ def _inside(part: object, threshold: bool) -> int:  # noqa: FBT001 - handed on
             found += 1 if threshold else len(value)
         elif name == "signature":
             found += 1
-        elif name != "batch":  # entries are signed by whoever files them
+        elif name != "batch":  # the filing office signs entries, not the protocol
             found += _inside(value, threshold)
     return found
 
 
 def power(sizes: Sequence[int], counts: Sequence[float]) -> float:
-    """The slope of the straight line through these points on logarithmic paper, by least squares."""
+    """The least-squares slope of these points on log-log axes."""
     across, up = [ln(size) for size in sizes], [ln(count) for count in counts]
     middle, height = sum(across) / len(across), sum(up) / len(up)
     rise = sum((x - middle) * (y - height) for x, y in zip(across, up, strict=True))

@@ -1,7 +1,4 @@
-"""Which published measurements are made again: one literal table, in the order of their numbers.
-
-Not here: the figures and how they come about; each has its module.
-"""
+"""The table of repeated measurements, ordered by number. Each has its own module."""
 
 from collections.abc import Callable, Mapping
 from types import MappingProxyType
@@ -49,7 +46,7 @@ MEASUREMENTS: Final[Mapping[str, Measurement]] = MappingProxyType(
 def rerun(
     measurement: Measurement, extent: Extent, look: Callable[[Row | Standing], None] = lambda _news: None
 ) -> Rerun:
-    """Make it again, with fixed seeds. The whole of one may take minutes; `look` hears of every row, and in between."""
+    """Repeat a measurement with fixed seeds, which may take minutes. `look` receives rows and progress."""
     rows: list[Row] = []
     for news in measurement.rerun(extent):
         if isinstance(news, Row):

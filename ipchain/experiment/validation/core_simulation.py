@@ -1,13 +1,10 @@
-"""Protocol cores alone on the virtual clock: the real replicas and the real network model, nothing around them.
+"""Simulate protocol cores alone: real replicas and the real network model, without offices.
 
-Published measurements are about protocols, and need thousands of elections or decisions under exactly their own
-conditions. Registers, law and signed entries would cost time there and change nothing, so each core gets a seat whose
-mempool and ledger hold next to nothing (`seats`).
+Published measurements need thousands of elections or decisions. Registers, law and signed entries would only cost time,
+so each core gets a minimal mempool and ledger (`seats`).
 
-A machine keeps the contract of `consensus.core` the way a live office does (`runtime.host`): while its disk writes, it
-takes further inputs, and whatever could be seen outside waits until the records before it are durable.
-
-Not here: which conditions (one module for each published measurement); whole offices (`simulation.world`).
+A machine keeps the contract of `consensus.core` as `node.host` does: it takes inputs while its disk writes, and
+external effects wait until earlier records are durable.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -36,22 +33,22 @@ from ipchain.simulation.service_queue import Receiver, ServiceQueue
 from ipchain.trace import NEVER
 
 Outward = Commit | Observe | Send | Broadcast
-"""What can be seen outside."""
+"""Externally visible effects."""
 
 Watch = Callable[[Micros, OfficeId, Outward, Sequence[Micros]], None]
-"""Sees what leaves an office, a message with its arrivals. It may raise `Stop`."""
+"""Observes an office's effects, and the arrival times of messages. May raise `Stop`."""
 
 Tamper = Callable[[Micros, OfficeId, OfficeId, Message], Message]
-"""What becomes of a message from one machine to another: itself, or what a liar says instead."""
+"""Returns the message to deliver: the original, or a liar's replacement."""
 
 WriteTime = Callable[[OfficeId, Record], Micros]
 """How long this record of this office takes to become durable."""
 
 
 class Machine:
-    """One core, its timers, and when all it has written so far is durable. Without a core it is down.
+    """One core with its timers and pending writes. Without a core the machine is down.
 
-    `place` is where it stands in the network, `office` whom the others take it for.
+    `place` is its network address, `office` its identity.
     """
 
     __slots__ = ("core", "durable_at", "office", "place", "timers")
@@ -64,7 +61,7 @@ class Machine:
         self.timers: dict[str, int] = {}
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message has arrived. Whoever is down hears nothing."""
+        """Handle a message, unless the machine is down."""
         return NOTHING if self.core is None else self.core.receive(now, sender, message)
 
 
@@ -120,7 +117,7 @@ class CoreWorld:
         self.scheduler.run(self._carry_out)
 
     def ask(self, moment: Micros, place: OfficeId, question: Callable[[Core, Micros], Sequence[Effect]]) -> None:
-        """Then give this machine an input, if it is up."""
+        """Schedule an input for this machine; it is dropped if the machine is down."""
         machine = self._machines[place]
 
         def give(now: Micros) -> None:
@@ -130,13 +127,13 @@ class CoreWorld:
         self.scheduler.at(moment, give)
 
     def crash(self, place: OfficeId) -> None:
-        """From now on it is down; what it has said is under way."""
+        """Stop the machine. Messages already sent still arrive."""
         self._machines[place].core = None
 
     # ---- effects ---------------------------------------------------------------------------------
 
     def _carry_out(self, machine: Machine, now: Micros, effects: Sequence[Effect]) -> None:
-        """Timers run at once: nobody outside can see them. Everything else stands behind the records before it."""
+        """Set timers at once. External effects wait until earlier records are durable."""
         for effect in effects:
             match effect:
                 case Persist():
@@ -167,7 +164,7 @@ class CoreWorld:
         if isinstance(effect, Send):
             to = self._places.get(effect.to, ())
             if effect.to == machine.office:
-                # Whoever gets the proposal of its own twin votes for it, and no line leads back to oneself.
+                # An office votes for its twin's proposal, but the network has no link to oneself.
                 to = tuple(place for place in to if place != machine.place)
             self._copy(now, machine, effect, to)
             return

@@ -1,10 +1,7 @@
-"""Decisions one after the other, by any protocol: when each office has them, and what was said until then.
+"""Measure latency and messages of successive decisions under any protocol.
 
-Every entry waits at all offices at once, so that whoever leads puts it forward; the last offices may be down. The next
-entry comes when everything about the last is over. Timers that have nothing to do with a decision are set so far apart
-that they stay out of it.
-
-Not here: what was published about them.
+Each entry is given to all offices at once, so any leader can propose it. The next entry comes when the network is quiet
+again. Unrelated timers are set too long to fire.
 """
 
 from collections import Counter
@@ -19,7 +16,7 @@ from ipchain.experiment.validation.seats import Lines, Papers, Seats, entry, num
 from ipchain.names import SECOND, Micros, OfficeId
 
 _FAR_US: Final[Micros] = 10_000_000 * SECOND
-"""So long that it never comes."""
+"""A timeout that never fires."""
 
 
 VARIANTS: Final[Mapping[str, tuple[str, Mapping[str, object]]]] = {
@@ -30,7 +27,7 @@ VARIANTS: Final[Mapping[str, tuple[str, Mapping[str, object]]]] = {
 """Names for a protocol with other settings, or under other conditions."""
 
 _RARELY: Final[Mapping[str, int]] = {"checkpoint_interval": 1_000_000, "leader_window": 1_000_000}
-"""What a protocol does every so many decisions, beside making them."""
+"""Settings of periodic work, such as checkpoints."""
 
 
 def is_here(name: str) -> bool:
@@ -40,7 +37,7 @@ def is_here(name: str) -> bool:
 
 
 def quiet(name: str, leader: OfficeId, **chosen: object) -> Settings:
-    """Settings for any protocol: clocks that never ring, one entry in a block, no pause between blocks, no chores."""
+    """Settings without timeouts, block interval or periodic work, and with one entry per block."""
     model, changes = VARIANTS.get(name, (name, {}))
     kind = MODELS[model].settings
     chosen = {"first_leader": leader, "block_interval_us": 0, "block_size": 1, **changes, **chosen}
@@ -76,11 +73,11 @@ def decisions(
     write_us: WriteTime | None = None,
     weigh: Callable[[Message], int] = lambda _message: 1,
 ) -> list[Decided]:
-    """So many decisions among these members, of whom the last `down` never were up.
+    """Run `count` decisions. The last `down` members never start.
 
-    Some hundred at most on lines that vary: a replica that misses something is not helped, for the clocks stand still.
-    With several entries `at_once` each stands for one decision, which is over when its last entry has its block.
-    `weigh` says how much a message counts in `said`.
+    With random delays use a few hundred at most: timers are off, so a replica that misses a message does not catch up.
+    With several entries `at_once`, a decision ends when its last entry is committed. `weigh` gives the weight of a
+    message in `said`.
     """
     seats = Seats(members, seed)
     gap_us = 100 * (lines.mean_us + lines.spread_us)

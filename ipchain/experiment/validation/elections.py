@@ -1,10 +1,7 @@
-"""Raft elections by the thousand: fresh offices, timeouts and logs as asked, and the moment a leader is chosen.
+"""Measure Raft elections with given timeouts and logs.
 
-Each election has new cores, a new clock and empty disks but for the log it is given; only the streams of chance go
-on from one to the next. Unless settings say otherwise, a heartbeat comes after half the lowest timeout, and pre-votes
-and the leader's own quorum check are off: the measured protocol had neither.
-
-Not here: what was measured elsewhere, and how near ours comes.
+Each election has new cores, a new clock and only the given log; the random streams continue. By default heartbeats come
+after half the lowest timeout, and pre-vote and check-quorum are off, as in the measured protocol.
 """
 
 from collections.abc import Mapping, Sequence
@@ -85,7 +82,7 @@ class Elections:
 
 
 class _Ear:
-    """Hears of leaders, and ends the election as soon as it is over."""
+    """Observes leaders and stops the simulation when the election is over."""
 
     __slots__ = ("_until", "chosen_at", "heard_at", "is_over", "leader", "term")
 

@@ -1,7 +1,4 @@
-"""What is said because a leader has crashed, counted in the two ways in which it was published.
-
-Not here: what was published about it.
-"""
+"""Count the messages that a leader crash causes, in the two published ways."""
 
 from collections import Counter
 from collections.abc import Callable
@@ -18,16 +15,15 @@ _HOURLY_US: Final = 3600 * SECOND
 
 
 def at_a_failure(model: str, members: int) -> int:
-    """Messages of the kinds that nobody hears while leaders are well, once for each receiver."""
+    """Count the message kinds that occur only after a leader failure, once per receiver."""
     sound, broken = (_with_leader(model, members, crashes=crashes).said for crashes in (False, True))
     return sum(count for kind, count in broken.items() if kind not in sound)
 
 
 def until_the_next_decision(model: str, members: int, weigh: Callable[[Message], int]) -> int:
-    """All that is said from the crash on until the entry after it is decided everywhere, as much as `weigh` says.
+    """The total weight of all messages from the crash until the next entry is decided everywhere.
 
-    Questions after what was missed count too; how everybody stands, which offices tell one another by the clock, does
-    not, for nobody tells it within an hour here.
+    Catch-up requests count. Periodic status messages do not occur, because their interval is an hour here.
     """
     before: Counter[str] = Counter()
     running = _with_leader(model, members, weigh, before, crashes=True)

@@ -1,9 +1,9 @@
-"""V4: how many messages one decision takes (the definitions of each protocol, counted out).
+"""V4: messages per decision, counted from each protocol's definition.
 
-No faults, one entry, nothing batched; a message counts once for each receiver, and nobody sends to himself. Every
-office has the entry already, so that no message is a client's. All that is said until the next entry comes counts.
+There are no faults and no batching. A message counts once per receiver other than its sender. Every office already has
+the entry, so there are no client messages.
 
-Not here: heartbeats, checkpoints and questions after lost messages, which belong to no single decision.
+Not here: heartbeats, checkpoints and retransmissions, which belong to no single decision.
 """
 
 from collections.abc import Iterator, Mapping
@@ -23,8 +23,11 @@ PUBLISHED: Final[Mapping[str, Mapping[int, int]]] = {
     "hotstuff": {4: 21, 7: 42, 10: 63, 13: 84, 16: 105, 31: 210},
     "hotstuff, busy": {4: 6, 7: 12, 10: 18, 13: 24, 16: 30, 31: 60},
 }
-"""By protocol and members. HotStuff needs three rounds of votes and a last word for one decision alone; under load each
-decision shares them with its neighbours, and one more costs one more round."""
+"""By protocol and members.
+
+An isolated HotStuff decision needs three voting rounds and a final message. Under load decisions share rounds, and each
+costs one more.
+"""
 
 VIEW_CHANGE: Final = {4: 12, 7: 42, 10: 90, 13: 156, 16: 240, 31: 930}
 """PBFT after its primary has crashed: every other replica tells the others, and the next primary answers them all."""
@@ -44,7 +47,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
 
 
 def _one_more(name: str, members: int) -> int:
-    """What one more decision costs: the second of two, when everybody is in step, or one more among many."""
+    """The marginal cost of a decision: the second of two, or one more among many."""
     line = Lines(40 * MILLISECOND)
     if name.endswith("busy"):
         some, more = (decisions(name, members, line, 1, at_once=count)[0].said.total() for count in (9, 10))

@@ -20,7 +20,7 @@ from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND
 
 STARS: Final = ("raft", "hotstuff")
-"""Protocols in which nobody but the leader sends much."""
+"""Protocols in which the leader sends most of the data."""
 
 UPLINK_BPS: Final = 25_000_000
 MOST: Final = UPLINK_BPS / 8 / 127 / 32

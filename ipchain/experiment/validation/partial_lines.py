@@ -1,18 +1,17 @@
-"""V17: what becomes of a consortium in which not everybody hears everybody (Ng et al., Omni-Paxos, EuroSys 2023).
+"""V17: liveness under partial connectivity (Ng et al., Omni-Paxos, EuroSys 2023).
 
-Three cases, in each of which one office, the hub, hears enough others:
-- quorum lost: only the hub's lines stay up, and the leader is another;
-- constrained election: the same, the leader is gone altogether, and the hub has missed an entry;
-- chained: a single line is down, between the leader and another office that is not the hub.
+In each case one office, the hub, reaches a quorum:
+- quorum lost: only the hub's links stay up, and another office leads;
+- constrained election: the same, but the leader is gone and the hub has missed an entry;
+- chained: one link is down, between the leader and an office other than the hub.
 
-An entry comes every second. A protocol goes on when entries are still decided after ninety and more election timeouts.
-It is watched for forty more, because where offices take turns to lead, and one of five can, its turn has to come.
+An entry arrives every second. A protocol is live if it still decides after ninety election timeouts. It is observed for
+forty more, so that a rotation reaches the one office in five that can lead.
 
-Raft is measured with and without its two remedies, pre-votes and a leader that steps down when no majority answers.
-Where nobody published an outcome it follows from who must hear whom: in PBFT and Tendermint a quorum must hear one
-another, in HotStuff only the leader, and leaders take turns; under authority rotation blocks are handed on.
+Raft is measured with and without pre-vote and check-quorum. Unpublished outcomes follow from the message pattern: PBFT
+and Tendermint need a fully connected quorum, HotStuff only a connected leader, and authority rotation forwards blocks.
 
-Not here: offices that lie.
+Not here: Byzantine offices.
 """
 
 from collections.abc import Iterator, Mapping
@@ -62,7 +61,7 @@ PUBLISHED: Final[Mapping[Case, Mapping[str, tuple[str, Mapping[str, bool], Outco
         "authority": ("authority", {}, "goes on"),
     },
 }
-"""By case: each protocol with what differs from its usual settings, and what becomes of it."""
+"""By case: each protocol, its changed settings and its outcome."""
 
 _LINE: Final = Lines(40 * MILLISECOND)
 _CUT_AT: Final[Micros] = 10 * SECOND
@@ -71,7 +70,7 @@ _END: Final[Micros] = _CUT_AT + 130 * SECOND
 
 
 def play(model: str, case: Case, changes: Mapping[str, bool]) -> tuple[Outcome, str]:
-    """What becomes of it, and in words how long nothing was decided and how many began to lead."""
+    """The outcome, and a remark with the time without decisions and the number of leaders."""
     leader, _, hub = office_codes(3)
     running = Running(usual(model, first_leader=leader, **changes), _members(model, case), _LINE)
     if case == "constrained election":

@@ -46,7 +46,7 @@ _QUICK: Final = ((150, 300), (50, 100))
 
 
 class WholeMilliseconds(RandomStream):
-    """Dice for timeouts that are whole milliseconds."""
+    """A random stream that draws timeouts in whole milliseconds."""
 
     __slots__ = ()
 

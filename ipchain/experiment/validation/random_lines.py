@@ -1,14 +1,12 @@
-"""V6: how long a decision takes on lines whose delay varies (order statistics of each protocol's quorums).
+"""V6: decision latency under random delays (order statistics of each protocol's quorums).
 
-With independent delays and nothing else that takes time, every step of a protocol waits for the so-manieth of some
-messages. Its expected time follows from the definition of the protocol alone, so these figures leave no room for a vote
-too few or too many. They were worked out by a script that shares nothing with ipchain (`tests/experiment/
-latency_oracle.py`), and agree with those of BFT-Simulator's default line, N(250, 50) ms.
+With independent delays and no other costs, each step waits for the k-th of some messages. The expected time follows
+from the protocol's definition, so a quorum that is off by one shows. The figures come from an independent script
+(`tests/experiment/latency_oracle.py`) and agree with BFT-Simulator's for its default delay, N(250, 50) ms.
 
-HotStuff is the chained one: a proposal that overtakes the one before has to wait for it, which costs it up to 3 % over
-the basic protocol where delays have a long tail.
+HotStuff is chained: a proposal that overtakes its parent must wait, which costs up to 3 % under long-tailed delays.
 
-Not here: clients inside the consortium. The client here asks from outside, over a line like all others.
+The client is outside the consortium, on a link like all others.
 """
 
 from collections.abc import Iterator, Sequence

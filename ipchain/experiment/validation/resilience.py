@@ -1,11 +1,11 @@
-"""V15: how many failures a protocol bears, and that one more breaks it (the bounds proved in each protocol's paper).
+"""V15: each protocol tolerates the number of faults that its paper proves, and not one more.
 
-Crashes: with as many as the protocol bears entries go on being decided, with one more none is.
-Lies: some offices run twice, with the same keys and other entries. The machines are parted in two in every possible
-way, and later brought together again; the offices that run once must never have two different blocks at one height.
-With one liar more than the protocol bears there must be a way to make them, or the search itself would prove nothing.
+Crashes: at the bound entries are still decided; above it none is.
+Byzantine faults: some offices run twice, with the same keys and different entries. The machines are partitioned in
+every possible way and then reconnected. Honest offices must never fork. With one more twin some partition must fork
+them, which shows that the search works.
 
-Not here: partings that change from round to round (V14).
+Not here: partitions that change between rounds (V14).
 """
 
 from collections.abc import Iterator
@@ -51,7 +51,7 @@ _LINE: Final = Lines(40 * MILLISECOND)
 
 
 def after_crashes(model: str, members: int, crashed: int) -> Outcome:
-    """What becomes of an entry that comes after the crashes."""
+    """The outcome for an entry submitted after the crashes."""
     running = Running(usual(model), members, _LINE)
     for place in running.places[:crashed]:
         running.crash(5 * SECOND, place)
@@ -62,7 +62,7 @@ def after_crashes(model: str, members: int, crashed: int) -> Outcome:
 
 
 def under_lies(case: tuple[str, int, int]) -> Ledgers:
-    """The worst that any parting of the machines in two brings about; by protocol, offices, and twins among them."""
+    """The worst outcome over all two-way partitions, by protocol, offices and twins."""
     model, members, twins = case
     parted = any(has_two_ledgers(model, members, twins, [side], 20 * SECOND) for side in sides(members + twins))
     return "two ledgers" if parted else "one ledger"

@@ -1,8 +1,6 @@
-"""A published figure beside ours: how far apart they are, how far apart they may be, and the word that follows.
+"""A published figure beside ours, with its tolerance and verdict.
 
-A published measurement is a row of such pairs, and holds when every pair does.
-
-Not here: the measurements (`catalogue`) and how they are shown (`report.validation`).
+A measurement consists of such rows, and holds when all of them do. `report.validation` prints them.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -18,7 +16,7 @@ Figure = float | str
 """A number, or a word such as `stalls`."""
 
 Extent = Literal["whole", "quick"]
-"""Every row as published, or the slice for every day: fewer rows and repetitions, same conditions, same bounds."""
+"""All published rows, or a quick slice: fewer rows and repetitions under the same conditions and bounds."""
 
 
 Given = TypeVar("Given")
@@ -28,16 +26,16 @@ Made = TypeVar("Made")
 def over_processors(
     work: Callable[[Given], Made], cases: Sequence[Given], extent: Extent
 ) -> Iterator[tuple[Given, Made]]:
-    """Each case with what the work makes of it, in their order. The whole uses every processor, a slice only one.
+    """Yield each case with its result, in order. A full run uses all processors, a slice only one.
 
-    The work is a function of a module, so that another process can find it.
+    The function must be picklable.
     """
     yield from zip(cases, each(work, cases, WorkerPool(1 if extent == "quick" else None)), strict=True)
 
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """How far one long row is: so many parts of it are done."""
+    """Progress within a long row."""
 
     done: int
     parts: int
@@ -45,7 +43,7 @@ class Standing:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One pair. `allowed` says in words what `finding` was judged by; `remark` what else came out."""
+    """One pair of figures. `allowed` describes the tolerance; `remark` gives further results."""
 
     what: str
     published: Figure
@@ -57,7 +55,7 @@ class Row:
 
     @property
     def deviation(self) -> float | None:
-        """By which share of the published number ours is higher; None where there is no such share."""
+        """Our relative deviation from the published number; None where it is undefined."""
         if isinstance(self.published, str) or isinstance(self.ours, str) or not self.published:
             return None
         return self.ours / self.published - 1
@@ -65,11 +63,9 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class Measurement:
-    """One published measurement. `conditions` is how it was made, in a sentence; `rerun` makes it with our cores.
+    """One published measurement. `conditions` describes its setup; `rerun` repeats it with our cores.
 
-    Where one row takes minutes, `rerun` says in between how far it is.
-
-    Its chance comes from a fixed seed: the same program gives the same rows everywhere.
+    `rerun` uses a fixed seed, and yields progress during long rows.
     """
 
     name: str
@@ -81,14 +77,14 @@ class Measurement:
 
 @dataclass(frozen=True, slots=True)
 class Rerun:
-    """What came of one."""
+    """The rows of a repeated measurement."""
 
     measurement: Measurement
     rows: tuple[Row, ...]
 
     @property
     def finding(self) -> Finding:
-        """One word for all rows."""
+        """The verdict over all rows."""
         if not self.rows:
             return Finding.NOT_TESTED
         return _word(all(row.finding is Finding.HOLDS for row in self.rows))
@@ -119,7 +115,7 @@ def _word(holds: bool) -> Finding:  # noqa: FBT001 - said at its only calls
 def times(
     what: str, published_ms: tuple[float, float], found_us: Sequence[Micros], per_cent: tuple[float, float]
 ) -> tuple[Row, Row]:
-    """Median and mean of some times against the published ones, each with its own room."""
+    """Compare median and mean with the published ones, each with its own tolerance."""
     middle, average = median(found_us), mean(found_us)
     assert middle is not None and average is not None, what  # noqa: PT018 - both or none
     return (

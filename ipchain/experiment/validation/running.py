@@ -1,10 +1,7 @@
-"""A consortium of cores under its usual clocks, where lines close, offices crash and some offices are there twice.
+"""Run protocol cores with their default timeouts, under link failures, crashes and twins.
 
-Every protocol keeps the timeouts it has in a scenario, unless a measurement says otherwise. A twin is a second machine
-with the keys of an office, and correct by itself: together the two contradict themselves as a liar would (Bano et al.,
-Twins: BFT Systems Made Robust, 2021).
-
-Not here: what was published about it.
+A twin is a second correct machine with an office's keys. Together the two equivocate (Bano et al., Twins: BFT Systems
+Made Robust, 2021).
 """
 
 from collections import Counter
@@ -23,7 +20,7 @@ from ipchain.trace import LeaderChosen
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """One machine has a block: when, where in its ledger, which, and with which entries."""
+    """A block committed by one machine: time, height, digest and entries."""
 
     at: Micros
     place: OfficeId
@@ -65,7 +62,7 @@ class Running:
         )
 
     def file(self, moment: Micros, number: int, at: Sequence[OfficeId] | None = None) -> None:
-        """Then an entry with this number waits at these machines; None means all."""
+        """Schedule an entry with this number at these machines; None means all."""
         self.file_many(moment, (number,), at)
 
     def file_many(self, moment: Micros, these: Sequence[int], at: Sequence[OfficeId] | None = None) -> None:
@@ -78,7 +75,7 @@ class Running:
         self.world.scheduler.at(moment, lambda _now: self._network.replace(self._seats.lanes(self._lines, is_open)))
 
     def crash(self, moment: Micros, place: OfficeId) -> None:
-        """Then this machine stops for good."""
+        """Schedule a permanent crash of this machine."""
         self.world.scheduler.at(moment, lambda _now: self.world.crash(place))
 
     def lie(self, place: OfficeId, liar: Callable[[Signer], Tamper]) -> None:

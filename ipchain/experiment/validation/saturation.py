@@ -1,10 +1,10 @@
-"""V10: what becomes of a Tendermint network that is offered more than it can bear (CometBFT's quality reports).
+"""V10: throughput of an overloaded Tendermint network (CometBFT's quality reports).
 
-Published are the transactions that 200 nodes processed in 89 s, by the rate at which they came: as many as came while
-there were few, and then the same number however many came. The knee lies where that network was full, which depends on
-its machines; here the proposer's line is as narrow as puts it there. What is measured is the shape on both sides of it.
+The reports give the transactions that 200 nodes processed in 89 s, by offered rate: linear at first, then constant. The
+knee depends on the machines, so the proposer's uplink is set to match it. The measurement tests the shape on both
+sides.
 
-Not here: latencies, and several clients at a time, which made the measured network lose throughput again.
+Not here: latencies, and concurrent clients, which reduced the measured throughput again.
 """
 
 from collections.abc import Iterator
@@ -22,7 +22,7 @@ PUBLISHED: Final = {200: 17_800, 400: 31_200, 800: 51_146, 1_600: 50_889}
 WINDOW_S: Final = 89
 MEMBERS: Final = 8
 FULL: Final = 575
-"""Transactions of 1,024 bytes a second that the measured network bore: the published 51,146 in 89 s."""
+"""The measured capacity in transactions of 1,024 bytes per second: the published 51,146 in 89 s."""
 
 _ENTRY_BYTES: Final = 1_024
 _LINES: Final = Lines(50 * MILLISECOND, 10 * MILLISECOND, uplink_bps=FULL * (_ENTRY_BYTES + 70) * 8 * (MEMBERS - 1))
@@ -30,7 +30,7 @@ _LINES: Final = Lines(50 * MILLISECOND, 10 * MILLISECOND, uplink_bps=FULL * (_EN
 
 def processed(rate: int) -> int:
     """How many entries the first office has after the window, when so many come each second."""
-    # A full block leaves its proposer before the others give it up.
+    # The proposer must be able to send a full block before the timeout.
     settings = usual("tendermint", block_interval_us=1 * SECOND, block_size=1_000)
     running = Running(settings, MEMBERS, _LINES, entry_bytes=_ENTRY_BYTES)
     for second in range(WINDOW_S):

@@ -1,9 +1,6 @@
-"""Seats for cores that stand alone: who sits there, with which chance, and papers that hold next to nothing.
+"""A minimal environment for protocol cores: members, random streams, mempool and ledger.
 
-A core asks its mempool for the next batch and its ledger for its height. Here entries bear a number and nothing else,
-nobody checks them, and the ledger is a list.
-
-Not here: what the cores do on the clock (`core_world`).
+Entries carry only a number and are not validated. The ledger is a list.
 """
 
 from collections.abc import Callable, Sequence
@@ -30,11 +27,10 @@ IsOpen = Callable[[OfficeId, OfficeId], bool]
 
 @dataclass(frozen=True, slots=True)
 class Lines:
-    """What every message meets: a one-way delay, drawn anew each time, and the limits of lines and offices.
+    """Link properties: a random one-way delay, loss and capacity limits.
 
-    `shape` is that of `scenario.model.Shape`, `loss` the share of messages that never arrive. `bandwidth_bps` is what
-    one line carries, `uplink_bps` what an office sends over all its lines together; None means no limit.
-    `processing_us` is how long a message keeps the office that gets it from the next one.
+    `shape` is the delay distribution and `loss` the share of lost messages. `bandwidth_bps` limits one link and
+    `uplink_bps` all links of a sender; None means no limit. `processing_us` is the receiver's time per message.
     """
 
     mean_us: Micros
@@ -88,20 +84,20 @@ class Papers:
         return Batch(self._me, now, taken) if taken else None
 
     def hand_out(self, batch: Batch) -> None:
-        """These are in a proposal."""
+        """Mark these entries as proposed."""
         for one in batch.entries:
             self._ready.pop(one, None)
 
     def take_back(self) -> None:
-        """No proposal counts any more."""
+        """Mark all entries as not proposed."""
         self._ready = dict.fromkeys(self._waiting)
 
     def oldest_since(self) -> Micros | None:
-        """Since when anything waits."""
+        """The arrival time of the oldest pending entry."""
         return next(iter(self._waiting.values()), None)
 
     def acceptable(self, batch: Batch, height: Height) -> bool:
-        """Every batch is."""
+        """Accept every batch."""
         return True
 
     @property
@@ -110,15 +106,14 @@ class Papers:
         return len(self.decided)
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
-        """What was decided there."""
+        """The decision at this height."""
         return self.decided[height - 1]
 
 
 class Seats:
-    """The members of one network. Their streams of chance go on from one measurement to the next.
+    """The members of one network. Their random streams continue across measurements.
 
-    `places` are where machines stand: one for every office, then a second one for the first few of them, which are
-    `twins`, by place.
+    `places` are the machines' addresses: one per office, then one per twin. `twins` maps the latter to their offices.
     """
 
     def __init__(self, members: int, seed: int, dice: type[RandomStream] = RandomStream, twins: int = 0) -> None:
@@ -131,11 +126,11 @@ class Seats:
         self._chance = RandomStream(seed, "network")
 
     def office_at(self, place: OfficeId) -> OfficeId:
-        """Whose machine stands there."""
+        """The office whose machine has this address."""
         return self.twins.get(place, place)
 
     def signer(self, place: OfficeId) -> Signer:
-        """The hand of the office there."""
+        """The signer of the office at this address."""
         return self._notary.signer(self.office_at(place))
 
     def network(self, lines: Lines) -> Network:

@@ -1,13 +1,13 @@
-"""V16: one replica of four lies a little, while the network is parted now and then (Winter et al., ByzzFuzz, 2023).
+"""V16: one Byzantine replica of four mutates messages, under random partitions (Winter et al., ByzzFuzz, 2023).
 
-A test draws some rounds in which the network is parted, and some in which the liar changes what it tells some of the
-others. A small lie changes one field by the smallest step: the view or the sequence by one, or the request for another
-one. Any other lie puts something arbitrary in its place. The liar signs whatever it says.
+A test draws rounds with a partition and rounds in which the liar changes its messages to some receivers. A small
+mutation changes the view or sequence by one, or swaps the request. Other mutations are arbitrary. The liar signs them
+all.
 
-Published are the faults that 200 tests of each kind found in an implementation of PBFT which has some. Ours must have
-none; the tests of ipchain give it one, and then small lies find it more often than others do, as published.
+The paper counts the failures that 200 tests of each kind found in a faulty PBFT. Ours must have none. With a planted
+bug, small mutations find it more often, as published.
 
-Not here: lies in view changes and checkpoints.
+Not here: mutations of view changes and checkpoints.
 """
 
 from collections.abc import Iterator
@@ -37,7 +37,7 @@ _KINDS: Final = {PrePrepare: PRE_PREPARE, Prepare: PREPARE, CommitVote: COMMIT}
 
 
 class Liar:
-    """Says to some offices, in some rounds, something else than it should."""
+    """Mutates the messages to some offices in some rounds."""
 
     def __init__(self, chance: RandomStream, signer: Signer, rounds: frozenset[int], scope: Scope) -> None:
         self._chance = chance

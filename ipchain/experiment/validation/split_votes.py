@@ -1,10 +1,8 @@
-"""V3: how often nobody wins the first election (Ongaro's dissertation, section 9.3; the closed form behind it).
+"""V3: the probability of a split vote (Ongaro's dissertation, section 9.3).
 
-A vote is split when so many servers time out before the first candidate's request reaches them that no majority is
-left for it. With timeouts evenly spread over a range and every line as long as a share of that range, the chance of it
-is a binomial sum, which has no room for a wrong election timer or a vote given twice.
-
-Not here: the sum itself, which the tests work out again from its definition.
+A vote is split when so many servers time out before the first candidate's request arrives that it cannot get a
+majority. With uniform timeouts and a fixed delay the probability is a binomial sum, so a wrong election timer or a
+double vote shows. The tests recompute the sum.
 """
 
 from collections.abc import Iterator, Mapping
@@ -30,8 +28,10 @@ PUBLISHED: Final = {
 """Split votes in per cent, by members, how many of them are down, and a line's length in per cent of the range."""
 
 SURE: Final[Mapping[Extent, float]] = {"whole": 2.576, "quick": 3.891}
-"""Standard deviations on each side that hold 99 % of a normal distribution; for every day 99.99 %, so that a change
-elsewhere, which deals out other chances, does not fail this one time in a hundred."""
+"""Standard deviations for a 99 % interval.
+
+The quick slice uses 99.99 %, so that unrelated changes to the random draws do not fail it once in a hundred times.
+"""
 
 _RANGE_US: Final[Micros] = 1 * SECOND
 _QUICK: Final = ((5, 1, 20),)

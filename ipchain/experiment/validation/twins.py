@@ -1,14 +1,12 @@
-"""V14: every way to part four offices and one twin over three rounds (Bano et al., Twins, OPODIS 2021).
+"""V14: all partitions of four offices and one twin over three rounds (Bano et al., Twins, OPODIS 2021).
 
-Five machines can be parted in two, or left together, in 16 ways. Three rounds, each as long as a leader is waited for,
-and four offices that may lead first make 16,384 schedules; after the rounds all lines are open again. Every machine has
-an entry of its own, so the two of one office propose different ones. The offices that run once must never have two
-different blocks at one height.
+Five machines have 16 partitions into at most two groups. Three rounds of one leader timeout and four possible first
+leaders give 16,384 schedules. Afterwards all links open. Each machine has its own entry, so twins propose different
+ones. Honest offices must never fork.
 
-The paper also chooses a leader for every round. Here leaders follow one another as the protocols have it, so there are
-fewer schedules, and none that could not happen.
+The paper also chooses each round's leader. Here the protocols do, which gives fewer schedules, all of them realistic.
 
-Not here: that too many twins do break it (V15).
+Not here: that too many twins cause a fork (V15).
 """
 
 from collections.abc import Iterator, Sequence
@@ -33,7 +31,7 @@ _EVERY: Final = {"whole": 1, "quick": 251}
 
 
 def sides(machines: int) -> list[Side]:
-    """Every parting of so many machines in two; in the last one all are together."""
+    """All two-way partitions of the machines; the last has all in one group."""
     return [
         frozenset({0, *(place for place in range(1, machines) if chosen >> place & 1)})
         for chosen in range(0, 2**machines, 2)
@@ -43,9 +41,9 @@ def sides(machines: int) -> list[Side]:
 def has_two_ledgers(
     model: str, members: int, twins: int, rounds: Sequence[Side], round_us: Micros, leads_first: int = 0
 ) -> bool:
-    """Whether offices that run once have different blocks at one height, after these partings and as long together.
+    """Whether honest offices fork after these partitions and an equally long connected period.
 
-    The first offices are those with twins; `leads_first` is the place of another one that may lead before them.
+    The first offices have twins. `leads_first` is another office that may lead before them.
     """
     running = Running(usual(model, first_leader=office_codes(members)[leads_first]), members, _LINE, twins=twins)
     for number, side in enumerate(rounds):
@@ -58,12 +56,12 @@ def has_two_ledgers(
 
 
 def within(together: Sequence[str]) -> IsOpen:
-    """Lines that do not lead from these to the others."""
+    """The links that do not cross the partition."""
     return lambda sender, receiver: (sender in together) == (receiver in together)
 
 
 def rerun(extent: Extent) -> Iterator[Row | Standing]:
-    """How many of the schedules part the ledger: none."""
+    """Count the schedules that fork the ledger; there must be none."""
     for model in PROTOCOLS:
         if model in MODELS:
             played, broken = 0, 0
@@ -76,7 +74,7 @@ def rerun(extent: Extent) -> Iterator[Row | Standing]:
 
 
 def _after_one_parting(case: tuple[int, Side], model: str, every: int) -> tuple[int, int]:
-    """How many schedules begin with this office and this parting, and how many of them part the ledger."""
+    """Count all schedules, and the forking ones, that begin with this leader and partition."""
     leads_first, first = case
     schedules = [(first, *others) for others in product(sides(5), repeat=2)][::every]
     broken = (has_two_ledgers(model, 4, 1, rounds, _ROUND_US, leads_first) for rounds in schedules)
