@@ -1,1 +1,1 @@
-"""What must hold, judged from the trace alone."""
+"""Checkers judge a run from its trace alone."""

@@ -1,11 +1,11 @@
-"""No honest office is accused of a lie, and every proof proves what it says.
+"""Checks that no honest office is accused of lying, and that all evidence is valid.
 
-An accusation is a proof that an office holds (`EvidenceHeld`), or what its core noticed (`Contradicted`). Proofs are
-checked again here, with the keys alone. At the end every office that runs is asked whom it accuses.
+An accusation is evidence that an office holds (`EvidenceHeld`) or a contradiction that its core noticed
+(`Contradicted`). The checker verifies evidence again with the public keys. At the end every running office lists the
+offices it accuses.
 
-An office whose disk lost records may contradict itself without knowing; it counts as faulty like a liar.
-
-Not here: whether every liar is found. Some lies leave no proof.
+An office whose disk lost records may contradict itself unknowingly, so it counts as faulty.
+The checker does not require that every liar is found: some lies leave no evidence.
 """
 
 from typing import Final
@@ -21,7 +21,7 @@ from ipchain.trace.events import EvidenceHeld
 
 
 class OnlyLiarsAccused:
-    """Every accusation of an honest office."""
+    """Verifies every accusation that an honest office makes."""
 
     __slots__ = ("_faulty", "_liars", "_verifier", "tally")
     name: Final = "only-liars-accused"
@@ -34,7 +34,7 @@ class OnlyLiarsAccused:
         self._verifier = verifier
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office accuses another one; or it is asked at the end whom it accuses."""
+        """Check an accusation, made during the run or listed at its end."""
         match event:
             case FaultBegan(kind="disk"):
                 self._faulty |= frozenset(event.targets)
@@ -50,7 +50,7 @@ class OnlyLiarsAccused:
                 pass
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _is_proof(self, event: EvidenceHeld) -> bool:
         try:

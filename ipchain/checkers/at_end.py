@@ -1,9 +1,7 @@
-"""`at_end`: what the offices' copies say of a right when the run is over, or whether an office runs.
+"""`at_end`: checks a right in the offices' copies, or whether an office is running, at the end of the run.
 
-The status of a right at an office is its state in that office's own register; where that register has no part of
-the right, the state in every register that the office's copy shows. Licensees are compared as a set.
-
-Not here: what the copies said before the end.
+A right's status at an office is its state in that office's own register. If that register has no part of the right,
+every register in the office's copy counts. Licensees are compared as a set.
 """
 
 from typing import Final
@@ -17,7 +15,7 @@ from ipchain.trace import Event, LedgerShown, RegisterShown, RunEnded
 
 
 class AtEndChecker:
-    """Compares what is shown at the end with what is expected. An office that is stopped shows no register."""
+    """Compares the final state with the expectation. A stopped office shows no register."""
 
     __slots__ = ("_check", "_expectation", "_ledgers", "_names", "_registers", "_timeline", "id")
     watches: Final[tuple[type[Event], ...]] = (LedgerShown, RegisterShown, RunEnded)
@@ -33,7 +31,7 @@ class AtEndChecker:
         self._registers: dict[OfficeId, tuple[Micros, RegisterShown]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what is shown."""
+        """Record the final state."""
         if type(event) is RegisterShown:
             if event.right == self._check.right:
                 self._registers[event.office] = (now, event)
@@ -43,7 +41,7 @@ class AtEndChecker:
             self._timeline.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """The end, against what it should be."""
+        """Compare the final state with the expected one."""
         answer = self._of_office(end) if self._check.office is not None else self._of_right(end)
         return verdict_on(self._expectation, answer)
 
@@ -88,7 +86,7 @@ class AtEndChecker:
         return CheckResult(Finding.HOLDS, say("observed:at_end.right", checks=checks), checks)
 
     def _differences(self, office: OfficeId, shown: RegisterShown | None) -> tuple[str, ...]:
-        """What this office's copy says otherwise."""
+        """Where this office's copy differs from the expectation."""
         check = self._check
         if shown is None:
             return (say("at_end.no-entry", right=check.right),)
@@ -105,7 +103,7 @@ class AtEndChecker:
         return tuple(found)
 
     def _owner(self, party: str, part: int, whole: int) -> str:
-        """The name that `required` uses; the share only where it is not all of the right."""
+        """The owner's name as `required` has it, with the share if it is less than the whole."""
         name = self._names.party(party)
         return name if part == whole else f"{name} {part}/{whole}"
 

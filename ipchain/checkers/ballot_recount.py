@@ -1,12 +1,12 @@
-"""What the motions and ballots on a ledger come to, worked out from the entries alone, a second time.
+"""Recounts all motions and ballots from the ledger entries, and compares every office with the result.
 
-Fed with the entries of governance in the order of the ledger, each block with its ledger time; the result is the
-list of facts that every office must show: motions opened, ballots taken, results, decisions in force. What a
-constitution says and what an amendment makes of it are the same code as the ledger's (`governance.constitution`,
-`governance.amendment`); who may vote when, the count, the result and the heights are worked out here.
+`Deliberation` reads the governance entries in ledger order and derives the events that every office must show: motions
+opened, ballots accepted, results, decisions in force. It shares `governance.constitution` and `governance.amendment`
+with the ledger. It computes eligibility, counts, results and heights independently, because a checker that used the
+code under test would find nothing.
 
-Not here: comparing offices with it (`decisions`). Whether a motion asks for something that can be is not judged: one
-that was refused is taken as refused.
+Source of the rules: docs/governance.md.
+Not checked: ballot signatures (see `signatures`), and whether a refused motion should have been accepted.
 """
 
 from bisect import bisect_right
@@ -50,13 +50,6 @@ from ipchain.trace import (
     OfficeStarted,
 )
 
-# Votes counted a second time, by other means than the ledger's own count: shares as fractions, no count kept.
-#
-# A checker that counted with the code it checks would find nothing. What a constitution says (who votes, in which
-# chambers, under which rule) is taken from `governance.constitution`; what the ballots come to is worked out here.
-# Source of the rules: docs/governance.md, adopted, rejected, lapsed.
-
-
 Cast = Mapping[OfficeId, str]
 """The choice of each office that voted."""
 
@@ -66,7 +59,7 @@ UNDECIDED: Final = "undecided"
 
 
 def result(electorate: Electorate, cast: Cast) -> str:
-    """`adopted`, `rejected` or `lapsed`, when no further ballot comes."""
+    """`adopted`, `rejected` or `lapsed`, assuming that no more ballots arrive."""
     if any(cast.get(office) == "no" for office in electorate.rule.veto):
         return "rejected"
     stands = [stand(electorate, chamber, cast) for chamber in electorate.chambers]
@@ -95,12 +88,12 @@ def stand(electorate: Electorate, chamber: Chamber, cast: Cast) -> str:
 
 
 def _votes(chamber: Chamber, cast: Cast, choice: str) -> int:
-    """Votes cast so; under the empty choice, votes not cast."""
+    """The votes cast for a choice. The empty choice gives the votes not cast."""
     return sum(weight for office, weight in chamber.weights if cast.get(office, "") == choice)
 
 
 def _is_enough(electorate: Electorate, chamber: Chamber, yes: int, base: int) -> bool:
-    """True when this many of `base` votes reach the quota. Without a single yes, nothing does."""
+    """True if this many of `base` votes reach the quota. At least one yes is needed."""
     own = chamber.quota is not None
     quota = chamber.quota if chamber.quota is not None else electorate.rule.quota
     strictly = chamber.more_than if own else electorate.rule.more_than
@@ -115,12 +108,12 @@ NEXT_BLOCK: Final = 1
 """A decision of block h governs from block h + 1 on. Source: docs/governance.md, what a decision does."""
 
 OF_THE_ENVELOPE: Final = frozenset(("unknown-office", "number-used"))
-"""Reasons for which an entry is refused whatever it asks."""
+"""Reasons for refusal that do not depend on the entry's content."""
 
 
 @dataclass(slots=True)
 class Open:
-    """A motion that was taken in."""
+    """A motion that is open for voting."""
 
     content: Content
     electorate: Electorate
@@ -138,12 +131,12 @@ class Deliberation:
         self._constitution = constitution
         self._motions: dict[str, Open] = {}
         self._adopted: list[str] = []
-        # Who only reads is barred from writing like a suspended member.
+        # An observer may not write, like a suspended member.
         self._suspended: dict[OfficeId, list[tuple[Height, Height | None]]] = {
             office: [(0, None)] for office in constitution.observers
         }
         self.facts: list[tuple[Height, Fact]] = []
-        """What follows from the blocks so far, each with the height of the block that brings it about."""
+        """The events that the blocks so far imply, each with the height of its block."""
 
     @property
     def nobody_was_suspended(self) -> bool:
@@ -158,7 +151,7 @@ class Deliberation:
         return None
 
     def enter(self, event: EntryExecuted, at: Micros) -> Sentence | None:
-        """The next entry, in a block of this ledger time. Returns what is wrong with its being taken or refused."""
+        """Apply the next entry at this ledger time. Return the error if it was wrongly accepted or refused."""
         if event.outcome == "repeated" or event.reason in OF_THE_ENVELOPE:
             return None
         act = _act_of(event.body)
@@ -178,7 +171,7 @@ class Deliberation:
         return None
 
     def end_block(self, height: Height, at: Micros) -> None:
-        """All entries of this block are in: votes whose time is over end, and what was adopted comes into force."""
+        """End the block: close expired votes and enact adopted motions."""
         for name in self._motions:
             self._end(name, height, at)
         for name in self._adopted:
@@ -304,23 +297,19 @@ def _act_of(body: bytes) -> Act | None:
 
 
 def _kind_and_concern(content: Content) -> tuple[str, object]:
-    """The kind of decision, and what it is about, which stands first in every motion."""
+    """The kind of decision and its subject, which is the first field of every motion."""
     return KIND_OF[type(content)], getattr(content, content.__struct_fields__[0])
 
 
-# Every decision follows from its ballots: nothing is decided that the signed ballots do not decide.
-#
-# Every office shows, block by block, what `deliberation` makes of the same entries: one ballot per office, none that
-# is late or of somebody without a vote; the result that an independent count gives, at the ballot that settles it or
-# at the end of the vote, in the same block everywhere; and what was adopted in force from the stated height on at
-# every office. From that height on, no entry of a suspended office takes effect on a right. Who only reads enters
-# nothing either. A change of a key counts for who signed it, so any office can hand one in.
-#
-# Not here: who signed a ballot (`signatures`), and whether a motion that was refused could have been taken.
-
-
 class DecisionsFollowFromBallots:
-    """Compares what each office shows with what the entries come to. Built from the constitution at the start."""
+    """Compares each office, block by block, with the recount from the initial constitution.
+
+    - An office has one ballot. Late ballots and those of offices without a vote do not count.
+    - The result appears in the same block everywhere: with the deciding ballot, or at the end of the vote.
+    - An adopted motion is in force everywhere from its stated height.
+    - Entries of suspended offices and of observers have no effect on rights. Any office may submit a key change,
+      because it counts for its signer.
+    """
 
     __slots__ = ("_deliberation", "_entered", "_height", "_held", "_is_open", "_seen", "_time", "_unseen", "tally")
     name: Final = "decisions-follow-from-ballots"
@@ -347,10 +336,10 @@ class DecisionsFollowFromBallots:
         self._seen: dict[OfficeId, int] = {}
         """How many of the facts each office has shown, or passed over while it was down."""
         self._unseen: Height | None = None
-        """A block that no office has shown: what followed from it is unknown."""
+        """A block that no office has shown, so its consequences are unknown."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office added a block, executed an entry, or showed what came of it."""
+        """Handle a block, an executed entry or a governance event."""
         if type(event) is EntryExecuted:
             if event.verb in VERBS:
                 self._enters(now, event)
@@ -369,7 +358,7 @@ class DecisionsFollowFromBallots:
             self._shows(now, event)
 
     def close(self, end: Micros) -> None:
-        """What follows from the last block of each office was shown too."""
+        """Check that each office also showed the events of its last block."""
         self._end_block_by(self._height)
         for office, height in sorted(self._held.items()):
             self._has_shown_all(end, office, height)
@@ -389,7 +378,7 @@ class DecisionsFollowFromBallots:
         self._held[office] = height
 
     def _enters(self, now: Micros, event: EntryExecuted) -> None:
-        """An entry of governance: the first office that executes it shows what stands there."""
+        """Recount a governance entry when the first office executes it."""
         position = event.height << POSITION_SHIFT | event.index
         if position <= self._entered:
             return
@@ -426,7 +415,7 @@ class DecisionsFollowFromBallots:
             )
 
     def _shows(self, now: Micros, event: MotionOpened | BallotTaken | MotionDecided | DecisionEnacted) -> None:
-        """An office shows this after the entries of its block: it is the next thing that follows from them."""
+        """Check that this event is the next one that the recount expects from the office."""
         office = event.office
         block = self._held.get(office, 0)
         self._end_block_by(block)
@@ -442,7 +431,7 @@ class DecisionsFollowFromBallots:
         self.tally.break_(now, key, (office,), ((now, event),), at=now, office=office, **facts_told)
 
     def _has_shown_all(self, now: Micros, office: OfficeId, height: Height) -> None:
-        """Everything that follows from the blocks up to this one was shown by the office."""
+        """Check that the office showed all expected events up to this block."""
         seen = self._seen.setdefault(office, 0)
         if seen < self._facts_by(height):
             block, fact = self._deliberation.facts[seen]
@@ -472,7 +461,7 @@ class DecisionsFollowFromBallots:
             self._deliberation.end_block(self._height, self._time)
 
     def _see_height(self, height: Height) -> None:
-        """Blocks up to this one lie behind an office; nobody has shown what is above the greatest height shown."""
+        """Record an office's height. Blocks above the greatest height shown so far are unknown."""
         if height > self._height and self._unseen is None:
             self._unseen = self._height + 1
 
@@ -482,7 +471,7 @@ def _difference(
     block: Height,
     expected: tuple[Height, Fact] | None,
 ) -> tuple[str, dict[str, object]]:
-    """The sentence for an office that shows something else, and its facts."""
+    """The key and facts of the finding for an office that differs from the recount."""
     wanted = None if expected is None else expected[1]
     same = wanted is not None and wanted[0] == type(event).__name__ and wanted[2] == event.motion
     if same and wanted is not None:

@@ -1,8 +1,8 @@
-"""`decision`: a motion ends as adopted, rejected or lapsed, if need be within a time.
+"""`decision`: checks that a motion is adopted, rejected or lapsed, optionally within a time.
 
-The motion's result is final as soon as one office shows it; all show the same (`decisions`). `within` counts from
-`after`, or else from the moment the proposing step was due. A vote that the run did not see the end of is not tested;
-one that was over, and had no result, does not hold.
+The result is final once one office shows it; `ballot_recount` checks that all agree. `within` counts from `after`, or
+else from the due time of the proposing step. A vote that is still open at the end is not tested. A vote that ended
+without a result does not hold.
 """
 
 from typing import Final
@@ -16,7 +16,7 @@ from ipchain.trace import Event, MotionDecided, MotionOpened, StepDecided
 
 
 class DecisionChecker:
-    """Watches one motion, which is called like the step that proposes it."""
+    """Watches one motion, which is named after the step that proposes it."""
 
     __slots__ = (
         "_check", "_closes_at", "_decided", "_expectation", "_in_time_frame", "_open_for_us", "_refused", "_timeline",
@@ -25,7 +25,7 @@ class DecisionChecker:
     watches: Final[tuple[type[Event], ...]] = (*Timeline.watches, MotionOpened, MotionDecided)
 
     def __init__(self, expectation: Expectation, open_for_us: Micros = 0) -> None:
-        """`open_for_us`: how long the vote lasts, for a motion that no office takes in before the run ends."""
+        """`open_for_us` is the voting period, used if no office accepts the motion before the run ends."""
         assert isinstance(expectation.check, Decision)
         self.id = expectation.id
         self._expectation = expectation
@@ -39,7 +39,7 @@ class DecisionChecker:
         self._closes_at: Micros | None = None
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what becomes of the motion, and what surrounds it."""
+        """Record the motion's progress and the timeline."""
         if type(event) is MotionDecided:
             if event.motion == self._check.proposal and self._decided is None:
                 frame = self._when.during is not None or self._when.outside_faults
@@ -55,7 +55,7 @@ class DecisionChecker:
         self._timeline.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """What became of the motion, against what should."""
+        """Compare the motion's result with the expected one."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:

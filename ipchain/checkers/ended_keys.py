@@ -1,12 +1,11 @@
-"""No entry takes effect under a key that has ended, and none is turned away while its key counts (K-09, K-10).
+"""Checks that no entry takes effect under an ended key, and that none is refused for a valid key (K-09, K-10).
 
-Each office is followed by itself: what it took in as changes of keys says which key signs from which block on, and
-every later entry names its key. The block with the change is the last one of the old key.
+The checker follows each office's ledger separately. Its key changes determine which key signs from which block. The
+block that contains a change is the last one for the old key.
 
-The votes for a block are held against the consensus keys of that block in the same way: one key of each office counts
-for it, and neither an ended one nor one that is yet to come.
+Votes are checked against consensus keys in the same way: each office has one valid key per block.
 
-Not here: whether the signature is right (`signatures`), and who may change a key (`ipchain.identity.key_history`).
+Not here: signature checks (`signatures`), and who may change a key (`ipchain.identity.key_history`).
 """
 
 from dataclasses import dataclass, field
@@ -26,7 +25,7 @@ _TOOK_EFFECT: Final = frozenset({"final", "pending"})
 
 @dataclass(slots=True)
 class _Copy:
-    """By one office's ledger: for each office, from which height on which key signs; None: the first one."""
+    """The signing keys of all offices by height, according to one ledger. None is the initial key."""
 
     keys: dict[OfficeId, list[tuple[Height, bytes | None]]] = field(default_factory=dict)
     seats: dict[OfficeId, list[tuple[Height, str]]] = field(default_factory=dict)
@@ -37,7 +36,7 @@ class _Copy:
         return next((key for since, key in reversed(self.keys.get(signer, [])) if since <= height), None)
 
     def turn(self, event: KeyChanged) -> None:
-        """An office votes with another key after this height, or with none."""
+        """Change or revoke an office's consensus key after this height."""
         history = self.seats.setdefault(event.owner, [(0, event.old)])
         if event.new or history[-1][1] == event.old:
             history.append((event.height + 1, event.new))
@@ -116,11 +115,11 @@ class KeysEndInTime:
                 )
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
 
 def _enter(copy: _Copy, content: Transaction, height: Height) -> None:
-    """A change was taken in: the next block is the first one that it governs."""
+    """Record a key change, which applies from the next block."""
     act = decode_key_act(content.kind, content.payload)
     if act.role == KeyRole.EVENT.value:
         history = copy.keys.setdefault(act.office, [(0, None)])

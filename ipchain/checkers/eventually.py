@@ -1,16 +1,14 @@
-"""`eventually`: the offices hold the same ledger, an entry is final at them, somebody leads.
+"""`eventually`: checks that a condition becomes true between the start of the check and `within`.
 
-Each asks for a moment, not before the check begins and not later than `within`. It begins at `after`; without
-it, `entry` begins when its step is due, `leader` with the run, and `same_ledger` when the last fault ended, or
-with the run. Then:
+The check starts at `after`. Without it, `entry` starts when its step is due, `leader` with the run, and `same_ledger`
+when the last fault ended, or with the run.
 
-`same_ledger`: all the offices hold the ledger as far as the foremost of them was when the check began, and at
-least one block; and no two of them hold different blocks.
-`entry`: the entry of the step took effect, and all the offices hold its block.
-`evidence`: so many offices hold a proof of the offence against the office named.
-`leader`: one of the offices leads. Who leads already when the check begins has to lead on until `within` is over, or to
-the end of its turn: a fault may just have taken its followers away. One that the fault named by `after ... starts` has
-itself hit does not count at all.
+- `same_ledger`: all named offices reach the greatest height that any of them had at the start (at least 1), with equal
+  blocks.
+- `entry`: the step's entry took effect, and all named offices hold its block.
+- `evidence`: enough offices hold evidence of the offence against the accused office.
+- `leader`: one of the offices leads. An office that already leads at the start must continue until `within` or its turn
+  ends, because a fault may just have cut off its followers. A target of the fault in `after ... starts` does not count.
 """
 
 from ipchain.checkers.guarantees import when_of
@@ -30,7 +28,7 @@ Reached = tuple[Micros | None, tuple[OfficeId, ...]]
 
 
 class EventuallyChecker:
-    """Watches for the moment at which it is true."""
+    """Finds the first time at which the condition is true."""
 
     __slots__ = (
         "_check", "_entry", "_expectation", "_fork", "_heights", "_hit", "_holds_proof", "_leadership", "_refused",
@@ -60,7 +58,7 @@ class EventuallyChecker:
         self.watches = tuple(dict.fromkeys((*Timeline.watches, *wanted[self._check.what])))
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what the check is about."""
+        """Record the events that the condition depends on."""
         if type(event) in Timeline.watches:
             self._timeline.observe(now, event)
             if type(event) is FaultBegan and event.fault == self._when.after:
@@ -82,7 +80,7 @@ class EventuallyChecker:
             self._leadership.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """When it became true, against when it should."""
+        """Compare that time with the deadline."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:
@@ -151,7 +149,7 @@ class EventuallyChecker:
         return max(last, since), tuple(sorted(office for office, at in times.items() if at == last))
 
     def _is_proven(self, since: Micros) -> Reached:
-        """When the last of those who are needed got the proof."""
+        """When the required number of offices held the evidence."""
         holders = sorted((at, office) for office, at in self._holds_proof.items() if office in self._check.offices)
         if len(holders) < self._check.least:
             return None, tuple(office for office in self._check.offices if office not in self._holds_proof)

@@ -1,9 +1,8 @@
-"""A fault that hit nothing was no test: a run that says it survived one has to have met it.
+"""Checks that every fault had an effect: a fault that hit nothing was not tested.
 
-Watches the faults that can miss, each of which says at its end how often it struck; and any whose role nobody has, such
-as the minority of two offices. What is sent to an office that is down all the time strikes nobody.
-
-Not here: faults that always hit, such as the crash of an office that is named; what a fault does (every other check).
+A fault that can miss reports its number of hits when it ends. A fault also misses if no office has its target role,
+such as the minority of two offices, or if it affects only messages to an office that is down throughout.
+Faults that always hit, such as the crash of a named office, are not counted.
 """
 
 from typing import Final
@@ -27,10 +26,10 @@ class FaultsStrike:
         self.tally = CheckCount()
         self._missed: dict[str, None] = {}
         self._liars: dict[str, OfficeId] = {}
-        """Who was to lie, by fault."""
+        """The dishonest offices, by fault."""
         self._down: set[OfficeId] = set()
         self._nobody_up: dict[str, frozenset[OfficeId]] = {}
-        """Faults since whose beginning all whom they are for have been down."""
+        """Faults whose targets have all been down since the fault began."""
 
     def observe(self, _now: Micros, event: Event) -> None:
         """A fault begins, or is over; an office stops, or starts again."""
@@ -56,7 +55,7 @@ class FaultsStrike:
             self._missed[event.fault] = None
 
     def close(self, _end: Micros) -> None:
-        """What missed leaves the run untested; it breaks nothing."""
+        """Report faults that missed as not tested, never as a violation."""
         if self._missed and all(fault in self._liars for fault in self._missed):
             liars = tuple(dict.fromkeys(self._liars[fault] for fault in self._missed))
             self.tally.missed = say("strikes.never-lied", faults=tuple(self._missed), offices=liars)

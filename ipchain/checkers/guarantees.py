@@ -1,8 +1,7 @@
-"""Named guarantees, judged: built in, or because the scenario says `always`, `never` or `violates`.
+"""Turns a `Guarantee` into a verdict: built in, or requested with `always`, `never` or `violates`.
 
-A guarantee (`tally.Guarantee`) watches and counts; this checker turns what it found into a verdict. With a
-window (`during`, `after`, `outside_faults`) the guarantee still follows the whole run, because it needs its
-memory, but only what happens inside the window counts.
+With a window (`during`, `after`, `outside_faults`) the guarantee still sees the whole run, to keep its state, but only
+events inside the window count.
 """
 
 from typing import Final, Literal
@@ -18,7 +17,7 @@ _WHOLE_RUN: Final = When()
 
 
 class GuaranteeChecker:
-    """One guarantee, as a check. `expectation` None: nobody wrote it down, it is built in, and so severe."""
+    """One guarantee as a check. Without an `expectation` it is built in and has the given severity."""
 
     __slots__ = ("_expectation", "_guarantee", "_severity", "_timeline", "_when", "id", "watches")
 
@@ -35,7 +34,7 @@ class GuaranteeChecker:
         self.watches: tuple[type[Event], ...] = tuple(dict.fromkeys((*guarantee.watches, *moments)))
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Show it to the guarantee; outside the window without counting."""
+        """Pass the event to the guarantee. Events outside the window are not counted."""
         self.observer(type(event))(now, event)
 
     def observer(self, kind: type[Event]) -> Watcher:
@@ -57,7 +56,7 @@ class GuaranteeChecker:
             tally.checks, tally.breach = checks, breach
 
     def verdict(self, end: Micros) -> Verdict:
-        """Broken; or seen to hold to the end; or not tested."""
+        """Report whether the guarantee was violated, held or was not tested."""
         if self._when.is_always or self._timeline.is_open(self._when, end):
             self._guarantee.close(end)
         tally = self._guarantee.tally

@@ -1,20 +1,18 @@
-"""What HotStuff promises inside: its predicates, followed from proposals and votes alone, through every crash.
+"""Checks HotStuff's invariants from proposals and votes, across crashes.
 
-The checker rebuilds the tree from `NodeProposed` and counts `VoteCast`. So it knows for itself which node has a
-certificate, what each office must be locked on, and what is final, and holds that against what offices do next:
+`HotStuffRules` rebuilds the tree from `NodeProposed` and counts `VoteCast`. It derives certificates, locks and finality
+itself, and checks:
 
-- one proposal in a view, on a certified node, in a view whose predecessor is over (H-I8, H-I9, H-I10)
-- one vote in a view, in rising views, none in a view given up, none against the lock (H-I1, H-I3, H-I4, H-I8)
-- no certified node beside what is final (H-I7); one at most in a view, since only one was proposed there (H-I2)
-- a block is final by a chain without a gap, and it is the same one everywhere (H-I5, H-I6)
+- one proposal per view, on a certified node, after the previous view ended (H-I8, H-I9, H-I10)
+- one vote per view, in increasing views, none after a timeout or against the lock (H-I1, H-I3, H-I4, H-I8)
+- no certified node conflicts with a final one (H-I7); a view has at most one, as it has one proposal (H-I2)
+- a chain without gaps makes a block final, the same block everywhere (H-I5, H-I6)
 
-When members change, an epoch begins on a decided node, which then has a second place in a much higher view. A slow
-office may go on in the old epoch long after that: what it says there is held against the old places and the old
-members, and moves nothing that the new ones made final (checklist H-15).
+After a membership change, the new epoch starts on a decided node, which gets a second position in a much higher view. A
+slow office may continue in the old epoch. Its messages are checked against the old positions and members, and cannot
+affect what the new members made final (checklist H-15).
 
-Whence: HotStuff paper, algorithms 1 and 4; Jolteon, figure 2.
-
-Not here: runs in which offices lie. What those propose is not in the trace, so there is no tree (`hotstuff_order`).
+Source: HotStuff paper, algorithms 1 and 4; Jolteon, figure 2.
 """
 
 from typing import Final
@@ -26,15 +24,12 @@ from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import DecisionEnacted, Event, NodeProposed, QuorumReached, VoteCast
 
-# What an honest office promises under HotStuff whoever lies: it votes in rising views, and in none it has given up.
-#
-# Where a leader lies, its proposals are not in the trace, so the tree cannot be built again (`hotstuff_rules`). What is
-# left is what each office can keep by itself (H-I1, H-I8). That all of them still get one ledger is judged apart
-# (`ledgers`).
-
 
 class HotStuffOrder:
-    """The order of each honest office's words."""
+    """For runs with liars: an honest office votes in increasing views, never after a timeout (H-I1, H-I8).
+
+    The trace lacks a lying leader's proposals, so the tree cannot be rebuilt. `ledgers` still checks agreement.
+    """
 
     __slots__ = ("_gave_up", "_liars", "_voted", "tally")
     name: Final = "protocol-rules"
@@ -47,7 +42,7 @@ class HotStuffOrder:
         self._gave_up: dict[OfficeId, int] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office voted, or gave a view up."""
+        """Check a vote or a timeout."""
         assert isinstance(event, VoteCast)
         office, view = event.office, event.round
         if office in self._liars:
@@ -58,7 +53,7 @@ class HotStuffOrder:
         self.tally.checks += 1
         before = self._voted.get(office, (0, ""))
         latest = max(before[0], self._gave_up.get(office, 0))
-        if view <= latest and (view, event.choice) != before:  # after a crash it says it again
+        if view <= latest and (view, event.choice) != before:  # resent after a crash
             record = ((now, event),)
             self.tally.break_(
                 now, "hotstuff.vote-goes-back", (office,), record, office=office, view=view, later=latest, at=now
@@ -66,13 +61,13 @@ class HotStuffOrder:
         self._voted[office] = (view, event.choice)
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
 
 class _Node:
-    """A proposal in its place. `voters` are those seen so far, None once they are a quorum: it is certified.
+    """A proposal in the tree. `voters` are those seen so far, or None once the node is certified.
 
-    `members` vote on what stands on it, as on everything in its epoch; `quorum` is how many of them are enough.
+    `members` vote in its epoch, and `quorum` of them are enough.
     """
 
     __slots__ = ("batch", "certified_parent", "height", "members", "parent", "quorum", "view", "voters")
@@ -104,7 +99,7 @@ class _Node:
 
 
 class _Voter:
-    """What one office has bound itself to so far."""
+    """One office's votes and lock so far."""
 
     __slots__ = ("gave_up", "locked", "voted", "voted_for")
 
@@ -133,14 +128,14 @@ class HotStuffRules:
         self._by_view: dict[int, str] = {}
         self._voters: dict[OfficeId, _Voter] = {}
         self._gave_up: dict[int, dict[OfficeId, int]] = {}
-        """By view: who gave it up, and the view of the highest certificate it knew."""
+        """By view: the offices that timed out, each with the view of its highest certificate."""
         self._began = 0
         """The view in which the present members began."""
         self._final: _Node | None = None
         self._decided: dict[Height, str] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office proposed, voted, gave a view up, or takes a block for final."""
+        """Check a proposal, a vote, a timeout or a commit."""
         match event:
             case VoteCast(phase="vote"):
                 self.tally.checks += 1
@@ -162,7 +157,7 @@ class HotStuffRules:
                 pass
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     # ---- proposals -------------------------------------------------------------------------------
 
@@ -170,7 +165,7 @@ class HotStuffRules:
         view = event.round
         first = self._by_view.setdefault(view, event.node)
         if (event.node, view) in self._nodes:
-            return  # after a crash its office says it again
+            return  # resent after a crash
         if first != event.node:
             self._broken(now, "hotstuff.second-proposal", event, view=view)
             return
@@ -184,14 +179,14 @@ class HotStuffRules:
         self._nodes[event.node, view] = node
 
     def _parent_of(self, event: NodeProposed) -> _Node | None:
-        """The certified node it stands on; None when too few voted for that, or it stands elsewhere."""
+        """The certified parent; None if it has too few votes or is in another position."""
         parent = self._nodes.get((event.parent, event.certified)) or self._beginning_of_epoch(event)
         if parent is None or parent.voters is not None or parent.height + 1 != event.height:
             return None
         return parent
 
     def _beginning_of_epoch(self, event: NodeProposed) -> _Node | None:
-        """The root, or a decided node in the view it takes for the members after it, who need no votes for it."""
+        """The root, or the decided node that starts an epoch and needs no votes of the new members."""
         height, batch = event.height - 1, ""
         if self._nodes:
             decided = self._nodes.get((event.parent, event.certified - EPOCH_STRIDE))
@@ -207,7 +202,7 @@ class HotStuffRules:
         return root
 
     def _is_open(self, view: int, event: NodeProposed, quorum: int) -> bool:
-        """The view before is certified; or a quorum gave it up, and knew no higher certificate than this one."""
+        """True if the previous view is certified, or a quorum timed out in it without a higher certificate."""
         if event.certified == view - 1:
             return True
         left = self._gave_up.get(view - 1, {})
@@ -218,7 +213,7 @@ class HotStuffRules:
     def _voted(self, now: Micros, event: VoteCast) -> None:
         view, voter = event.round, self._voters.setdefault(event.office, _Voter())
         if (view, event.choice) == (voter.voted, voter.voted_for):
-            return  # after a crash it says it again
+            return  # resent after a crash
         node = self._nodes.get((event.choice, view))
         if node is None:
             self._broken(now, "hotstuff.unknown-node", event, view=view)
@@ -231,7 +226,7 @@ class HotStuffRules:
         if self._chain == 3:
             if locked is not None and not (node.extends(locked) or node.certified_parent > locked.view):
                 self._broken(now, "hotstuff.against-the-lock", event, view=view, lock=locked.view)
-            # Its certificate shows that the parent is certified, and locks whoever votes on the one below (H-I3).
+            # The node certifies its parent, and locks each voter on the node below that (H-I3).
             lock = node.parent.parent if node.parent else None
             if lock is not None and (locked is None or lock.view > locked.view):
                 voter.locked = lock
@@ -243,7 +238,7 @@ class HotStuffRules:
 
     def _has_certificate(self, now: Micros, event: VoteCast, node: _Node) -> None:
         if node.view < self._began:
-            return  # other members sit now, and what the old ones still vote for is void (checklist H-15)
+            return  # the members have changed, so votes of the old epoch are void (checklist H-15)
         final = self._final
         if final is not None and node.view > final.view and not node.extends(final):
             self._broken(now, "hotstuff.beside-the-final", event, view=node.view, final=final.view)

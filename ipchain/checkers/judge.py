@@ -1,7 +1,4 @@
-"""Which checkers a scenario gets, how events reach them, and the verdict over all.
-
-Not here: the checks themselves, one family per module.
-"""
+"""Selects the checkers for a scenario, routes events to them, and combines their verdicts."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -71,17 +68,13 @@ from ipchain.scenario.steps import Propose, Query, Verify
 from ipchain.trace import Event, Listeners, QuorumReached, Sent, Watcher
 from ipchain.trace.lateness import Lateness
 
-# What honest offices promise is judged by what honest offices do.
-#
-# A guarantee is shown the events of a run without those of the offices that lie in it at any moment. Quorums that a
-# liar counted are shown all the same: its honest part counts as others do, and they may learn of the quorum from it.
-#
-# Not here: whether the model promises anything beside so many liars (`ipchain.scenario.guarantees`), and the rules of
-# the protocols, which must know how many lie (`protocol_rules`).
-
 
 class HonestOnly:
-    """Another guarantee, which learns nothing of what the liars show."""
+    """Wraps a guarantee and hides the events of offices that lie at any time in the run.
+
+    Quorums that a liar counted stay visible: its core counts correctly, and other offices may learn of a quorum from
+    it.
+    """
 
     __slots__ = ("_guarantee", "_liars", "name", "watches")
 
@@ -97,7 +90,7 @@ class HonestOnly:
         return self._guarantee.tally
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Pass it on, unless a liar shows it."""
+        """Forward the event unless it comes from a liar."""
         if getattr(event, "office", None) not in self._liars or type(event) is QuorumReached:
             self._guarantee.observe(now, event)
 
@@ -106,13 +99,8 @@ class HonestOnly:
         self._guarantee.close(end)
 
 
-# Which protocol's own rules are judged, and by what.
-#
-# Not here: the rules, one module for each protocol; what all protocols promise alike (`safety`).
-
-
 class NotJudged:
-    """Stands in where a trace does not show enough to follow the protocol's rules."""
+    """Placeholder for a protocol whose rules cannot be checked from the trace."""
 
     __slots__ = ("tally",)
     name: Final = "protocol-rules"
@@ -126,7 +114,7 @@ class NotJudged:
         """Nothing is watched."""
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
 
 def rules_of(scenario: Scenario) -> Guarantee:
@@ -181,10 +169,10 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
 
 
 def checkers_for(scenario: Scenario, verifier: Verifier) -> tuple[Checker, ...]:
-    """One checker per expectation in the order of the file, then the built-in guarantees nobody wrote down.
+    """One checker per expectation in file order, then the remaining built-in guarantees.
 
-    A guarantee that the file names for the whole run is judged once, with the writer's words. `verifier` knows
-    the offices' keys.
+    A guarantee that the file names for the whole run is judged once, with the author's wording. `verifier` has the
+    offices' keys.
     """
     names = Names(
         {office.code: office.name for office in scenario.offices}, {party.id: party.name for party in scenario.parties}
@@ -198,12 +186,12 @@ def checkers_for(scenario: Scenario, verifier: Verifier) -> tuple[Checker, ...]:
         for expectation in scenario.expect
         if isinstance(expectation.check, Always) and when_of(expectation).is_always
     }
-    # Nobody promised it where too many lie.
+    # The model guarantees nothing if too many offices lie.
     severity: Literal["must", "should"] = "must" if promises(scenario) else "should"
     built_in = tuple(
         GuaranteeChecker(
             _guarantee(name, scenario, verifier),
-            # That a lie was told at all is no promise of the model.
+            # Whether a lie was told does not depend on the model's guarantees.
             severity="must" if name == ON_STRIKES else severity,
         )
         for name in built_in_guarantees(scenario)
@@ -213,7 +201,7 @@ def checkers_for(scenario: Scenario, verifier: Verifier) -> tuple[Checker, ...]:
 
 
 def watcher(checkers: Sequence[Checker]) -> Listeners:
-    """What the trace calls: an event goes straight to the checkers that watch its type, in their order."""
+    """The trace callback: passes each event to the checkers that watch its type, in order."""
     wanted: dict[type[Event], list[Watcher]] = {}
     for checker in checkers:
         for kind in checker.watches:
@@ -223,12 +211,11 @@ def watcher(checkers: Sequence[Checker]) -> Listeners:
 
 
 def overall(verdicts: Iterable[Verdict], *, strict: bool = False) -> Finding:
-    """The verdict over all that must hold; `strict` lets every `should` count as well.
+    """The overall verdict. `strict` makes every `should` count too.
 
-    One break is enough. A written check that was not tested leaves the whole not tested. A built-in guarantee
-    that found nothing to check (no certificate, say) is shown as not tested and changes nothing, unless nothing
-    at all was checked; one that was at work when the run was cut short does count. That faults struck is no finding
-    about the offices: alone it leaves the whole not tested.
+    One violation fails the run. An untested expectation makes the run not tested. A built-in guarantee with nothing to
+    check (no certificate, say) is ignored, unless nothing at all was checked; one that was active when the run stopped
+    early does count. `faults-strike` says nothing about the offices, so it cannot make a run hold alone.
     """
     judged = [verdict for verdict in verdicts if is_needed(verdict.severity, strict=strict)]
     findings = [verdict.finding for verdict in judged if not verdict.built_in or verdict.checks]
@@ -255,7 +242,7 @@ def show_messages(checkers: Sequence[Checker], records: Iterable[Record]) -> Non
 
 
 def _guarantee(name: str, scenario: Scenario, verifier: Verifier) -> Guarantee:
-    """The guarantee, held against honest offices alone."""
+    """The guarantee, applied to honest offices only."""
     guarantee, liars = GUARANTEES[name](scenario, verifier), byzantine_offices(scenario)
     return HonestOnly(guarantee, liars) if liars and name not in {PROTOCOL_RULES, ON_SIGNATURES} else guarantee
 
@@ -298,21 +285,16 @@ def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, n
             assert_never(expectation.check)
 
 
-# What a run leaves untested when its computer was too late to keep the times of the scenario.
-#
-# Guarantees that must hold at any timing keep their verdict: whoever owns a right twice does so on a slow computer as
-# well. Everything else depends on when things happen, and here they happened at other times than the scenario says; so
-# it was not tested, whichever way it came out.
-#
-# Not here: how late a run is (`ipchain.live.lateness`). A simulated run is never late.
-
-
 AT_ANY_TIMING: Final = frozenset(GUARANTEES) - {"registers-agree-after-faults"}
-"""Guarantees that no delay excuses."""
+"""Guarantees that must hold whatever the timing."""
 
 
 def judged_in_time(scenario: Scenario, verdicts: Iterable[Verdict], lateness: Lateness) -> tuple[Verdict, ...]:
-    """The verdicts that a run so late can give."""
+    """Mark the checks that depend on timing as not tested, if a live run fell too far behind its schedule.
+
+    The events then happened at other times than the scenario says. Guarantees in `AT_ANY_TIMING` keep their verdict. A
+    simulated run is never late.
+    """
     if not lateness.is_too_much:
         return tuple(verdicts)
     at_any_timing = AT_ANY_TIMING | {

@@ -1,11 +1,10 @@
-"""`legal_effect`: what the act of a step does in law, office by office, when the run is over.
+"""Checkers for the legal expectations `confidential`, `deal`, `legal_effect` and `settles`.
 
-Each office speaks for its own register, under its own law (`EffectShown`). An office that is stopped at the end says
-nothing: what is asked of it is not tested, unless another office already breaks the check. The same holds for the
-coverage while any office is stopped, since nobody can say whether the act addressed it.
+Each office reports on its own register, under its own law, at the end of the run. A stopped office reports nothing, so
+a check that needs it is not tested, unless another office already fails it. Coverage is not tested while any office is
+stopped, because the act may have addressed that office.
 
-Not here: how the effect is worked out (`ipchain.rights.legal_effect`), and coverage and gap as figures
-(`ipchain.metrics`).
+The rules are in `ipchain.rights.legal_effect`, `ipchain.rights.settling` and `ipchain.identity.confidential`.
 """
 
 from collections.abc import Iterator
@@ -23,17 +22,9 @@ from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Set
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import ContentsTried, EffectShown, Event, LifeShown, RunEnded
 
-# `confidential`: at the end of the run every office tries to read a confidential text, and only the named ones can.
-#
-# An office that is stopped at the end tries nothing: when it is a named one, the check is not tested, unless another
-# office already breaks it.
-#
-# Not here: how a text is kept from others (`ipchain.identity.confidential`), and whether one that is shown is the right
-# one, which is the outcome of a `disclose` step.
-
 
 class ConfidentialChecker:
-    """Watches who can read one text."""
+    """Every office tries to read a confidential text at the end; only the named ones may succeed."""
 
     __slots__ = ("_check", "_ending", "_expectation", "_tried", "id")
     watches: Final[tuple[type[Event], ...]] = (ContentsTried, *Ending.watches)
@@ -47,7 +38,7 @@ class ConfidentialChecker:
         self._tried: dict[OfficeId, tuple[str, Record]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note who tried, and what came of it."""
+        """Record each attempt to read."""
         if type(event) is ContentsTried:
             if event.act == self._check.step:
                 self._tried[event.office] = (event.came_of_it, (now, event))
@@ -55,7 +46,7 @@ class ConfidentialChecker:
             self._ending.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """Who could read, against who should."""
+        """Compare the actual readers with the expected ones."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:
@@ -87,11 +78,8 @@ class ConfidentialChecker:
                 yield office, say(f"confidential.{tried[0]}", office=office)
 
 
-# `deal`: a deal of several steps is completed, fails as a whole, or ends half-done.
-
-
 class DealChecker:
-    """Watches the steps of one deal."""
+    """Checks that a deal of several steps is completed, fails as a whole, or ends half-done."""
 
     __slots__ = ("_check", "_deals", "_expectation", "_timeline", "id")
     watches: Final[tuple[type[Event], ...]] = (*Deals.watches, RunEnded)
@@ -105,14 +93,14 @@ class DealChecker:
         self._timeline = Timeline()
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what is decided."""
+        """Record the outcome of each step."""
         if type(event) is RunEnded:
             self._timeline.observe(now, event)
         else:
             self._deals.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """How the deal ended, against how it should."""
+        """Compare the deal's ending with the expected one."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:
@@ -147,7 +135,7 @@ class DealChecker:
 
 
 class LegalEffectChecker:
-    """Compares what the offices say of one act with what is expected."""
+    """Checks the legal effect of one act, as each office reports it (`EffectShown`)."""
 
     __slots__ = ("_check", "_effects", "_ending", "_expectation", "_records", "id")
     watches: Final[tuple[type[Event], ...]] = (*LegalEffects.watches, *Ending.watches)
@@ -162,7 +150,7 @@ class LegalEffectChecker:
         self._records: dict[OfficeId, Record] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what the offices say, and which of them can speak."""
+        """Record the reported effects and the stopped offices."""
         if type(event) in Ending.watches:
             self._ending.observe(now, event)
         else:
@@ -171,7 +159,7 @@ class LegalEffectChecker:
             self._effects.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """What the offices say, against what they should."""
+        """Compare the reported effects with the expected ones."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:
@@ -204,7 +192,7 @@ class LegalEffectChecker:
         return (*check.has, *check.has_not, *check.unknown, *(office for office, _ in check.gap_days))
 
     def _wrong(self, said: dict[OfficeId, ShownEffect]) -> Iterator[tuple[OfficeId, Sentence]]:
-        """Every named office that says something else. One that is stopped says nothing."""
+        """The named offices that are running and report another effect."""
         check = self._check
         wanted = {
             **dict.fromkeys(check.has, "yes"),
@@ -233,22 +221,15 @@ class LegalEffectChecker:
                 yield office, say("legal_effect.not-addressed", office=office)
 
     def _coverage(self) -> Sentence | None:
-        """What the coverage is, where it should be another and everybody could speak."""
+        """The actual coverage, if it differs from the expected one and no office is stopped."""
         wanted, found = self._check.coverage, self._effects.coverage(self._check.step)
         if wanted is None or found is None or self._ending.stopped or found.share == wanted:
             return None
         return say("legal_effect.coverage", share=share_text(found.share), has=len(found.has), of=found.addressed)
 
 
-# `settles`: so many days after a right came to an office its status is settled there, or it is open still.
-#
-# Each office tells the life of the right in its own register (`LifeShown`); one that is stopped tells nothing.
-#
-# Not here: what settles a status (`ipchain.rights.settling`).
-
-
 class SettlesChecker:
-    """Watches the life of one right."""
+    """Checks after how many days a right's status is settled at each office, or that it is open (`LifeShown`)."""
 
     __slots__ = ("_check", "_ending", "_expectation", "_lives", "id")
     watches: Final[tuple[type[Event], ...]] = (LifeShown, *Ending.watches)
@@ -262,7 +243,7 @@ class SettlesChecker:
         self._lives: dict[OfficeId, Record] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what is shown."""
+        """Record the right's history at each office."""
         if type(event) is LifeShown:
             if event.right == self._check.right:
                 self._lives[event.office] = (now, event)
@@ -270,7 +251,7 @@ class SettlesChecker:
             self._ending.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """When it was settled, against when it should be."""
+        """Compare the days until settlement with the expected ones."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:

@@ -1,11 +1,10 @@
-"""One ledger for all, and nothing that was on it is lost (agreement, durability, effects exactly once).
+"""Checks agreement, durability and exactly-once execution.
 
-`SameLedger`: never two blocks at one height, nor two states after one block (R-I7, P-I5).
-`NothingLost`: an office's ledger only grows, by one block that follows the last, and all entries of a block are
-executed in their order; a restart brings back all that was committed; an entry takes effect once; and at the end
-no running office lacks what was settled long ago.
+`SameLedger`: there are never two blocks at one height, or two states after one block (R-I7, P-I5).
+`NothingLost`: a ledger grows only by the block that follows its last. Entries are executed in order and take effect
+once. A restart restores all committed blocks, and they are still there at the end.
 
-Not here: how soon an office must catch up, which is a matter of liveness.
+Not here: how soon an office must catch up (`liveness`).
 """
 
 from typing import Final
@@ -55,7 +54,7 @@ class SameLedger:
                     self._differ(now, event.height, event.head, event)
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _differ(
         self, now: Micros, height: Height, block: str, event: BlockCommitted | OfficeStarted | LedgerShown
@@ -76,11 +75,11 @@ class SameLedger:
 
 
 class NothingLost:
-    """What an office committed stays, through crashes, to the end of the run; and it takes effect once.
+    """Committed blocks survive crashes until the end of the run, and each entry takes effect once.
 
-    An office whose disk lost something may come back with less, if it says so (`quarantine`): then the others hold it.
-    One whose disk lost blocks that nobody had heard of may fetch them again (`LOST_UNHEARD`).
-    An office that says that its copy has everything final does not lack what was final when it was asked (R-I13).
+    An office whose disk lost data may restart with fewer blocks if it enters quarantine; the others then hold them. It
+    may refetch lost blocks that no peer had heard of (`LOST_UNHEARD`).
+    A read of the latest copy includes everything that was final when it was requested (R-I13).
     """
 
     __slots__ = (
@@ -111,7 +110,7 @@ class NothingLost:
     def __init__(self) -> None:
         self.tally = CheckCount()
         self._asked: dict[tuple[OfficeId, str], Height] = {}
-        """By question: the greatest height that was final anywhere when it was put."""
+        """By query: the greatest height that was final anywhere when it was made."""
         self._height: dict[OfficeId, Height] = {}
         self._head: dict[OfficeId, str] = {}
         self._executed: dict[OfficeId, int] = {}
@@ -125,7 +124,7 @@ class NothingLost:
         self._owed: dict[OfficeId, tuple[Height, str]] = {}
         """What each office in quarantine had before: height and head."""
         self._fell_back: set[OfficeId] = set()
-        """Offices that start now from a disk which lost blocks that nobody had heard of."""
+        """Offices that are starting from a disk that lost blocks no peer had heard of."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """The ledger of one office grew, came back or was shown."""
@@ -147,7 +146,7 @@ class NothingLost:
             self._confirms(now, event)
 
     def close(self, end: Micros) -> None:
-        """At the end somebody holds what was made final. Who was kept away from it has lost nothing."""
+        """Check that some office holds every final block. An office that never got a block has not lost it."""
         held = max((shown.height for _, shown in self._shown), default=self._final)
         if held < self._final:
             now, shown = self._shown[-1]
@@ -209,7 +208,7 @@ class NothingLost:
         self.tally.checks += held > 0
         self._quarantine.observe(event)
         if office in self._quarantine or office in self._owed:
-            # It hears again what it has forgotten, and keeps nothing of that: what it had before is what it owes.
+            # It receives the lost blocks again without storing them, so it is checked against its earlier height.
             self._executed.pop(office, None)
             held, head = self._owed.setdefault(office, (held, head))
         if office in self._fell_back:

@@ -1,10 +1,11 @@
-"""The life cycle of every right is respected, register by register.
+"""Checks that every right follows its life cycle in every register.
 
-The state an entry finds at its signer's register is the state the entry before left there, or one that the
-calendar alone made of it; a refused or repeated entry changes no state; all offices show the same at the same
-position; and a state follows another only where the life-cycle table of the office's law has a row for it.
+- An entry finds the state that the previous entry left, or one that the calendar alone led to.
+- A refused or repeated entry changes no state.
+- All offices show the same state at the same ledger position.
+- Every transition has a row in the life-cycle table of the office's law (`rights.lifecycle`).
 
-Not here: what the tables say (`rights.lifecycle`), on which date something was due, and who may ask for what.
+Due dates and entitlement are not checked here.
 """
 
 from collections.abc import Mapping
@@ -34,7 +35,7 @@ HAPPENINGS: Final[Mapping[str, tuple[Happening, ...]]] = {
     "freeze": (Happening.FREEZE,),
     "unfreeze": (Happening.UNFREEZE,),
 }
-"""The rows an act may take, one of them. `register` and `answer` open the part instead (see `_moves`)."""
+"""The transitions that each verb may cause. `register` and `answer` open the part instead (see `_moves`)."""
 
 _TABLE_WHERE_NOT_KEPT: Final = OppositionMode.NONE
 """An office that keeps no such right can only decline it; every table has that row."""
@@ -92,13 +93,13 @@ class LifeCycleRespected:
             self._states[event.right, event.signer] = event.status_after
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _first_seen(self, event: EntryExecuted) -> str:
-        """Which sentence the entry deserves; empty when the table allows it."""
+        """The key of the violation; empty if the table allows the entry."""
         before, after = event.status_before, event.status_after
         if event.verb in NON_RIGHT_VERBS:
-            # A motion has no life cycle, and may be called like a right; nor has a key.
+            # Motions and keys have no life cycle, and a motion may share its name with a right.
             return "life-cycle.no-table" if before or after else ""
         cycle = self._cycles.get((event.signer, event.kind))
         if not self._follows(event, cycle):
@@ -131,7 +132,7 @@ class LifeCycleRespected:
             self._divided.add(event.right)
 
     def _follows(self, event: EntryExecuted, cycle: LifeCycle | None) -> bool:
-        """True when the state the entry found is the one that was left there, or what dates made of it."""
+        """True if the entry found the previous state, or one that the calendar led to."""
         left = self._states.get((event.right, event.signer))
         if left is None:
             # Never seen: not there yet, or split off from a right that was.
@@ -142,7 +143,7 @@ class LifeCycleRespected:
 
 
 def by_the_calendar(cycle: LifeCycle, word: str) -> tuple[str, ...]:
-    """The states that dates alone can make of this one, itself first. A word that is no state stands alone."""
+    """This state and those that dates alone lead to. An unknown state leads nowhere."""
     try:
         reached = [State(word)]
     except ValueError:

@@ -1,10 +1,7 @@
-"""`limit`: a statistic of a metric lies within bounds, over the run or over a part of it.
+"""`limit`: checks that a statistic of a metric is within bounds, over the run or a part of it.
 
-What a metric is and how it is counted belongs to `measure`. A sample that has a beginning and an end belongs to
-the part of the run in which it began; outside faults it must lie there as a whole, so that a request which a
-fault held up does not count as one that had peace.
-
-Not here: the definitions of metrics and statistics.
+`ipchain.metrics` defines the metrics. A sample with a duration belongs to the window in which it began. For
+`outside_faults` it must lie wholly inside the window, so that requests delayed by a fault are excluded.
 """
 
 from collections.abc import Sequence
@@ -37,14 +34,14 @@ class LimitChecker:
         self.watches: tuple[type[Event], ...] = tuple(dict.fromkeys((*self._gauge.watches, *Timeline.watches)))
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Show it to the gauge."""
+        """Pass the event to the gauge."""
         if type(event) in Timeline.watches:
             self._timeline.observe(now, event)
         if type(event) in self._gauge.watches:
             self._gauge.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """The figure, against its bounds."""
+        """Compare the figure with its bounds."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:

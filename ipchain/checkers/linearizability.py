@@ -1,15 +1,14 @@
-"""Whether what clients were told fits one order, in which everything happens at one moment between question and answer.
+"""A linearizability checker: finds an order in which each operation takes effect between its call and its return.
 
-That is linearizability (Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent Objects", 1990).
-The search is that of Wing and Gong (1993) with Lowe's memory of visited states ("Testing for Linearizability", 2017):
-place one operation after the other, and never come twice to the same set of placed operations with the same state.
-An answer that changes nothing is placed as soon as it fits, and never taken back: if there is an order with it further
-behind, there is one with it here.
+Definition: Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent Objects", 1990.
+The search is that of Wing and Gong (1993) with Lowe's memoization ("Testing for Linearizability", 2017): place one
+operation after another, and never revisit a set of placed operations with the same state. A read is placed as soon as
+it fits, without backtracking: if an order has it later, one also has it here.
 
-An operation without an answer may have happened at any later moment, or never. The search gives up, and says so, when
-it remembers `most_states`: a history that was not searched to its end is neither in order nor out of it.
+An operation that never returned may have happened at any later time, or never. After `most_states` states the search
+stops with `Undecided`.
 
-Not here: what an operation does (the caller's `step`), and histories of rights (`histories`).
+The caller's `step` defines the operations; `one_order` applies the search to rights.
 """
 
 from collections.abc import Callable, Hashable, Sequence
@@ -20,7 +19,7 @@ from typing import Final, Generic, TypeVar
 from ipchain.names import Micros
 
 MOST_STATES: Final = 200_000
-"""What a search may remember; about 50 MB for a history of a thousand operations."""
+"""The limit on memoized states: about 50 MB for a history of a thousand operations."""
 
 Did = TypeVar("Did")
 State = TypeVar("State", bound=Hashable)
@@ -31,10 +30,9 @@ Step = Callable[[State, Did], State | None]
 
 @dataclass(frozen=True, slots=True)
 class Operation(Generic[Did]):
-    """What somebody asked and was told. `answered` None: nobody knows whether it happened.
+    """A call and its result. If `answered` is None, the operation may or may not have happened.
 
-    `changes` False promises that it leaves every state as it is: a question. Many of those cost the search next to
-    nothing.
+    `changes` is False for a read. Reads cost the search almost nothing.
     """
 
     asked: Micros
@@ -45,14 +43,14 @@ class Operation(Generic[Did]):
 
 @dataclass(frozen=True, slots=True)
 class InOrder:
-    """It fits. `order` are the places of the operations in the history, in an order in which all could happen."""
+    """The history is linearizable. `order` lists the indices of its operations in a valid order."""
 
     order: tuple[int, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class OutOfOrder:
-    """No order fits. `placed` is the longest beginning of one, `stuck` the answer that it could not do without."""
+    """No order fits. `placed` is the longest valid prefix, `stuck` the operation that could not follow it."""
 
     placed: tuple[int, ...]
     stuck: int
@@ -60,7 +58,7 @@ class OutOfOrder:
 
 @dataclass(frozen=True, slots=True)
 class Undecided:
-    """The search ended because it remembered `states`, more than it may."""
+    """The search reached its limit after `states` states."""
 
     states: int
 
@@ -114,9 +112,9 @@ def linearize(
 
 @dataclass(frozen=True, slots=True)
 class _Reached:
-    """A beginning of an order: `done` has a bit for every operation in it.
+    """A prefix of an order: `done` has a bit for each operation in it.
 
-    Of those sorted by their question the first `asked` are in it, of those sorted by their answer the first `answered`.
+    It includes the first `asked` operations by call time and the first `answered` by return time.
     """
 
     done: int = 0
@@ -125,26 +123,25 @@ class _Reached:
 
 
 class _Search(Generic[Did]):
-    """The operations of one history, sorted by question and by answer."""
+    """The operations of one history, sorted by call time and by return time."""
 
     def __init__(self, history: Sequence[Operation[Did]]) -> None:
         self._history = history
         self._asked = sorted(range(len(history)), key=lambda place: (history[place].asked, place))
         self._answers = sorted((one.answered, place) for place, one in enumerate(history) if one.answered is not None)
         self._turn = [(one.changes, one.answered is None, one.answered or 0) for one in history]
-        """In which order they are tried: questions first, and last what nobody has an answer to. Most of that never
-        happened."""
+        """The order of attempts: reads first, unanswered operations last, since most of those never happened."""
 
     def is_over(self, at: _Reached) -> bool:
-        """True when everything that was answered has its place."""
+        """True when every answered operation is placed."""
         return at.answered == len(self._answers)
 
     def waits_for(self, answered: int) -> int:
-        """The operation whose answer is the next that no order can leave behind; -1 when there is no answer at all."""
+        """The unplaced operation that returns first; -1 if none returned."""
         return self._answers[answered][1] if self._answers else -1
 
     def reached(self, before: _Reached, done: int) -> _Reached:
-        """One operation more has its place."""
+        """Extend the prefix by one operation."""
         asked, answered = before.asked, before.answered
         while asked < len(self._asked) and done >> self._asked[asked] & 1:
             asked += 1
@@ -153,7 +150,7 @@ class _Search(Generic[Did]):
         return _Reached(done, asked, answered)
 
     def choices(self, at: _Reached) -> list[int]:
-        """What may happen next: whatever was asked before the first open answer was given; to be tried from the end."""
+        """The candidates: operations called before the first unplaced one returned. Try them from the end."""
         if self.is_over(at):
             return []
         history = self._history

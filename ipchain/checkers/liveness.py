@@ -1,20 +1,18 @@
-"""After the last fault the registers agree again, and everything asked for is decided.
+"""Checks that after the last fault the registers agree again and every request is decided.
 
-The statement, exactly. T is the moment the last fault ended; in a run without faults, 60 s before its end.
-H is the greatest height committed anywhere by T. Within 60 s after T every office that is not stopped holds
-the ledger up to H, and every request that was due by T at such an office is executed there. Work goes on from
-then: every request due after T, and 60 s or more before the end, is executed within 60 s of being due. An
-office that halted itself never gets there; one in quarantine is asked for nothing. Not tested: a fault that never
-ended, a run that ended within 60 s after T, and one in which nothing was asked or committed by T. Who writes the
-guarantee down may give another time.
+Let T be the end of the last fault, or 60 s before the end of a run without faults. Let H be the greatest height
+committed anywhere by T.
 
-Where blocks are small, requests queue up while a fault lasts, and the queue needs time of its own. So a request also
-gets the whole seconds that blocks need for those that were asked before it and still waited at T, or when it was due.
-One whose time is not over at the end is not judged.
+- Within 60 s after T, every running office holds the same blocks up to H, and has executed every request that was due
+  there by T.
+- Every request due after T, and at least 60 s before the end, is executed within 60 s.
 
-Offices that hold as many blocks do not agree when the blocks are others.
+An office that halted itself fails the check. An office in quarantine is exempt. A scenario may set another bound than
+60 s. The check is not tested if a fault never ended, the run ended within 60 s after T, or nothing was requested or
+committed by T.
 
-Not here: how long it took (`measure`), and that ledgers are one at every moment (`ledgers`).
+With small blocks, requests queue up during a fault. A request therefore also gets the whole seconds that blocks need
+for the requests ahead of it at T, or at its due time. A request whose deadline is after the end is not judged.
 """
 
 from bisect import bisect_right
@@ -43,10 +41,10 @@ BOUND_US: Final = MINUTE
 """How long the offices may take. Source: docs/scenario-format.md, built-in guarantees."""
 
 ENTERS_NOTHING: Final = frozenset(("certify", "verify", "disclose", "query"))
-"""Verbs that an office answers from its own copy: they never stand on the ledger."""
+"""Verbs that an office answers from its own copy, without a ledger entry."""
 
 Question = tuple[OfficeId, str]
-"""A request: the office it was handed in at, and its reference."""
+"""A request: the office that received it, and its reference."""
 
 
 class RegistersAgreeAfterFaults:
@@ -93,10 +91,10 @@ class RegistersAgreeAfterFaults:
         self._done: dict[Question, Micros] = {}
         self._on_ledger: dict[Question, Height] = {}
         self._refused: dict[str, Micros] = {}
-        """Steps that were refused; of a thief, so that nothing of it need reach the ledger."""
+        """Refused steps. A thief's refused step need not reach the ledger."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note how far everybody is; the judgement comes at the end."""
+        """Record the progress of each office; `close` judges it."""
         if type(event) is EntryExecuted:
             if event.reason in KEY_FAULTS:
                 return  # its office signs it again; a thief cannot
@@ -191,7 +189,7 @@ class RegistersAgreeAfterFaults:
                 )
 
     def _to_judge(self, since: Micros, end: Micros) -> list[tuple[Question, Micros, Micros]]:
-        """The requests that had their time, or needed less: from when on it counts, and until when it lasts."""
+        """The requests that were executed or whose deadline passed, each with its start time and deadline."""
         asked_at = sorted(at for at, _ in self._asked.values())
         found: list[tuple[Question, Micros, Micros]] = []
         for question, (due, _) in self._asked.items():

@@ -1,11 +1,9 @@
-"""What clients were told about a right fits one order of events, also across offices (R-I13).
+"""Checks that the answers to clients about a right are linearizable across offices (R-I13).
 
-For every right about which somebody asked for the latest copy, the requests that wrote it and the answers that read it
-make a history: who asked when, who was told what when. `linearizability` looks for one order in which each of them
-happened at one moment between its question and its answer. An office that answers from an old copy, or denies a right
-that another office had confirmed before, leaves no such order.
+For every right with a read of the latest copy, its writes and reads form a history for `linearizability`. The history
+has no valid order if an office answers from a stale copy, or denies a right that another office confirmed earlier.
 
-Not here: whether a copy was long enough when it was asked (`ledgers`), and who owns what (`title`).
+Not here: the length of the copy (`ledgers`), and ownership (`title`).
 """
 
 from collections.abc import Callable, Iterable
@@ -19,7 +17,7 @@ from ipchain.names import Micros
 from ipchain.trace import EntryExecuted, Event, Requested, RightRead
 
 NO_RIGHT: Final = ""
-"""What stands newest on a right that is not on the ledger."""
+"""The newest entry of a right that is not on the ledger."""
 
 _SHOWS: Final[dict[str, Callable[[str], bool]]] = {
     "unknown-right": lambda newest: newest == NO_RIGHT,
@@ -39,7 +37,7 @@ class _Write:
 
 @dataclass(frozen=True, slots=True)
 class _Told:
-    """What a client was told: a request took effect, was refused for this reason, or this entry is the newest."""
+    """A reply to a client: a request took effect, was refused for this reason, or this entry is the newest."""
 
     record: Record
     takes_effect: str = ""
@@ -48,7 +46,7 @@ class _Told:
 
 
 class OneOrder:
-    """`rights` are those that somebody asks about; nothing else is remembered."""
+    """Keeps histories only for `rights`, those that the scenario queries."""
 
     __slots__ = ("_asked", "_reads", "_rights", "_writes", "tally")
     name: Final = "one-order"
@@ -63,7 +61,7 @@ class OneOrder:
         self._reads: dict[str, list[Operation[_Told]]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Somebody asked, an entry was executed, or a question was answered."""
+        """Record a request, an executed entry or an answer."""
         if type(event) is RightRead:
             asked = self._asked[event.step]
             told = _Told((now, event), read=event.newest_entry)
@@ -101,7 +99,7 @@ class OneOrder:
     def _executed(self, now: Micros, event: EntryExecuted) -> None:
         write = self._writes.get(event.entry)
         if write is None:
-            # Offices answer extensions by themselves: nobody asked, so it may have been at any time.
+            # Offices answer extensions without a request, so the call time is unknown.
             write = self._writes[event.entry] = _Write((now, event), self._asked.get(event.reference, 0))
         if event.office == event.signer and write.answered is None:
             write.answered = now
@@ -143,7 +141,7 @@ def _told(shown: Record) -> _Told:
 
 
 def _after(newest: str, told: _Told) -> str | None:
-    """What stands newest on the right after this; None when it cannot have been told then."""
+    """The right's newest entry after this reply; None if the reply is impossible in this state."""
     if told.read is not None:
         return newest if told.read == newest else None
     if told.refused:

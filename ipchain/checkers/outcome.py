@@ -1,4 +1,4 @@
-"""`outcome`: a step ends in a certain way, if need be within a time."""
+"""`outcome`: checks how a step ends, optionally within a time."""
 
 from typing import Final
 
@@ -27,16 +27,16 @@ class OutcomeChecker:
         self._in_time_frame = True
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note the step's decision, and what surrounds it."""
+        """Record the step's decision and the timeline."""
         if type(event) is StepDecided and event.step == self._check.step and self._decided is None:
-            # Asked before the timeline hears of it: a step that is decided is still under way at that moment.
+            # Ask before updating the timeline: a step is still in progress at the moment of its decision.
             frame = self._when.during is not None or self._when.outside_faults
             self._in_time_frame = not frame or self._timeline.is_open(self._when, now)
             self._decided = (now, event)
         self._timeline.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """How the step ended, against how it should."""
+        """Compare the step's outcome with the expected one."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:

@@ -1,17 +1,18 @@
-"""What PBFT promises: the predicates P-I1 to P-I9, P-I12 and P-I13 of the project's checklist, on every run.
+"""Checks PBFT's invariants from votes, decisions and heights, across crashes.
 
-One office makes one choice for a question, for ever (P-I1, P-I2). Beyond that, all votes of one view and sequence are
-for one proposal (P-I3, P-I12); whoever commits to it saw a quorum agree (P-I4); and once a quorum has committed, every
-later view proposes the same (P-I5, P-I6). Votes stay between the watermarks (P-I7), and who left a view votes in it no
-more (P-I8). A stable checkpoint is one state that a quorum has executed (P-I9). An empty block changes none (P-I13).
+- An office votes for one proposal per phase, view and sequence (P-I1, P-I2), and all vote for the same (P-I3, P-I12).
+- An office commits only after a quorum prepared (P-I4).
+- Once a quorum has committed, every later view proposes the same (P-I5, P-I6).
+- Votes stay between the watermarks (P-I7), and no office votes in a view that it left (P-I8).
+- A stable checkpoint is one state that a quorum has executed (P-I9).
+- An empty block changes no state (P-I13).
 
-It looks at votes, decisions and heights alone, through crashes too. Where offices lie, only the others are judged: a
-lying primary may give them different proposals, but they commit to one, and each of its quorum may have been a liar.
+Only honest offices are judged. A lying primary may send them different proposals, but they commit to one. Liars may
+count towards each quorum.
 Source: Castro and Liskov, OSDI 1999, sections 4.2 to 4.4.
 
-Not here: one ledger and each entry once (P-I10, P-I11: `ledgers`), signatures of entries (P-I15: `signatures`). Bounds
-of memory (P-I14) and what is durable before it is said (P-I16) are looked at where they arise, by
-`ipchain.consensus.pbft.execution` and `ipchain.consensus.safety_kernel`.
+Checked elsewhere: P-I10 and P-I11 (`ledgers`), P-I15 (`signatures`), memory bounds (P-I14,
+`ipchain.consensus.pbft.execution`), and persisting before sending (P-I16, `ipchain.consensus.safety_kernel`).
 """
 
 from typing import Final
@@ -31,32 +32,29 @@ from ipchain.trace import (
     VoteCast,
 )
 
-# A block without entries changes nothing (P-I13 of the project's checklist).
-#
-# A new primary of PBFT fills gaps with null requests, and the last one of an epoch fills what is left of it. None of
-# them may touch a register. Only the offices' own decisions can come into force with one, because they wait for a block
-# or a moment.
-#
-# Source: Castro and Liskov, OSDI 1999, section 4.4: the execution of a null request is a no-op.
-
 
 class NullRequests:
-    """What empty blocks leave as it was. Shown those, the blocks after them, restarts, and what the offices decide."""
+    """Checks that an empty block changes no state (P-I13; section 4.4: a null request is a no-op).
+
+    A new primary fills gaps with null requests, and the last primary of an epoch fills the rest of it. Only governance
+    decisions may take effect in such a block, because they wait for a height or a time. The caller passes empty blocks,
+    the blocks after them, restarts and decisions.
+    """
 
     __slots__ = ("_tally", "changed", "states")
 
     def __init__(self, tally: CheckCount) -> None:
         self._tally = tally
         self.states: dict[Height, str] = {}
-        """The state after each block, as the first office shows it, written down by whoever shows the blocks here.
+        """The state after each block, as the first office shows it. The caller fills it in.
 
-        That all offices show the same is `ledgers.SameLedger`.
+        `ledgers.SameLedger` checks that all offices agree.
         """
         self.changed: dict[OfficeId, tuple[Micros, BlockCommitted]] = {}
         """By office: its newest block, when that is empty and came with another state. A decision may explain it."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A block; or something that explains the state of the last one."""
+        """Handle a block, or an event that explains the state after the last one."""
         if type(event) is not BlockCommitted:
             self.changed.pop(getattr(event, "office", OfficeId("")), None)
             return
@@ -67,7 +65,7 @@ class NullRequests:
             self.changed[event.office] = (now, event)
 
     def close(self) -> None:
-        """What is not explained by now has no explanation."""
+        """Report the state changes that are still unexplained."""
         for office in sorted(self.changed):
             self._unexplained(office)
 
@@ -124,7 +122,7 @@ class PbftRules:
         self._committed: dict[tuple[int, int], tuple[Micros, VoteCast]] = {}
         """By view and sequence, where a primary may lie: the first vote to commit."""
         self._views: dict[Height, int] = {}
-        """By sequence: the highest view in which anybody voted on it."""
+        """By sequence: the highest view with a vote on it."""
         self._decided: dict[Height, tuple[int, str, Micros, QuorumReached]] = {}
         """By sequence: the lowest view in which a quorum committed, and to what."""
         self._left: dict[OfficeId, tuple[int, Micros, VoteCast]] = {}
@@ -137,7 +135,7 @@ class PbftRules:
         self._top: Height = 0
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Asked in the order of how often they come."""
+        """Dispatch the event, testing the most frequent types first."""
         if self._liars and getattr(event, "office", None) in self._liars:
             return
         if type(event) is VoteCast:
@@ -163,7 +161,7 @@ class PbftRules:
                 self._seats.enact(event)
 
     def close(self, end: Micros) -> None:
-        """Empty blocks that nothing explains."""
+        """Report empty blocks with unexplained state changes."""
         self._null.close()
 
     # ---- votes -----------------------------------------------------------------------------------
@@ -193,7 +191,7 @@ class PbftRules:
             self._broken(now, "pbft.outside-window", vote, now, vote)
 
     def _leaves(self, now: Micros, vote: VoteCast) -> bool:
-        """Hold the vote against the view its office asked for last. True when it asks for one itself."""
+        """Check the vote against its office's last view change. True if the vote is itself a view change."""
         left = self._left.get(vote.office)
         if left is not None and vote.round < left[0]:
             self._broken(now, "pbft.left-view", vote, left[1], left[2])
@@ -212,7 +210,7 @@ class PbftRules:
         decided = self._decided.get(sequence)
         if decided is not None and decided[0] < view and decided[1] != vote.choice:
             self._broken(now, "pbft.decision-dropped", vote, decided[2], decided[3])
-        # Nobody's checkpoint is stable that nobody has executed.
+        # A checkpoint cannot be stable before any office has executed it.
         if sequence > (self._top // self._interval + 2) * self._interval:
             self._broken(now, "pbft.outside-window", vote, now, vote)
 
@@ -227,7 +225,7 @@ class PbftRules:
             if before[0] <= view:
                 return
         self._decided[sequence] = (view, event.batch, now, event)
-        # Votes of later views may have come before anybody noticed the decision.
+        # Votes of later views may precede the first report of the decision.
         if self._views.get(sequence, 0) > view:
             for (other_view, other, _), question in self._questions.items():
                 if other == sequence and other_view > view and question.choice != event.batch:

@@ -24,7 +24,7 @@ from ipchain.trace import DecisionEnacted, Event, RunEnded
 
 
 class PowerChecker:
-    """Keeps the constitution in force, and reckons at the end."""
+    """Tracks the constitution in force, and computes voting power at the end."""
 
     __slots__ = ("_check", "_constitution", "_enacted", "_ended", "_expectation", "_motions", "id")
     watches: Final[tuple[type[Event], ...]] = (DecisionEnacted, RunEnded)
@@ -42,7 +42,7 @@ class PowerChecker:
         self._ended = ""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what takes effect."""
+        """Apply enacted decisions."""
         if type(event) is RunEnded:
             self._ended = event.why
         elif type(event) is DecisionEnacted and not event.obstacle and event.motion not in self._enacted:
@@ -50,7 +50,7 @@ class PowerChecker:
             self._constitution = amended(self._constitution, self._motions[event.motion])
 
     def verdict(self, end: Micros) -> Verdict:
-        """The power at the end, against what it should be."""
+        """Compare the final voting power with the expectation."""
         return verdict_on(self._expectation, self._answer(end))
 
     def _answer(self, end: Micros) -> CheckResult:
@@ -78,7 +78,7 @@ class PowerChecker:
 
 
 def _meets(facts: PowerFacts, check: Power) -> bool:
-    """True when the facts are as the check asks, as far as it asks."""
+    """True if the facts meet every condition that the check states."""
     return (
         (check.veto_players is None or set(check.veto_players) == set(facts.veto_players))
         and (check.max_share is None or facts.largest_share <= check.max_share)

@@ -1,11 +1,11 @@
-"""What Raft promises about its elections, followed from votes and counted quorums alone, through every crash.
+"""Checks Raft's election invariants from votes and counted quorums, across crashes.
 
-- who leads a term was elected by a majority of those whom its log lets vote, in both groups while members change
-- whoever is elected was voted for by somebody who holds the newest final entry; so it holds that entry itself (R-I10)
+- A leader was elected by a majority of the voters in its log; of both groups during a membership change.
+- One of its voters holds the newest final entry, so the leader holds it too (R-I10).
 
-Whence: Raft paper, sections 5.2, 5.4.3 and 6.
+Source: Raft paper, sections 5.2, 5.4.3 and 6.
 
-Not here: votes and leaders as such (`safety`), and logs, of which a trace shows only what is final.
+Not here: double votes and two leaders (`safety`), and logs, of which a trace shows only the final part.
 """
 
 from typing import Final
@@ -17,7 +17,7 @@ from ipchain.trace import Event, LeaderChosen, OfficeStarted, QuorumReached, Vot
 
 
 class RaftRules:
-    """The predicates of Raft's elections. `members` vote at first."""
+    """The invariants of Raft's elections. `members` are the initial voters."""
 
     __slots__ = ("_counts", "_elected", "_final", "_first", "_votes", "tally")
     name: Final = "protocol-rules"
@@ -27,14 +27,14 @@ class RaftRules:
         self.tally = CheckCount()
         self._first: Groups = (frozenset(members),)
         self._counts: dict[OfficeId, Groups] = {}
-        """Whom an office lets vote, by its own word."""
+        """The voters that each office reports for itself."""
         self._votes: dict[tuple[int, str], set[OfficeId]] = {}
         self._elected: dict[int, tuple[Micros, LeaderChosen]] = {}
         self._final: dict[int, tuple[Micros, QuorumReached]] = {}
         """The newest entry that the leader of a term made final."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office voted, won, counted a quorum, or lets others vote from now on."""
+        """Handle a vote, an election, a quorum or a change of voters."""
         match event:
             case VoteCast(phase="election"):
                 self._votes.setdefault((event.round, event.choice), set()).add(event.office)
@@ -56,7 +56,7 @@ class RaftRules:
                 pass
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _wins(self, now: Micros, event: LeaderChosen) -> None:
         votes = self._votes.get((event.round, event.office), set())
@@ -68,7 +68,7 @@ class RaftRules:
             self._meet(max(before, key=lambda final: final[1].height), (now, event), now)
 
     def _meet(self, final: tuple[Micros, QuorumReached], elected: tuple[Micros, LeaderChosen], now: Micros) -> None:
-        """One of those who hold the entry voted for the next leader."""
+        """Check that a holder of the entry voted for the next leader."""
         _, leader = elected
         votes = self._votes.get((leader.round, leader.office), set())
         if votes.isdisjoint(final[1].members):

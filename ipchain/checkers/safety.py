@@ -1,12 +1,12 @@
-"""What the protocols promise inside: one vote, one leader, no decision without a quorum.
+"""Checks the invariants that all protocols share: one vote, one leader, no decision without a quorum.
 
-`VotesOnce`: an office makes one choice per question, for ever, through crashes too (R-I2, P-I1, P-I2).
-`OneLeader`: at most one office leads a round (R-I1; in PBFT the primary follows from the view), and terms only grow.
-`NoFinalWithoutQuorum`: what is committed was acknowledged by enough different members before (R-I8, R-I10, P-I4),
-and under Raft what was counted is of the leader's own term (R-I9). Members are those whom the offices decided on, from
-their next epoch on; an office of Raft says itself whom it counts, but it may count nobody else (R-I12, R-I19).
+`VotesOnce`: an office never changes a vote, even after a crash (R-I2, P-I1, P-I2).
+`OneLeader`: at most one office leads a round (R-I1; in PBFT the view determines the primary), and terms only grow.
+`NoFinalWithoutQuorum`: enough distinct members acknowledge a block before it is committed (R-I8, R-I10, P-I4). Under
+Raft the counted entry is of the leader's term (R-I9). A membership decision applies from the next epoch. A Raft office
+reports its own voters, but they must be admitted members (R-I12, R-I19).
 
-Not here: whether a quorum of liars agreed on something; Raft trusts its members, PBFT bounds the liars.
+A quorum of liars is not detected: Raft trusts its members, and PBFT bounds the number of liars.
 """
 
 from collections.abc import Callable, Mapping
@@ -38,7 +38,7 @@ QUORUM: Final[Mapping[str, Callable[[int], int]]] = {
     "tendermint": quorum_power,
     "authority": majority,
 }
-"""How much of the members' power is enough, where each has one vote or its weight. A hub asks nobody.
+"""The voting power that a quorum needs, by model. A hub decides alone.
 
 Under authority rotation more than half must have built on a block (rolling finality of Aura).
 Sources: Raft paper, section 5.2; PBFT and HotStuff papers, section 3; Tendermint paper, section 2.1.
@@ -64,10 +64,10 @@ class VotesOnce:
     def __init__(self) -> None:
         self.tally = CheckCount()
         self._cast: dict[tuple[str, int, int], dict[OfficeId, tuple[Micros, VoteCast]]] = {}
-        """By question, then by office: a question is written down once for all who answer it."""
+        """By phase, round and sequence, then by office, so that all voters share one key."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office bound itself."""
+        """Check a vote."""
         assert isinstance(event, VoteCast)
         self.tally.checks += 1
         question = (event.phase, event.round, event.sequence)
@@ -91,7 +91,7 @@ class VotesOnce:
             )
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
 
 class OneLeader:
@@ -135,7 +135,7 @@ class OneLeader:
                 pass
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _broken(
         self, now: Micros, event: LeaderChosen | RoundEntered, key: str, at: Micros, first: LeaderChosen | RoundEntered
@@ -176,7 +176,7 @@ class NoFinalWithoutQuorum:
         self._seats = seats
         self._say = model in SAY_WHO_VOTES
         self._said: dict[OfficeId, list[tuple[Height, Groups]]] = {}
-        """Whom an office counts by its own word, from which height on; newest last."""
+        """The voters that each office reports, with their first height; newest last."""
         self._quorums: dict[frozenset[OfficeId], int] = {}
         self._certifies = model in CERTIFIES
         self._reached: set[tuple[Height, str]] = set()
@@ -204,13 +204,13 @@ class NoFinalWithoutQuorum:
             case DecisionEnacted():
                 self._seats.enact(event)
             case OfficeStarted():
-                # It has forgotten what was not durable, and says anew who votes.
+                # After a restart the office reports its voters again, from durable state.
                 self._said.pop(event.office, None)
             case _:
                 pass
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _changed(self, now: Micros, event: VotersChanged) -> None:
         groups = tuple(frozenset(group) for group in (event.voters, event.outgoing) if group)
@@ -231,19 +231,19 @@ class NoFinalWithoutQuorum:
     def _needed(self, event: QuorumReached | BlockCommitted) -> Groups:
         """The groups of which this office needs a quorum each at this height."""
         if self._say:
-            # Until it says otherwise it counts those who began, whatever was decided since.
+            # Until it reports a change, it counts the initial members.
             return in_force(self._said.get(event.office) or self._seats.by_height[:1], event.height)
         return in_force(self._seats.by_height, event.height)
 
     def _is_quorum(self, offices: tuple[OfficeId, ...], event: QuorumReached | BlockCommitted) -> bool:
-        """Enough different members of each group, and nobody else among them."""
+        """True for enough distinct members of each group, with no outsider."""
         groups = self._needed(event)
         if offices and offices is self._proven[0] and groups is self._proven[1]:
             return True
         different = frozenset(offices)
         if len(different) != len(offices):
             return False
-        if len(groups) == 1:  # nearly always, and this is asked for every quorum that anybody counts
+        if len(groups) == 1:  # fast path: the usual case, checked for every quorum
             (group,) = groups
             is_one = different <= group and self._seats.power_of(different) >= self._enough(group)
         else:

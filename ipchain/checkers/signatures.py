@@ -1,6 +1,6 @@
-"""Every entry is signed by the office that handed it in, and every honest certificate verifies.
+"""Checks that every entry is signed by the office that submitted it, and that every honest certificate verifies.
 
-Not here: who may sign what inside an office, and keys that have ended (`ended_keys`).
+Not here: signing authority inside an office, and ended keys (`ended_keys`).
 """
 
 from collections.abc import Mapping
@@ -63,7 +63,7 @@ class SignedByItsOffice:
             self._verified[event.entry] = event
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _why_not_signed(self, event: EntryExecuted) -> str:
         if sha256(event.body).hexdigest() != event.entry:
@@ -83,10 +83,10 @@ class SignedByItsOffice:
 
 
 class CertificatesVerify:
-    """A certificate that was issued verifies at every office that checks it; one never issued does not.
+    """An issued certificate verifies at every office that checks it; any other does not.
 
-    `certificate_of` names, for each checking step, the step that issued the certificate; the scenario knows it. One
-    whose office has changed its key since is loose paper: it may stand or not.
+    `certificate_of` maps each verifying step to the issuing step. If the issuer has changed its key since, either
+    result is allowed.
     """
 
     __slots__ = ("_certificate_of", "_issued", "_loose", "_on_ledger", "tally")
@@ -113,7 +113,7 @@ class CertificatesVerify:
             self._loose.update(step for step, (_, one) in self._issued.items() if one.office == event.owner)
 
     def close(self, end: Micros) -> None:
-        """A certificate that nobody checked shows nothing."""
+        """Report the guarantee as not tested if no certificate was checked."""
         self.tally.untested = say("certificates.none-checked" if self._issued else "certificates.none-issued")
 
     def _issues(self, now: Micros, event: CertificateIssued) -> None:

@@ -1,20 +1,17 @@
-"""What every vote under Tendermint must rest on, judged in every run (M-I4 to M-I8).
+"""Checks the precondition of every Tendermint vote (M-I4 to M-I8).
 
 | an office | only if |
-| proposes or votes | it has said nothing in a later step, round or height |
+| proposes or votes | it has sent nothing in a later step, round or height |
 | precommits | it prevoted in this round |
 | prevotes a value | that value was proposed in this round |
 | prevotes another value than it locked | a quorum prevoted for it, not before the lock |
 | precommits a value | a quorum prevoted for it in this round |
 | precommits nil | a quorum prevoted for anything in this round |
 
-From these rules follows that no quorum votes for another value once a
-third of the power is bound to one (M-I10). Whence: arXiv 1807.04938, Algorithm 1 and lemma 4.
+It follows that no quorum votes for another value once a third of the power is locked on one (M-I10).
+Source: arXiv 1807.04938, Algorithm 1 and lemma 4.
 
-Where offices lie, only the others are judged: what a liar proposed may be anything, and it may have voted for whatever
-had a quorum but for its vote.
-
-Not here: what a validator knows and does not say; its tests look at that.
+Only honest offices are judged. A liar may have proposed anything, and may have completed any quorum.
 """
 
 from collections import Counter, defaultdict
@@ -32,14 +29,14 @@ NIL: Final = "nil"
 
 
 class Ballots:
-    """What was said at one height: power by round, by choice, and in all."""
+    """The votes at one height: power by round, by choice, and in total."""
 
     __slots__ = ("answered", "prevotes", "proposed", "quorum", "voted")
 
     def __init__(self, power: int, lying: int) -> None:
         self.quorum = quorum_power(power) - lying
         self.answered: set[tuple[OfficeId, str, int]] = set()
-        """Who has answered what in which round."""
+        """The votes already counted, by office and round."""
         self.proposed: set[tuple[int, str]] = set()
         self.prevotes: Counter[tuple[int, str]] = Counter()
         self.voted: Counter[int] = Counter()
@@ -47,7 +44,7 @@ class Ballots:
 
 
 class TendermintRules:
-    """No vote without what it must rest on. That nobody votes twice is judged for all protocols alike (`safety`)."""
+    """Checks the precondition of each vote. `safety` checks for double votes."""
 
     __slots__ = ("_heights", "_last", "_liars", "_locks", "_seats", "tally")
     name: Final = "protocol-rules"
@@ -59,12 +56,12 @@ class TendermintRules:
         self._seats = seats
         self._heights: dict[Height, Ballots] = {}
         self._last: defaultdict[OfficeId, tuple[Height, int, int]] = defaultdict(lambda: (0, 0, 0))
-        """Height, round and step of each office's latest word."""
+        """Height, round and step of each office's latest message."""
         self._locks: dict[OfficeId, tuple[Micros, VoteCast]] = {}
         """Each office's latest precommit for a value."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office bound itself, or the members change."""
+        """Handle a vote or a membership change."""
         if isinstance(event, DecisionEnacted):
             self._seats.enact(event)
             return
@@ -80,7 +77,7 @@ class TendermintRules:
             )
         question = (event.office, event.phase, event.round)
         if question in ballots.answered:
-            return  # a word that is repeated after a crash
+            return  # resent after a crash
         ballots.answered.add(question)
         before, place = self._last[event.office], (event.sequence, event.round, STEPS.index(event.phase))
         if place < before or (event.phase == "precommit" and before != (event.sequence, event.round, 1)):
@@ -94,7 +91,7 @@ class TendermintRules:
             self._precommit(now, event, ballots)
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _prevote(self, now: Micros, event: VoteCast, ballots: Ballots) -> None:
         power = self._seats.power_of((event.office,))

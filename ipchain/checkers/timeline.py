@@ -1,9 +1,6 @@
-"""When the faults and steps of a scenario happened, and which parts of a run a check is about.
+"""Trackers that checkers share: ledger heights, quarantine, the times of faults and steps, and the end of the run.
 
-A fault lasts from its beginning to its end; a step from the moment it was due to its decision. A window is
-half-open: it holds its first moment and not its last.
-
-Not here: what is checked inside a window.
+A step lasts from its due time to its decision. Windows are half-open: they include the start and exclude the end.
 """
 
 from bisect import bisect_left, bisect_right
@@ -25,8 +22,6 @@ from ipchain.trace import (
     StepDecided,
     StoreOpened,
 )
-
-# How far each office was at each moment of a run, and how far the foremost.
 
 
 class Heights:
@@ -54,7 +49,7 @@ class Heights:
         return tuple(sorted(self._reached))
 
     def greatest_at(self, at: Micros) -> Height:
-        """The greatest height committed anywhere by this moment, it included; 0 when nothing was."""
+        """The greatest height committed anywhere up to and including this time; 0 if none."""
         return bisect_right(self._first, at)
 
     def of_office(self, office: OfficeId, at: Micros) -> Height:
@@ -76,15 +71,12 @@ class Heights:
             heights.append(height)
 
 
-# Who may have forgotten what it said, and said so when it started: nobody asks more of it than it promises.
-#
-# Such an office may come back with less than it had, and takes nothing in. One that says nothing is held to all it had.
-#
-# Not here: why it has forgotten (`ipchain.recovery.diagnosis`).
-
-
 class Quarantine:
-    """The offices in quarantine, fed with its `watches`."""
+    """The offices that reported lost data when they started (see `ipchain.recovery.diagnosis`).
+
+    Such an office may restart with fewer blocks and accepts no requests. An office that reports no loss must still have
+    all its blocks.
+    """
 
     __slots__ = ("_forgetful", "_told")
     watches: Final[tuple[type[Event], ...]] = (OfficeStarted, StoreOpened)
@@ -94,7 +86,7 @@ class Quarantine:
         self._told: set[OfficeId] = set()
 
     def observe(self, event: OfficeStarted | StoreOpened) -> None:
-        """A start begins with what was found on the disk, where there is something to say of it."""
+        """Record the state of the store that an office reports at its start."""
         office = event.office
         if type(event) is StoreOpened:
             self._told.add(office)
@@ -147,7 +139,7 @@ class Timeline:
         self._ended: dict[str, Micros] = {}
         self._faults: dict[str, Micros] = {}
         self.completed = False
-        """True once the run has ended as its scenario wants."""
+        """True once the run has reached its planned end."""
         self.ended_why = ""
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -194,7 +186,7 @@ class Timeline:
         return ""
 
     def is_open(self, when: When, now: Micros) -> bool:
-        """True when the present moment belongs to what the check is about."""
+        """True if the present moment is inside the check's window."""
         if when.during is not None and (self.began(when.during) is None or self.ended(when.during) is not None):
             return False
         if when.after is not None:
@@ -204,7 +196,7 @@ class Timeline:
         return not (when.outside_faults and len(self._faults) > self._over())
 
     def faults(self, end: Micros) -> tuple[Window, ...]:
-        """The parts of the run in which at least one fault was in force, in order and apart from each other."""
+        """The periods with at least one active fault, sorted and disjoint."""
         spans = sorted((began, self._ended.get(name, end + 1)) for name, began in self._faults.items())
         merged: list[Window] = []
         for began, ended in spans:
@@ -215,7 +207,7 @@ class Timeline:
         return tuple(merged)
 
     def windows(self, when: When, end: Micros) -> tuple[Window, ...]:
-        """The parts of a run that ended at `end` which the check is about. Nothing when `missing` says so."""
+        """The check's windows in a run that ended at `end`. Empty if a fault or step is `missing`."""
         if self.missing(when):
             return ()
         first: Micros = 0
@@ -238,7 +230,7 @@ class Timeline:
 
 
 def _without(first: Micros, last: Micros, holes: tuple[Window, ...]) -> tuple[Window, ...]:
-    """The window without the holes, which are in order and apart from each other."""
+    """Subtract sorted, disjoint holes from a window."""
     left: list[Window] = []
     for began, ended in holes:
         if first < min(began, last):
@@ -249,13 +241,8 @@ def _without(first: Micros, last: Micros, holes: tuple[Window, ...]) -> tuple[Wi
     return tuple(left)
 
 
-# How a run ended, and which offices were stopped then: for checks that ask every office at the end.
-#
-# Not here: what is asked (`legal_effect`, `settles`, `confidential`).
-
-
 class Ending:
-    """Shown the events it watches."""
+    """How a run ended, and which offices were stopped then. For checks that query every office at the end."""
 
     __slots__ = ("_timeline", "stopped")
     watches: Final[tuple[type[Event], ...]] = (LedgerShown, RunEnded)
@@ -263,7 +250,7 @@ class Ending:
     def __init__(self) -> None:
         self._timeline = Timeline()
         self.stopped: dict[OfficeId, None] = {}
-        """They say nothing."""
+        """Offices that cannot answer at the end."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Note who is stopped, and the end."""
@@ -273,7 +260,7 @@ class Ending:
             self.stopped[event.office] = None
 
     def cut_short(self, end: Micros) -> CheckResult | None:
-        """Why nothing can be said; None for a run that was played to its end."""
+        """Why the check is not tested; None if the run reached its end."""
         if self._timeline.completed:
             return None
         return untested(say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))

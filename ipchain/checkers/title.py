@@ -1,11 +1,13 @@
-"""One owner: every right has one title, at every moment and at every office.
+"""Checks that every right has one title, at every moment and at every office.
 
-The first office to execute a position of the ledger shows what stands there; this checker follows the owners
-of record from position to position and asks four things. The shares make exactly one whole, each above
-nothing. Only an act that may move title moves it. An assignment takes exactly what it names from a party that
-has it, and gives exactly that. And every other office shows the same at the same position.
+The first office to execute a ledger position defines its owners of record. From position to position:
 
-Not here: whether the law of an office allowed the transfer, which `rights` decides.
+- The shares are positive and sum to one.
+- Only acts that may transfer title change it.
+- An assignment moves exactly the named share, from a party that holds it.
+- Every other office shows the same owners.
+
+`ipchain.rights` decides whether the law allowed the transfer.
 """
 
 from fractions import Fraction
@@ -75,13 +77,13 @@ class OneOwner:
             )
 
     def close(self, end: Micros) -> None:
-        """Nothing is left to the end."""
+        """No final check is needed."""
 
     def _first_seen(self, now: Micros, event: EntryExecuted) -> None:
         """The ledger grew by this entry: follow the title."""
         right, owners = event.right, event.owners
         if event.verb in NON_RIGHT_VERBS and not owners:
-            return  # A motion has no owner, and may be called like a right.
+            return  # A motion has no owner, and may share its name with a right.
         known = self._owners.get(right)
         if known == owners and event.verb not in _MOVES_TITLE:
             return
@@ -113,7 +115,7 @@ class OneOwner:
             )
 
     def _why_broken(self, event: EntryExecuted, before: Owners) -> str:
-        """Which sentence the entry deserves if these were the owners before; empty when the title is in order."""
+        """The key of the violation, given the previous owners; empty if the title is valid."""
         owners = event.owners
         if event.outcome not in TAKES_EFFECT:
             return "" if same_owners(owners, before) else "one-owner.moved-without-effect"
@@ -145,14 +147,14 @@ class OneOwner:
         if same_owners(owners, after):
             return ""
         if action.part_of and same_owners(owners, before):
-            # Some of the goods went away as a right of their own, with the title after the deal.
+            # Some goods were split off as a separate right, with the owners after the assignment.
             self._split.setdefault(action.right, []).append(after)
             return ""
         return "one-owner.not-as-asked"
 
 
 def is_whole(owners: Owners) -> bool:
-    """True when the shares sum to exactly one, and each is above nothing."""
+    """True if the shares are positive and sum to exactly one."""
     if len(owners) == 1:
         return owners[0][1] == owners[0][2] > 0
     numerator, denominator = 0, 1
@@ -165,7 +167,7 @@ def is_whole(owners: Owners) -> bool:
 
 
 def by_party(owners: Owners) -> dict[str, Fraction]:
-    """What each party holds in all; denominators are above nothing."""
+    """Each party's total share. Denominators must be positive."""
     held: dict[str, Fraction] = {}
     for party, share, whole in owners:
         held[party] = held.get(party, Fraction(0)) + Fraction(share, whole)

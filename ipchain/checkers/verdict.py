@@ -1,9 +1,7 @@
-"""What a check finds, and what a checker is.
+"""The interfaces of checkers and guarantees, and their results.
 
-A checker watches the events of a run as they happen and then judges. It sees nothing else: no clock, no
-register, no private state of a protocol; so a stored trace gives the same verdicts as the run did.
-
-Not here: which checkers a scenario gets (`judge`), and the words of the sentences (`sentences`).
+A checker sees only the events of a run: no clock, register or protocol state. A stored trace therefore gives the same
+verdicts as the run did.
 """
 
 from collections.abc import Sequence
@@ -26,7 +24,7 @@ def say(key: str, **facts: object) -> Sentence:
 
 
 class Finding(Enum):
-    """The three words of a verdict. What was never put to the test does not hold by silence."""
+    """The three results of a check. An untested check does not hold."""
 
     HOLDS = "HOLDS"
     DOES_NOT_HOLD = "DOES NOT HOLD"
@@ -35,13 +33,12 @@ class Finding(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """One check and what became of it.
+    """The result of one check.
 
-    `required` and `observed` are sentences for people. `checks` counts how often the statement was evaluated.
-    `first_bad_at` is the moment of the first break, None where there is none or where it has no single moment.
-    `offices` are those the finding is about, in the order of their codes; empty means all of them.
-    `line` is the line of the scenario file, 0 for a guarantee nobody wrote down. `evidence` is small: the few
-    events that show the finding, in order.
+    `required` and `observed` are sentences for people. `checks` counts the evaluations. `first_bad_at` is the time of
+    the first violation, if there is one with a single time. `offices` are those concerned, sorted by code; empty means
+    all. `line` is the line in the scenario file, 0 for a built-in guarantee. `evidence` has the few events that show
+    the finding, in order.
     """
 
     id: str
@@ -70,19 +67,16 @@ class Checker(Protocol):
 
     @property
     def watches(self) -> tuple[type[Event], ...]:
-        """The events it wants to see; the very types, not their bases."""
+        """The exact event types to observe; base classes do not match."""
         ...
 
     def observe(self, now: Micros, event: Event) -> None:
-        """This happened now."""
+        """Handle one event."""
         ...
 
     def verdict(self, end: Micros) -> Verdict:
         """The judgement over everything seen, for a run that ended at `end`. May be called more than once."""
         ...
-
-
-# From what a checker found to the verdict on a written expectation.
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +92,7 @@ class CheckResult:
 
 
 def verdict_on(expectation: Expectation, answer: CheckResult) -> Verdict:
-    """The verdict: the expectation's own words, and what was found."""
+    """Combine an expectation and its result into a verdict."""
     return Verdict(
         id=expectation.id,
         kind=expectation.kind,
@@ -117,11 +111,8 @@ def verdict_on(expectation: Expectation, answer: CheckResult) -> Verdict:
 
 
 def untested(observed: str) -> CheckResult:
-    """Nothing was found either way; `observed` says why."""
+    """The result of an untested check; `observed` gives the reason."""
     return CheckResult(Finding.NOT_TESTED, observed, checks=0)
-
-
-# How often a guarantee was checked, and its first break.
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,22 +134,22 @@ class CheckCount:
         self.checks = 0
         self.breach: FirstBreak | None = None
         self.untested = ""
-        """Why the guarantee was not put to the test, when there is more to say than that no sample existed."""
+        """A specific reason why the guarantee was not tested."""
         self.missed = ""
-        """What part of the test never took place, although the rest did: then the guarantee is not tested either."""
+        """A part of the test that never happened. It makes the whole guarantee not tested."""
         self.held = ""
         """How it held, when the guarantee has more than one way."""
 
     def break_(
         self, now: Micros, key: str, offices: Sequence[OfficeId], evidence: Sequence[Record], **facts: object
     ) -> None:
-        """The statement did not hold at `now`. `key` and `facts` make the sentence (`sentences`)."""
+        """Record a violation at `now`. `key` and `facts` are passed to `say`."""
         if self.breach is None:
             self.breach = FirstBreak(now, tuple(sorted(set(offices))), say(key, **facts), tuple(evidence))
 
 
 class Guarantee(Protocol):
-    """One named statement that holds at every moment of a run, as it is being watched."""
+    """A named invariant that is checked throughout a run."""
 
     @property
     def name(self) -> str:
@@ -176,9 +167,9 @@ class Guarantee(Protocol):
         ...
 
     def observe(self, now: Micros, event: Event) -> None:
-        """This happened now. Constant time."""
+        """Handle one event in constant time."""
         ...
 
     def close(self, end: Micros) -> None:
-        """The run is over: judge what only its end can show. Called once per verdict, and safe to repeat."""
+        """Run the final checks. Called once per verdict, and safe to repeat."""
         ...

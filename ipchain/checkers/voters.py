@@ -1,4 +1,4 @@
-"""Who agrees on which block, worked out from the decisions of the offices alone, and with what power.
+"""The voting members and their power at each height, derived from governance decisions.
 
 Not here: Raft, whose members change step by step in each office's own log (`safety`).
 """
@@ -20,9 +20,9 @@ Groups = tuple[frozenset[OfficeId], ...]
 class Voters:
     """The members by height.
 
-    `members` begin. `next_epoch`: the first block that members may agree on who were decided in the block at a height;
-    None where the first ones stay. Of `offices` anybody can become a member, with the power that stands there, or one;
-    who else is admitted takes no part, and has no vote.
+    `members` are the initial ones. `next_epoch` maps the height of a membership decision to the first block that the
+    new members vote on; None if members never change. Only `offices` can become voters, with the power given there, or
+    one.
     """
 
     __slots__ = ("_alike", "_enacted", "_next_epoch", "_power", "admitted", "by_height")
@@ -38,12 +38,12 @@ class Voters:
         self._alike = set(self._power.values()) <= {1}
         self._enacted: set[tuple[Height, str]] = set()
         self.by_height: list[tuple[Height, Groups]] = [(0, (frozenset(members),))]
-        """From which height on these agree; newest last."""
+        """Each set of voters with its first height; newest last."""
         self.admitted = frozenset(members)
-        """Who is, or has been, a member."""
+        """Present and former members."""
 
     def enact(self, event: DecisionEnacted) -> None:
-        """An office carried out a decision; each office does, and it counts once."""
+        """Apply a decision once, although every office reports it."""
         if self._next_epoch is None or event.obstacle or event.kind not in {"admit-office", "expel-office"}:
             return
         if (event.height, event.motion) in self._enacted:
@@ -56,16 +56,16 @@ class Voters:
         self.by_height.append((self._next_epoch(event.height - 1), (members,)))
 
     def at(self, height: Height) -> frozenset[OfficeId]:
-        """Who agrees on the block at this height."""
+        """The voters for the block at this height."""
         return in_force(self.by_height, height)[0]
 
     def power_of(self, offices: Collection[OfficeId]) -> int:
-        """What the votes of these offices, each named once, count together."""
+        """The total voting power of these distinct offices."""
         return len(offices) if self._alike else sum(self._power.get(office, 1) for office in offices)
 
 
 def seats_of(scenario: Scenario) -> Voters:
-    """As the scenario begins."""
+    """The voters at the start of the scenario."""
     consensus = scenario.consensus
     powers = {office.code: consensus.power_of(office) for office in scenario.offices}
     return Voters(consensus.members, next_epoch_of(consensus.settings), powers)
