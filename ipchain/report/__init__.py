@@ -1,1 +1,1 @@
-"""What a run shows to people and to machines."""
+"""The output of runs and comparisons: pages, summaries, tables and terminal text."""

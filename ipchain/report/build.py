@@ -1,7 +1,4 @@
-"""Which ipchain this is: version, commit, the digest of its code, the versions of what it builds on.
-
-Not here: the digest of the code (`ipchain.experiment.program`).
-"""
+"""Identifies this build of ipchain: version, commit, code digest and dependency versions."""
 
 import platform
 import subprocess
@@ -28,7 +25,7 @@ def python_line() -> str:
 def commit() -> str | None:
     """The commit of ipchain's own checkout, with `-dirty` when files differ; None outside a checkout or without git."""
     root = _git("rev-parse", "--show-toplevel")
-    # An installed package may lie inside somebody else's repository, whose commit says nothing about us.
+    # An installed package may be inside another project's repository, whose commit is not ours.
     if root is None or Path(root).resolve() != _PACKAGE.parent.resolve():
         return None
     return _git("describe", "--always", "--dirty", "--abbrev=40", "--exclude=*")

@@ -66,7 +66,7 @@ def how_played(live: PlayedLive | None) -> str:
 
 
 def lateness(live: PlayedLive) -> str:
-    """Whether the computer kept the times of the scenario, as a sentence."""
+    """A sentence on whether a live run kept to its schedule."""
     late, allowed = figure(live.late_us, "us"), figure(live.late_allowed_us, "us")
     if live.was_late:
         slower = "" if live.speed in ("1", "max") else " Play it at a lower speed."
@@ -86,7 +86,7 @@ def _count(summary: Summary) -> str:
     if total:
         said = f"{counts.holds} of {total} expectations hold"
         others = total - counts.holds
-        # Only a wish may fail while the whole holds; unsaid, that reads like a slip.
+        # Only optional checks can fail in a run that holds. Say so, or the count looks wrong.
         if not others or summary.verdict != "holds":
             return said
         return f"{said}; the other is a wish (should)" if others == 1 else f"{said}; the others are wishes (should)"
@@ -139,7 +139,7 @@ def _lines(summary: Summary, file: str) -> Iterator[str]:
 
 
 def _story(steps: Sequence[StepTaken]) -> Iterator[str]:
-    """What was done and what became of it: the only place that tells a refusal nobody expected."""
+    """The steps with their outcomes. Unexpected refusals appear only here."""
     if not steps:
         return
     yield "## What happened"
@@ -156,7 +156,7 @@ def _story(steps: Sequence[StepTaken]) -> Iterator[str]:
 
 
 def _faults(faults: Sequence[FaultStruck]) -> Iterator[str]:
-    """What the steps met on their way."""
+    """The table of faults."""
     if not faults:
         return
     yield "## What went wrong on purpose"

@@ -1,4 +1,4 @@
-"""Moments, lengths and figures in words people read: `2:31`, `3 min 5 s`, `0.412 s`, `99.5 %`."""
+"""Formats times and figures for terminals and Markdown: `2:31`, `3 min 5 s`, `0.412 s`, `99.5 %`."""
 
 from ipchain.names import MINUTE, SECOND, Micros
 
@@ -28,6 +28,6 @@ def figure(value: float, unit: str) -> str:
         return f"{100 * value:.1f} %"
     if unit == "entries" and value == 1:
         return "1 entry"
-    # Four digits say enough of a fraction; a count is never cut.
+    # Fractions get four significant digits; counts are exact.
     text = f"{value:.4g}" if abs(value) < 1000 and value != int(value) else f"{value:.0f}"
     return f"{text} {unit}"

@@ -1,6 +1,7 @@
-"""How far a run is, while it runs: a bar on a terminal, plain lines at growing intervals elsewhere.
+"""Progress of a run: a bar on a terminal, otherwise lines at growing intervals.
 
-Not here: when a line is due (`now_and_then`).
+To keep CI logs short, lines come after 1, 2, 4, 8, ... times the first pause, and then once a minute. A short run
+prints none. The idea of growing intervals is Shadow's.
 """
 
 import time
@@ -12,14 +13,6 @@ from ipchain.experiment.runner import Progress
 from ipchain.names import MINUTE, SECOND, Micros
 from ipchain.report.moments import clock, wall
 
-# Lines at growing intervals, for whoever reads a log afterwards.
-#
-# A log of a build server keeps every line for ever, so they come after 1, 2, 4, 8, ... times the first pause of real
-# time and then once a minute; what is quickly over prints none. The idea of growing intervals is Shadow's.
-#
-# Not here: what a line says (`progress`, `comparison_progress`).
-
-
 _LONGEST_SILENCE_US: Final = MINUTE
 
 Standing = TypeVar("Standing")
@@ -28,7 +21,7 @@ Standing = TypeVar("Standing")
 def lines_now_and_then(
     stream: TextIO, name: str, told: Callable[[Standing, Micros], str], *, first_us: Micros
 ) -> Callable[[Standing], None]:
-    """To be called with every news; writes a line when it is time. `told` gets the news and how long it has taken."""
+    """A callback for updates that prints a line when one is due. `told` formats the update and the elapsed time."""
     begun_ns = time.monotonic_ns()
     due_us = pause_us = first_us
 
@@ -46,10 +39,10 @@ def lines_now_and_then(
 
 
 class Look(Protocol):
-    """What a run is told to call now and then."""
+    """The progress callback of a run."""
 
     def __call__(self, progress: Progress, /) -> None:
-        """This is how far it is."""
+        """Report the current progress."""
 
 
 def silence(_progress: Progress) -> None:

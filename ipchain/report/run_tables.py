@@ -1,9 +1,7 @@
 """The tables of one run: requests, events, a series by office and second, offices, votes, decisions, expectations.
 
-Each is made from what the run left: its summary, its scenario and its events, by the same folds that its figures
-are made with.
-
-Not here: figures over several runs (`comparison_tables`).
+They are computed from the summary, scenario and events, with the same code as the metrics. Every office executes every
+ballot; the tables list it once, at its first execution.
 """
 
 from collections.abc import Mapping, Sequence
@@ -27,14 +25,6 @@ from ipchain.trace import (
     Requested,
     StepDecided,
 )
-
-# Ballots and decisions of a run as tables; what counts is the ledger, so each is told once.
-#
-# Every office executes every ballot. The first to do so gives the moment; heights and ledger time are the same
-# everywhere.
-#
-# Not here: the other tables of a run (`run_tables`).
-
 
 _VOTE = (
     Column("proposal", "text", "the motion: the id of the step that proposed it"),
@@ -84,7 +74,7 @@ def votes_table(records: Sequence[tuple[Micros, Event]]) -> Table:
 
 
 def decisions_table(records: Sequence[tuple[Micros, Event]]) -> Table:
-    """One row for each motion that was taken in, in the order of the ledger."""
+    """One row for each motion that was opened, in ledger order."""
     opened: dict[str, MotionOpened] = {}
     decided: dict[str, MotionDecided] = {}
     ballots: dict[str, dict[str, str]] = {}

@@ -1,9 +1,7 @@
-"""`summary.json`: the contract with scripts. Versioned; a field never changes its meaning.
+"""`summary.json`: the contract with scripts. It is versioned; a field never changes its meaning.
 
-It holds no clock time, no machine and no path, so that two computers write equal bytes for equal runs.
-The JSON Schema is made from the same types: `ipchain schema summary`.
-
-Not here: the same for people (`sheet`), for build servers (`junit`), and where a run was made (`provenance`).
+It has no wall-clock time, host or path, so equal runs give equal bytes. `ipchain schema summary` generates the JSON
+Schema from these types.
 """
 
 import hashlib
@@ -53,7 +51,7 @@ HashOrNone = Annotated[str, Meta(pattern="^([0-9a-f]{64})?$")]
 
 
 class MadeFrom(Struct, frozen=True, kw_only=True):
-    """Everything that decides a run: the same things make the same run."""
+    """The inputs that determine a run."""
 
     scenario: Annotated[str, Meta(description="name of the scenario")]
     seed: int
@@ -90,7 +88,7 @@ def shows_a_break(kind: str, verdict: CheckWord) -> bool:
 
 
 class Judged(Struct, frozen=True, kw_only=True):
-    """One check and what became of it. Expectations come first, in the order of the file; then guarantees."""
+    """One check and its result. Expectations come first, in file order; then guarantees."""
 
     id: str
     kind: str
@@ -131,7 +129,7 @@ class Measured(Struct, frozen=True, kw_only=True):
 
 
 class StepTaken(Struct, frozen=True, kw_only=True):
-    """One step of the scenario and what became of it. Steps stand in the order of the file."""
+    """One step of the scenario and its outcome. Steps are in file order."""
 
     id: str
     say: Annotated[str, Meta(description="what is done, as a sentence")]
@@ -151,7 +149,7 @@ class FaultStruck(Struct, frozen=True, kw_only=True):
 
 
 class PlayedLive(Struct, frozen=True, kw_only=True):
-    """What a run in real time says of its computer. When it was too late, what depends on time was not tested."""
+    """How far a live run fell behind its schedule. Beyond the limit, checks that depend on timing are not tested."""
 
     speed: Annotated[str, Meta(description="seconds of the run by real second: 10, 1/2; max: no waiting")]
     late_us: Annotated[int, Meta(description="what came latest came so late, microseconds of the run")]
@@ -160,7 +158,7 @@ class PlayedLive(Struct, frozen=True, kw_only=True):
 
     @property
     def was_late(self) -> bool:
-        """True when the computer did not keep the times of the scenario."""
+        """True if the run fell too far behind its schedule."""
         return self.late_us > self.late_allowed_us
 
 
@@ -208,7 +206,7 @@ class Summary(Struct, frozen=True, kw_only=True):
 
     @property
     def broken(self) -> tuple[str, ...]:
-        """The checks that saw a guarantee break although the verdict is another one: no such run withstood anything."""
+        """The guarantees that broke without deciding the verdict."""
         if self.verdict == "does-not-hold":
             return ()
         return tuple(check.id for check in self.checks if shows_a_break(check.kind, check.verdict))
@@ -224,7 +222,7 @@ class Summaries(Struct, frozen=True, kw_only=True):
 
 
 def made_from(result: Result, resolved: bytes) -> MadeFrom:
-    """What decides this run. `resolved` are the bytes of scenario.resolved.yaml."""
+    """The inputs of this run. `resolved` is the content of scenario.resolved.yaml."""
     scenario = result.scenario
     return MadeFrom(
         scenario=scenario.name,
@@ -240,7 +238,7 @@ def made_from(result: Result, resolved: bytes) -> MadeFrom:
 
 
 def _cautions(scenario: Scenario) -> tuple[str, ...]:
-    """What the model says of itself; where it trusts everybody, whether that was right in this run."""
+    """The model's caution, and whether this run stayed within its assumptions about liars."""
     model = MODELS[scenario.consensus.model]
     if not promises(scenario):
         return model.caution, BEYOND

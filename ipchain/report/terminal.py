@@ -1,7 +1,7 @@
-"""What a run says on a terminal: one header, the verdicts, the conclusion, how to do it again.
+"""Terminal output of a run: header, verdicts, conclusion and the command to reproduce it.
 
-Words carry the meaning; colour only repeats them. Lines are values (pieces with a tone), so that a pipe, a
-terminal and a test see the same ones.
+Colour only repeats what the words say. Lines are values (text with a tone), so pipes, terminals and tests get the same
+text.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -46,7 +46,7 @@ class Shown:
 
 
 class Voice:
-    """Speaks lines to a stream: with colours on a terminal, plain elsewhere. `quiet` keeps only what failed."""
+    """Prints lines to a stream, in colour on a terminal. `quiet` prints only failures."""
 
     def __init__(self, stream: TextIO, *, colour: bool, quiet: bool = False) -> None:
         self.stream = stream
@@ -83,9 +83,9 @@ def header(scenario: Scenario, version: str, played: str = "simulated") -> Line:
 
 
 def one_run(shown: Shown, *, verbose: int) -> Iterator[Line]:
-    """The verdicts of a single run, one line each; guarantees that hold share a line unless `verbose`.
+    """The verdicts of one run, one line each. Guarantees that hold share a line unless `verbose`.
 
-    Below what does not hold stands what was required, so that nobody has to look it up to see why.
+    A failed check is followed by its requirement.
     """
     summary = shown.summary
     how = how_played(summary.live)
@@ -139,7 +139,7 @@ def conclusion(runs: Sequence[Shown], verdict: VerdictWord, code: int) -> Iterat
 
 
 def _tone(summary: Summary) -> Tone:
-    """Never plainly good where a guarantee broke, even if nobody had promised it."""
+    """A broken guarantee is never shown as success, even if the model did not promise it."""
     return "doubt" if summary.broken else TONES[summary.verdict]
 
 
@@ -162,7 +162,7 @@ def _checks(checks: Sequence[Judged], *, verbose: int, whole: bool = False) -> I
 
 
 def _guarantees(summary: Summary) -> Iterator[Line]:
-    """The built-in guarantees nobody has to look at, by number."""
+    """Count the built-in guarantees that need no attention."""
     built_in = [check for check in summary.checks if check.built_in]
     holding = sum(check.verdict == "holds" for check in built_in)
     if holding:

@@ -1,7 +1,4 @@
-"""What `ipchain validate` says: published, ours, how far apart, how far apart they may be, and one word for each.
-
-Not here: the figures (`experiment.validation`).
-"""
+"""The output of `ipchain validate`: published value, our value, difference, tolerance and verdict."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final, TextIO
@@ -22,14 +19,14 @@ _HEAD: Final = ("published", "ours", "deviation", "tolerance")
 
 
 def begun(measurement: Measurement) -> Iterator[Line]:
-    """What is measured, and who measured it first."""
+    """The heading of a measurement, with its source."""
     yield ((f"{measurement.name}  {measurement.title}", "strong"),)
     yield ((f"    Source: {measurement.source}.", "faint"),)
     yield ((f"    How: {measurement.conditions}.", "faint"),)
 
 
 def lines_while_it_runs(stream: TextIO, measurement: Measurement) -> Callable[[Row | Standing], None]:
-    """To be called with every news of a measurement; says now and then how far it is."""
+    """A callback that prints a measurement's progress at growing intervals."""
     rows = 0
 
     def told(news: Row | Standing, gone_us: Micros) -> str:
@@ -77,7 +74,7 @@ def conclusion(reruns: Sequence[Rerun]) -> Line:
 
 
 def as_values(reruns: Sequence[Rerun]) -> list[dict[str, object]]:
-    """The same for machines."""
+    """The results as JSON values."""
     return [
         {
             "name": one.measurement.name,

@@ -22,7 +22,7 @@ _INVISIBLE: Final = (
 """What Unicode lets a program ignore, but for joiners and variants, which scripts need. A soft hyphen is one: two names
 that differ by it look alike."""
 _FILLERS: Final = (0x115F, 0x1160, 0x180E, 0x3164, 0xFFA0)
-"""Letters of nothing: a name made of them looks empty, or like another one."""
+"""Blank letters: a name made of them looks empty, or like another name."""
 _TAGS: Final = range(0xE0000, 0xE0080)
 """An invisible copy of ASCII, in which text can be hidden (Unicode 16, section 23.9)."""
 _CONTROLS: Final = (*range(0x20), *range(0x7F, 0xA0))

@@ -1,8 +1,6 @@
-"""The share of values that are not above a value: one step line for each set, over a logarithmic axis of times.
+"""Empirical distribution functions: one step curve per data set, over a logarithmic time axis.
 
-Curves that lie close are told apart by dashes and by the legend, and their figures stand in the table.
-
-Not here: which sets there are.
+Dashes and the legend distinguish curves that are close together.
 """
 
 from collections.abc import Sequence
@@ -34,7 +32,7 @@ SHARES: Final = ((0, "0"), (0.25, "25"), (0.5, "50"), (0.75, "75"), (1, "100"))
 
 @dataclass(frozen=True, slots=True)
 class Curve:
-    """Some of the values of one set in rising order (us), with their ranks from 1 on, of `samples` in all."""
+    """A sorted subset of `samples` values (us), with their ranks starting at 1."""
 
     name: str
     values_us: Sequence[Micros]
@@ -78,7 +76,7 @@ def curve_path(curve: Curve, number: int, scale: Log, shares: Linear) -> Markup:
     """One curve as steps: it rises at each value to the share of values not above it."""
     if not curve.values_us:
         return Markup()
-    # `steps` goes level first and up then: the height of a point is the share from its value on.
+    # `steps` moves horizontally first, so each point has the share that applies from its value on.
     points: list[XY] = [(scale.at(curve.values_us[0]), shares.at(0))]
     points += [
         (scale.at(value), shares.at(rank / curve.samples))
@@ -89,7 +87,7 @@ def curve_path(curve: Curve, number: int, scale: Log, shares: Linear) -> Markup:
 
 
 def series_class(number: int) -> str:
-    """Colour and dashes of the so-many-th series; from the ninth on they come again."""
+    """The CSS class for the colour and dashes of the n-th series. There are eight, then they repeat."""
     return f"s{number % 8}"
 
 
@@ -111,7 +109,7 @@ def _rows(marks: Sequence[tuple[str, Micros]], scale: Log) -> list[tuple[str, fl
 
 
 def span_exact(value: Micros) -> str:
-    """A time with three digits that count, in the unit that suits it: `672 ms`, `12.7 s`."""
+    """A time with three significant digits: `672 ms`, `12.7 s`."""
     if value < SECOND:
         return f"{value / MILLISECOND:.3g}\N{NO-BREAK SPACE}ms"
     return (

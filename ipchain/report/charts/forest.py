@@ -95,7 +95,7 @@ def _plot(rows: Sequence[Difference], unit: str, words: Words) -> tuple[tuple[in
         top = panel.top + _ROW * place
         says = difference(words, row.estimate, unit)
         y = top + 34
-        # Beside the interval only: through the name it would strike it out.
+        # Draw it only beside the interval, so that it does not cross the label.
         parts.append(line(scale.at(0), y - 11, scale.at(0), y + 11, "zero"))
         parts.append(text(0, top + 12, fitted(row.name, WIDTH * 0.68), "name"))
         parts.append(text(WIDTH, top + 12, says, "value", "end"))

@@ -1,8 +1,6 @@
-"""How far each office was behind over the run: one strip for each, on one scale, in entries and in time.
+"""Charts of each office's lag, in entries and in time.
 
-Strips rather than lines across each other: with sixteen offices nobody can tell sixteen colours apart.
-
-Not here: the figures (`ipchain.report.data.lag`).
+Each office gets its own strip on a common scale, because sixteen coloured lines would be unreadable.
 """
 
 from collections.abc import Sequence
@@ -33,10 +31,10 @@ from ipchain.report.data.series import Band, Series
 from ipchain.report.page.words import Words
 
 STRIPS: Final = 16
-"""Offices drawn; of more, those that were most behind."""
+"""The most offices to draw; those with the greatest lag are chosen."""
 
 RELATED: Final = 2
-"""A fault is named only when the lag it came with is more than so many times the greatest lag at other times."""
+"""Name a fault only if the lag during it exceeds the lag at other times by this factor."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,9 +135,9 @@ def _time_finding(lag: Lag, words: Words) -> str:
 
 
 def blamed(one: OfficeLag, bands: Sequence[Band]) -> Band | None:
-    """The fault with which the greatest lag of an office came: the last to begin before it, and in force in its time.
+    """The fault behind an office's greatest lag: the last one to begin before the peak and overlap that lag.
 
-    None when the lag at all other times was half as great or more: then it proves nothing about a fault.
+    None if the lag at other times reached half of the peak.
     """
     before = [
         band

@@ -1,8 +1,6 @@
-"""How long requests took: as a distribution, cut by verb and office, and one by one over the run.
+"""Latency charts: the distribution, a breakdown by verb and office, and single requests over time.
 
-Every time counts from the moment a request was due. A 99th percentile is shown from 1,000 samples on.
-
-Not here: the figures (`ipchain.report.data.latency`).
+Latency counts from a request's due time. The 99th percentile needs 1,000 samples.
 """
 
 from collections.abc import Sequence
@@ -49,10 +47,10 @@ _FATES: Final[tuple[tuple[Fate, str, str, str], ...]] = (
     ("refused", "cross", "s1", "charts.fate_refused"),
     ("open", "up", "s3", "charts.fate_open"),
 )
-"""Each fate with its shape, its class and its name."""
+"""The shape, CSS class and name of each outcome."""
 
 ROWS: Final = 40
-"""Cuts drawn in one figure; all are in its table."""
+"""The most groups to draw; the table lists all."""
 
 
 def latency_distribution(latency: Latency, words: Words) -> Figure:
@@ -83,7 +81,7 @@ def latency_distribution(latency: Latency, words: Words) -> Figure:
 
 
 def latency_by_cut(latency: Latency, words: Words) -> Figure:
-    """The median, the 95th percentile and the greatest time of every cut: by faults, by verb, by office."""
+    """Median, 95th percentile and maximum latency by faults, by verb and by office."""
     shown = [spread for spread in latency.spreads if spread.samples]
     title = words.say("charts.latency_cut_title")
     finding = _cut_finding(latency, words)
@@ -96,7 +94,7 @@ def latency_by_cut(latency: Latency, words: Words) -> Figure:
 
 
 def latency_over_time(latency: Latency, words: Words) -> Figure:
-    """Every request at the moment it was due, as high as it took, with what became of it."""
+    """A scatter plot of latency against due time, with each request's outcome."""
     points = latency.points
     title = words.say("charts.latency_points_title")
     finding = words.say(

@@ -1,7 +1,4 @@
-"""Who led when: one lane for each office, and one for nobody; above them the terms or views that were begun.
-
-Not here: the reigns (`ipchain.report.data.leaders`), shares of leading (`concentration`).
-"""
+"""The leadership chart: a lane per office, a lane for time without a leader, and the terms or views above."""
 
 from collections.abc import Mapping
 from typing import Final
@@ -39,11 +36,11 @@ _SAID: Final[Mapping[RoundWord, tuple[str, str, str]]] = {
     "round": ("charts.leaders_rounds", "charts.round", "charts.highest_round"),
     "turn": ("charts.leaders_turns", "charts.turn", "charts.highest_turn"),
 }
-"""What is said of the count that rises with the leader: the note, the column, the name of the line."""
+"""The keys of the note, column and legend for each protocol's word for a round."""
 
 
 def leaders_over_time(leaders: Leaders, words: Words) -> Figure:
-    """The reigns over the run."""
+    """The periods of leadership over the run."""
     title = words.say("charts.leaders_title")
     finding = _finding(leaders, words)
     shown = len(leaders.reigns)
@@ -57,7 +54,7 @@ def leaders_over_time(leaders: Leaders, words: Words) -> Figure:
 
 
 def leading_shares(leaders: Leaders, words: Words) -> Figure:
-    """How the time of the run was shared between the offices that led, and nobody."""
+    """Each office's share of the time as leader, and the share without a leader."""
     parts = [Part(office, led, words.length(led)) for office, led in zip(leaders.offices, leaders.led_us, strict=True)]
     parts.append(Part(words.say("charts.nobody"), leaders.vacant_us, words.length(leaders.vacant_us)))
     return share_bar("leaders-shares", words.say("charts.leaders_shares_title"), parts, words)
@@ -67,7 +64,7 @@ def _finding(leaders: Leaders, words: Words) -> str:
     ruling = [(time, office) for time, office in zip(leaders.led_us, leaders.offices, strict=True) if time]
     if not ruling:
         return words.say("charts.leaders_none")
-    # Of equal times the first office of the scenario.
+    # On a tie, take the first office of the scenario.
     time, office = max(ruling, key=lambda one: one[0])
     share = words.share(time / max(1, leaders.ended_us))
     if len(ruling) == 1:

@@ -1,4 +1,4 @@
-"""Small shapes that stand for events and for the fate of requests: told apart by form first, by colour second.
+"""Markers for events and request outcomes. They differ in shape as well as colour.
 
 Each is a path relative to its centre, about eight units wide.
 """

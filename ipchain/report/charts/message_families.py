@@ -1,9 +1,7 @@
-"""What messages and events look like in the space-time diagram: every kind and every mark in two closed tables.
+"""The styles of messages and events in the space-time diagram.
 
-Kinds of messages are many, so each belongs to a family with one colour and one kind of dashes. A kind that is not in
-the table belongs to the last family and is shown; a test holds the table against the messages of the protocols.
-
-Not here: where they are drawn (`space_time`).
+Message kinds are grouped into families, each with a colour and a dash pattern. An unlisted kind belongs to the last
+family. A test compares the table with the protocols' messages.
 """
 
 from dataclasses import dataclass
@@ -75,7 +73,7 @@ _BY_KIND: Final = MappingProxyType(
 
 
 def family_of(kind: str) -> int:
-    """The place in `FAMILIES` of a kind of message."""
+    """The index in `FAMILIES` for a kind of message."""
     wanted = _BY_KIND.get(kind, "other")
     return next(place for place, family in enumerate(FAMILIES) if family.id == wanted)
 

@@ -22,7 +22,7 @@ from ipchain.report.page.words import Words
 _HIGH: Final = 200
 _SIDE: Final = 24
 _BOLD: Final = 1.15
-"""How much wider than others the letters of names are."""
+"""The width of bold letters relative to normal ones."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +111,7 @@ def _lines(
         low, high = (0.0, 1.0) if ends is None else (float(ends[0]), float(ends[1]))
         scales.append(Linear(low, high if high > low else low + 1, bottom, top))
         odd = LINE * (place % 2)
-        # What belongs to the outer axes begins and ends with the drawing, and has half the room and the margin.
+        # Labels of the outer axes align with the edge, and get half the width plus the margin.
         anchor: Anchor = "start" if not place else "end" if place == len(axes) - 1 else "middle"
         at = {"start": 0.0, "middle": x, "end": float(WIDTH)}[anchor]
         rooms = [rows * gap - 8 if anchor == "middle" else rows * gap / 2 + _SIDE - 8 for rows in (3, 2)]

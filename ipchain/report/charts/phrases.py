@@ -1,7 +1,4 @@
-"""Parts of sentences that several charts say alike: counts, lists of faults, what was left out.
-
-Not here: the sentences of one chart, which stand beside its drawing.
-"""
+"""Phrases that several charts share: counts, lists of faults, notes on downsampling."""
 
 from collections.abc import Sequence
 from typing import Final
@@ -34,12 +31,12 @@ def faults(words: Words, bands: Sequence[Band]) -> str:
 
 
 def thinning(words: Words, *, thinned: bool, slots: int) -> str:
-    """The rule of thinning, where it was used."""
+    """The note on downsampling; empty if all points are drawn."""
     return words.say("charts.note_thinned", slots=slots) if thinned else ""
 
 
 def short(name: str) -> str:
-    """A name that a user wrote, no longer than a sentence can bear."""
+    """A user's name for something, shortened to fit into a sentence."""
     return fitted(name, 40, 1.0)
 
 

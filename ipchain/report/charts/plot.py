@@ -1,6 +1,7 @@
-"""The frame of a chart: panels, axes, shaded faults, legends. Everything has room for the large letters of a phone.
+"""The parts that charts share: panels, axes, shaded faults and legends, sized for a phone's larger letters.
 
-Not here: data of any kind.
+A chart returns a `Figure`: a drawing, a one-sentence finding and a table. The sentence and the table give the same
+facts to readers who cannot see the drawing.
 """
 
 from collections.abc import Callable, Sequence
@@ -14,13 +15,6 @@ from ipchain.report.charts.marks import SHAPES, class_of
 from ipchain.report.charts.scale import Linear, Scale, moment, time_step, time_ticks
 from ipchain.report.charts.svg import EMPTY, dots, element, fitted, group, line, rect, shapes, text, width_of
 from ipchain.report.data.series import Band
-
-# What a chart gives the page: a drawing, one sentence of finding, and its numbers as a table.
-#
-# The drawing is never the only place of a fact: the sentence says what a reader should see, and the table has the
-# figures for those who cannot see it.
-#
-# Not here: how the page frames it (`figure.html.j2`).
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +52,7 @@ AXIS: Final = 52
 """Height of an axis below a panel: its ticks, and a line that says what they are."""
 
 TICK: Final = 10
-"""From a panel down to the names of its ticks: clear of the lowest name at its left."""
+"""The distance from a panel to its tick labels, clear of the left axis's lowest label."""
 
 _BAND_ROWS: Final = 3
 _SAMPLE: Final = 30
@@ -79,7 +73,7 @@ class Panel:
 
 
 def time_axis(panel: Panel, scale: Linear, says: str) -> Markup:
-    """Round moments under the panel, with a grid line each, and what they are."""
+    """The time axis: round ticks, grid lines and a title."""
     low, high = int(scale.low), int(scale.high)
     step = time_step(low, high, 5)
     return axis_below(panel, scale, [(at, moment(at, step)) for at in time_ticks(low, high, 5)], says)
@@ -106,7 +100,7 @@ def axis_below(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], s
 
 
 def axis_left(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], says: str = "") -> Markup:
-    """Named ticks left of the panel, with a grid line each; what they are stands above the panel, at its left."""
+    """The left axis: labelled ticks, grid lines, and a title above the panel."""
     parts: list[Markup] = []
     for value, name in ticks:
         place = scale.at(value)

@@ -1,10 +1,4 @@
-"""Votes and power side by side: for each office its share of the votes and two indices of what they are worth.
-
-Where bars of one office differ, its votes are worth more or less than they look.
-Source of the indices: `ipchain.governance.power`.
-
-Not here: how power is computed.
-"""
+"""Bars for each office's share of the votes and two power indices (see `ipchain.governance.power`)."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -19,7 +13,7 @@ from ipchain.report.charts.svg import drawing, fitted, group, rect, text, width_
 from ipchain.report.page.words import Words
 
 ROWS: Final = 24
-"""Offices drawn; of more, the most powerful. The table has all."""
+"""The most offices to draw; the most powerful are chosen. The table lists all."""
 
 _ROW: Final = 42
 """Height of the three bars of an office, with the room between offices."""

@@ -1,6 +1,7 @@
-"""Scales: from a value to a place on the page, with ticks at round values.
+"""Scales that map values to coordinates, their ticks, and the labels of ticks and figures.
 
-Not here: axes (`axes`), and what a tick is called (`ticks`).
+Tick labels are short and the same in every language (`2:30`, `0.5`, `10 ms`). Sentences and tables use the language of
+the page.
 """
 
 from collections.abc import Sequence
@@ -26,7 +27,7 @@ _TIME_STEPS: Final[tuple[Micros, ...]] = (
 
 @dataclass(frozen=True, slots=True)
 class Linear:
-    """Values from `low` to `high` on places from `start` to `stop`; places may run downwards. low < high."""
+    """Maps `low`..`high` to the coordinates `start`..`stop`, which may decrease. Requires low < high."""
 
     low: float
     high: float
@@ -38,14 +39,14 @@ class Linear:
         invariant(self.low < self.high, "report.scale-has-width", low=self.low, high=self.high)
 
     def at(self, value: float) -> float:
-        """The place of a value; one outside the range is put at its end."""
+        """The coordinate of a value, clamped to the range."""
         held = min(max(value, self.low), self.high)
         return self.start + (held - self.low) / (self.high - self.low) * (self.stop - self.start)
 
 
 @dataclass(frozen=True, slots=True)
 class Log:
-    """The same for values above zero, each decade as wide as every other. 0 < low < high."""
+    """A logarithmic scale. Requires 0 < low < high."""
 
     low: float
     high: float
@@ -57,7 +58,7 @@ class Log:
         invariant(0 < self.low < self.high, "report.scale-has-width", low=self.low, high=self.high)
 
     def at(self, value: float) -> float:
-        """The place of a value; one outside the range, also zero, is put at its end."""
+        """The coordinate of a value, clamped to the range. Zero is allowed."""
         held = min(max(value, self.low), self.high)
         return self.start + log10(held / self.low) / log10(self.high / self.low) * (self.stop - self.start)
 
@@ -154,14 +155,6 @@ def _exponent(value: float) -> int:
     return power
 
 
-# What ticks and figures are called: moments, lengths, quantities with their unit.
-#
-# Ticks are short and the same in every language (`2:30`, `0.5`, `10 ms`: symbols of the SI); sentences and tables
-# use the words of the page.
-#
-# Not here: where ticks are (`scale`).
-
-
 UNITS: Final = {
     "entries": "charts.unit_entries",
     "entries/s": "charts.unit_entries_per_s",
@@ -230,7 +223,7 @@ def _sized(words: Words, size: Fraction, unit: str) -> str:
 
 
 def _signed(sign: str, said: str) -> str:
-    """What rounds to nothing is neither more nor less than nothing."""
+    """A value that rounds to zero gets no sign."""
     return sign + said if any(digit in said for digit in "123456789") else said
 
 

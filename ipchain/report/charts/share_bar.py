@@ -1,7 +1,4 @@
-"""How a whole is divided: one bar, its parts in order, with their names inside or in the legend.
-
-Used for the time that offices led, the blocks they proposed, and the like.
-"""
+"""A stacked bar of shares, such as time as leader or blocks proposed."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -22,7 +19,7 @@ _HEIGHT = 40
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """One part: whose it is, how much (0 or more, in any unit), and how the amount is said."""
+    """One part: its name, its amount (0 or more, in any unit), and the amount as text."""
 
     name: str
     amount: int
@@ -30,7 +27,7 @@ class Part:
 
 
 def share_bar(id_: str, title: str, parts: Sequence[Part], words: Words) -> Figure:
-    """One bar. The parts are drawn from the greatest to the smallest; together they are more than nothing."""
+    """One bar, with the largest part first. The total must be positive."""
     order = sorted(parts, key=lambda part: -part.amount)
     whole = max(1, sum(part.amount for part in parts))
     half = _fewest(order, whole)
@@ -50,7 +47,7 @@ def share_bar(id_: str, title: str, parts: Sequence[Part], words: Words) -> Figu
 
 
 def _fewest(order: Sequence[Part], whole: int) -> int:
-    """How few parts are more than half of the whole."""
+    """The smallest number of parts that exceed half of the total."""
     total = 0
     for count, part in enumerate(order, start=1):
         total += part.amount
@@ -68,7 +65,7 @@ def _bar(order: Sequence[Part], whole: int) -> tuple[tuple[int, float], Markup]:
             continue
         wide = WIDTH * part.amount / whole
         pieces.append(rect(x, 4, wide, _HEIGHT, f"fill {series_class(number)}"))
-        # A gap in the colour of the paper parts neighbours also where colours look alike.
+        # A gap in the background colour separates neighbours with similar colours.
         pieces.append(line(x + wide, 4, x + wide, 4 + _HEIGHT, "gap"))
         if width_of(part.name) + 12 <= wide:
             pieces.append(text(x + wide / 2, 4 + _HEIGHT / 2, part.name, "inside", "middle"))

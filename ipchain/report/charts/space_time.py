@@ -1,10 +1,8 @@
-"""The space-time diagram: one lane for each office, time to the right, messages as arrows, marks on the lanes.
+"""The space-time diagram: a lane per office, time to the right, messages as arrows, events as marks.
 
-The window begins a little before the first failure or fault. Without scripts the page shows this window and its
-table; the page's script (`space_time.js`) draws any other window of the same data in the same way.
+The first window starts shortly before the first failure or fault, and needs no script. `space_time.js` draws other
+windows from `space_time_data`. Arrows share a few SVG paths to keep the file small.
 Source of the form: Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System", figure 1.
-
-Not here: the data in the page (`space_time_data`), families and marks (`families`).
 """
 
 from collections.abc import Iterator, Sequence
@@ -39,11 +37,6 @@ from ipchain.report.charts.scale import Linear, exactly, milliseconds
 from ipchain.report.charts.svg import EMPTY, XY, drawing, element, group, line, number, shapes, text
 from ipchain.report.data.messages import ARRIVED, LOST_AT_ONCE, LOST_AT_RECEIVER, LOST_UNDER_WAY, STATIC, Messages
 from ipchain.report.page.words import Words
-
-# Arrows between lanes as paths: all lines in one, all heads in one, all crosses in one, so that hundreds stay small.
-#
-# Not here: which messages there were.
-
 
 HEAD = 5.0
 """Length of an arrow's head; its width is two thirds of it."""
@@ -89,7 +82,7 @@ def _head(arrow: Arrow) -> str:
 
 ID: Final = "space-time-arrows"
 FATES: Final = ("charts.arrived", "charts.lost_at_once", "charts.lost_under_way", "charts.lost_at_receiver")
-"""What is said of each fate; all but the second say when."""
+"""The key for each outcome of a message. All but the second take a time."""
 
 LANES_HIGH: Final = (150, 460)
 """Least and greatest height of all lanes together."""

@@ -1,10 +1,8 @@
-"""The data of the space-time diagram inside the page: JSON that the page's script reads, safe inside HTML.
+"""The JSON that `page/assets/space_time.js` reads, safe to embed in HTML.
 
-Columns of differences keep it small: 25,000 events are about 0.5 MB. Every text passes `visible` before it goes in,
-and `<`, `>` and `&` are written as escapes, so that no name can end the element it stands in.
+Delta-encoded columns keep it small: 25,000 events take about 0.5 MB. Every text passes `visible_text`, and `<`, `>` and
+`&` are escaped, so that no name can close the script element.
 Source: HTML, section 4.12.1.3, restrictions for contents of script elements.
-
-Not here: the script (`page/assets/space_time.js`), the window drawn without it (`space_time`).
 """
 
 from itertools import pairwise
@@ -94,7 +92,7 @@ def _differences(moments: tuple[int, ...]) -> list[int]:
 
 
 def _words(words: Words) -> dict[str, str]:
-    """What the controls say. Facts in braces are filled in by the script."""
+    """The labels of the controls. The script fills in the placeholders."""
     return {
         "earlier": words.say("charts.control_earlier"),
         "later": words.say("charts.control_later"),

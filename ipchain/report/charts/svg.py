@@ -1,11 +1,12 @@
-"""SVG as text: elements, numbers, paths. Every text and attribute is escaped here, and nowhere else.
+"""Writes SVG elements and paths, and estimates text widths. All escaping for charts happens here.
 
-Numbers have one decimal at most, which is a tenth of a pixel, so equal data give equal bytes. Paths are relative in
-whole tenths: short, and without an error that adds up. No `style` attributes: the page's policy forbids them, so
-colours come from classes (`style.css`).
+Numbers have at most one decimal, so equal data give equal bytes. Paths are relative and in whole tenths, so rounding
+errors do not add up. The page's policy forbids `style` attributes; colours come from classes in `style.css`.
+
+Drawings are 640 units wide. Letters are 12 units high on a wide page and 18 on a phone, so every text must fit at 18. A
+test compares these sizes with `style.css`. Width estimates need no font and err on the wide side.
+
 Source: SVG 2, sections 9.3 (paths) and 5.8 (title and desc).
-
-Not here: what the elements mean (`plot`, `marks`), how wide a text is (`lettering`).
 """
 
 import unicodedata
@@ -15,14 +16,6 @@ from typing import Final, Literal, Protocol
 from markupsafe import Markup, escape
 
 from ipchain.report.visible_text import visible_text
-
-# How much room a text takes, so that no two overlap: estimated without a font, rather too wide than too narrow.
-#
-# Drawings are 640 units wide. On a wide page a unit is about a pixel and letters are 12 units high; on a phone a unit
-# is half a pixel and letters are 18 units, or nobody could read them. So every text must fit at 18.
-#
-# Not here: the sizes themselves in CSS, which `style.css` says; a test holds them against these.
-
 
 DESKTOP: Final = 12.0
 """Height of letters on a wide page, in units of the drawing."""
@@ -84,7 +77,7 @@ def element(tag: str, *content: Markup, **attributes: str | float | None) -> Mar
 
 Anchor = Literal["start", "middle", "end"]
 Sits = Literal["on", "at", "under"]
-"""How a text sits to its y: on it, centred at it, hanging under it; right for letters of every size."""
+"""Vertical alignment of a text at any font size: above its y, centred on it, or below it."""
 
 _BASELINES: Final[dict[Sits, str | None]] = {"on": None, "at": "central", "under": "hanging"}
 
@@ -108,7 +101,7 @@ def line(x1: float, y1: float, x2: float, y2: float, class_: str) -> Markup:
 
 
 def rect(x: float, y: float, width: float, height: float, class_: str) -> Markup:
-    """A rectangle; one of no width or height is still a tenth wide, so that nothing that was is invisible."""
+    """A rectangle, at least a tenth wide and high so that it stays visible."""
     return element("rect", x=x, y=y, width=max(width, 0.1), height=max(height, 0.1), class_=class_)
 
 

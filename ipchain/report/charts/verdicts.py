@@ -1,9 +1,7 @@
-"""The matrix of verdicts: one row for each expectation, one column for each cell of a comparison.
+"""The verdict matrix of a comparison: a row per expectation and a column per cell, unranked.
 
-A mark says the word by its form: a filled square where every run held, a cross where one did not, a ring where none
-was put to the test; beside it, how many runs held of those that were tested. No row or column is ranked.
-
-Not here: bounds on the share behind a count (`ipchain.metrics.binomial`).
+A filled square means that every run held, a cross that one failed, a ring that none was tested. The label counts the
+runs that held among those tested.
 """
 
 from collections.abc import Sequence
@@ -23,7 +21,7 @@ _ROW: Final = 50
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """What became of one expectation in the runs of one cell."""
+    """The results of one expectation in the runs of one cell."""
 
     holds: int
     does_not_hold: int

@@ -1,7 +1,4 @@
-"""A comparison made into its summary: counts with exact bounds, estimates with intervals, differences.
-
-Not here: the form of the summary (`comparison_summary`), and the statistics (`ipchain.metrics`).
-"""
+"""Builds the summary of a comparison: counts with exact bounds, estimates with intervals, differences."""
 
 import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -84,7 +81,7 @@ def comparison_summary(
 
 
 def compared_from(comparison: Comparison) -> ComparedFrom:
-    """What decides this comparison."""
+    """The inputs that determine this comparison."""
     scenario = comparison.scenario
     return ComparedFrom(
         scenario=scenario.name,
@@ -151,7 +148,7 @@ def _cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
 
 
 def _check(check: Check, expectation: Expectation | None) -> CheckTold:
-    # A guarantee that the file names for some cells only has the same name where nobody wrote it down.
+    # A guarantee that the file names for some cells has the same id as the built-in one in the other cells.
     written = None if check.built_in else expectation
     return CheckTold(
         id=check.id,
@@ -276,7 +273,7 @@ def _warm_up(comparison: Comparison) -> WarmUp:
 
 
 def _over(runs: Iterable[FinishedRun]) -> str:
-    """Live runs promise no digest of their traces: what was kept of one stands for it."""
+    """Live runs have no trace digest, so their stored record is hashed instead."""
     whole = hashlib.sha256()
     for run in runs:
         whole.update(f"{run.cell} {run.seed} {run.trace_sha256 or record_sha256(run)}\n".encode())

@@ -1,10 +1,6 @@
-"""The dossier of a comparison: everything its page shows, in every language, in one value.
+"""The data for the page of a comparison, stored as `data/comparison.json` so that the page can be rewritten.
 
-It is filed as `data/comparison.json`, so that the page can be written again, in another language, from the folder
-alone. It adds to the summary what only a page needs: sentences in both languages, the number of every single run,
-and where single runs lie that were kept.
-
-Not here: the counts and figures themselves (`ipchain.report.comparison.summary`).
+It adds to the summary: sentences in every language, each run's figures, and the folders of kept runs.
 """
 
 from collections.abc import Collection, Iterator
@@ -27,7 +23,7 @@ FORMAT: Final = "ipchain.comparison-page/1"
 
 
 class Numbers(Struct, frozen=True, kw_only=True):
-    """One figure of one cell: the number of every run that has one, by its seed."""
+    """One figure of one cell: each run's value by seed."""
 
     figure: str
     cell: str
@@ -42,7 +38,7 @@ class Example(Struct, frozen=True):
 
 
 class BrokenRun(Struct, frozen=True, kw_only=True):
-    """A run in which something did not hold that must hold in every run."""
+    """A run that failed a check which every run must pass."""
 
     cell: str
     seed: int

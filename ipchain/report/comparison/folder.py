@@ -1,14 +1,12 @@
-"""The folder of a comparison: which files lie in it, and how it is read again.
+"""Writes and reads the folder of a comparison.
 
     summary.json  summary.md  report.html  junit.xml  scenario.yaml  scenario.resolved.yaml  provenance.json
-    data/runs.csv  data/expectations.csv  data/records.jsonl     every run, as table and as it was kept
-    data/comparison.json                                         what the page is made of
+    data/runs.csv  data/expectations.csv  data/records.jsonl     every run, as tables and as stored records
+    data/comparison.json                                         the data of the page
     raft+equal/scenario.resolved.yaml                            one folder for each cell
-    raft+equal/seed-07/ ...                                      runs that were asked for with --trace
+    raft+equal/seed-07/ ...                                      runs that were requested with --trace
 
-The records and the scenario's text are enough to weigh the comparison again, with another baseline or other figures.
-
-Not here: which name the folder gets (`comparison_place`).
+The records and the scenario suffice to analyse the comparison again, with another baseline or other figures.
 """
 
 import hashlib
@@ -82,9 +80,9 @@ def file_comparison(
 
 
 def write_weighed(comparison: Comparison, summary: ComparisonSummary, folder: Path, command: str) -> None:
-    """Write what a comparison shows with other figures, or another baseline, into a folder of its own.
+    """Write a new analysis, with other figures or another baseline, into its own folder.
 
-    Raises UsageError where something is there already, ComputerError when this computer cannot.
+    Raises UsageError if the folder exists, ComputerError if writing fails.
     """
     contents = _told(gather_comparison(comparison, summary, command))
     try:
@@ -149,7 +147,7 @@ def _kept_runs(comparison: Comparison, kept: Path | None) -> set[tuple[str, int]
 
 
 def _told(shown: ComparisonShown) -> Iterator[tuple[str, Iterable[bytes]]]:
-    """What the comparison showed: for programs, for people, and what the page is made of."""
+    """The files with the results: summaries, page and page data."""
     yield PAGE, (comparison_page(shown, shown.language),)
     yield "summary.json", (as_json(shown.summary),)
     yield "summary.md", (comparison_sheet(shown.summary, shown.command).encode(),)

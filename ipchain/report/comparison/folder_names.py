@@ -1,9 +1,7 @@
-"""Which folder a comparison gets: `<name>`, then `-2`, `-3`, ... for what was made from something else.
+"""Chooses the folder of a comparison: `<name>`, then `-2`, `-3`, ... for other inputs.
 
-A comparison that was interrupted, or stopped by its budget, is replaced by the one that goes on with it, and so is a
-slice of it by one with more cells or seeds; a whole one never by less.
-
-Not here: the folders of single runs (`place`).
+A resumed comparison replaces the one that was interrupted or ran out of budget. One with more cells or seeds replaces a
+subset of itself. A subset never replaces a complete comparison.
 """
 
 import os
@@ -20,7 +18,7 @@ from ipchain.report.folder_names import LONGEST, slug
 
 @dataclass(frozen=True, slots=True)
 class Kept:
-    """What decides whether two comparisons are the same one. `runs` is the digest over their traces."""
+    """The identity of a stored comparison. `runs` is the digest of its traces."""
 
     made_from: ComparedFrom
     runs: str
@@ -37,7 +35,7 @@ class Place:
 
 
 def place_for(runs: Path, name: str, comparison: Kept) -> Place:
-    """The first folder that is free, or that holds this very comparison or less of it."""
+    """The first folder that is free, or holds the same comparison or a subset of it."""
     beside = ""
     for folder in _names(runs, name):
         if not os.path.lexists(folder):
@@ -50,7 +48,7 @@ def place_for(runs: Path, name: str, comparison: Kept) -> Place:
 
 
 def read_kept(folder: Path) -> Kept | None:
-    """What lies in a folder; None when it is no comparison of ours, or of another version of its files."""
+    """The identity of the comparison in a folder; None if it holds none in this format."""
     if folder.is_symlink():
         return None
     try:

@@ -1,9 +1,7 @@
-"""Single runs of a comparison that are kept with all they leave: played once more, and filed below their cell.
+"""Keeps selected runs of a comparison in full: runs them again and stores them below their cell.
 
-Playing them again costs less than keeping every run until it is known which are wanted, works also when the
-comparison was made on other machines, and shows on the way that the same seed makes the same trace.
-
-Not here: which runs are wanted (the command line says).
+Running again is cheaper than keeping every run, works when other machines made the comparison, and checks that the same
+seed gives the same trace.
 """
 
 import shutil
@@ -27,7 +25,7 @@ from ipchain.sentences.catalogue import Language
 
 @dataclass(frozen=True, slots=True)
 class Wanted:
-    """One run to be kept: plain values, so that it travels to a worker. `stage` is the folder of all cells."""
+    """A run to keep, as plain values for a worker. `stage` is the staging folder of all cells."""
 
     text: ScenarioText
     choice: Choice
@@ -48,7 +46,7 @@ def wanted(
     command: tuple[str, ...],
     language: Language | None,
 ) -> tuple[Wanted, ...]:
-    """These runs, named by cell and seed, as work to be done."""
+    """The jobs for these runs, given by cell and seed."""
     by_name = {(run.cell, run.seed): run for run in comparison.runs}
     text = text_of(comparison.scenario, allow_large=True)
     return tuple(
@@ -69,9 +67,9 @@ def wanted(
 
 
 def keep(work: Wanted) -> None:
-    """Play the run again and file it as `<stage>/<cell>/seed-<seed>`.
+    """Repeat the run and store it as `<stage>/<cell>/seed-<seed>`.
 
-    Raises InvariantViolation when it leaves another trace than before, ComputerError when this computer cannot.
+    Raises InvariantViolation if the trace differs, ComputerError if writing fails.
     """
     below = work.stage / work.cell
     ready(below)
@@ -90,5 +88,5 @@ def keep(work: Wanted) -> None:
 
 
 def gone(stage: Path) -> None:
-    """Take the staged folders away; they lie in the comparison by now."""
+    """Remove the staging folder after its runs were stored with the comparison."""
     shutil.rmtree(stage, ignore_errors=True)

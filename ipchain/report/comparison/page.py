@@ -44,7 +44,7 @@ _ENDED: Final[Mapping[str, str]] = {
 
 @dataclass(frozen=True, slots=True)
 class _Head:
-    """What the frame of a page asks of its head."""
+    """The fields that the page template needs for its header."""
 
     title: str
     description: str
@@ -66,7 +66,7 @@ class CellRow:
 
 @dataclass(frozen=True, slots=True)
 class VerdictShows:
-    """The verdict over all cells, each cell, and what stands in the way."""
+    """The overall verdict, each cell's verdict, and the failed checks."""
 
     tone: VerdictWord
     word: str
@@ -81,7 +81,7 @@ class VerdictShows:
 
 @dataclass(frozen=True, slots=True)
 class CheckCell:
-    """What became of one check in one cell."""
+    """The result of one check in one cell."""
 
     cell: str
     tone: VerdictWord
@@ -150,7 +150,7 @@ def _parts(shown: ComparisonShown, head: _Head, words: Words) -> Iterator[Part]:
 
 
 def _spoken(shown: ComparisonShown, head: _Head, words: Words) -> dict[str, object]:
-    """What every template may use."""
+    """The variables of every template."""
     return {
         "head": head,
         "words": words,
@@ -222,10 +222,7 @@ def _remarks(shown: ComparisonShown, words: Words) -> Iterator[str]:
 
 
 def _first(shown: ComparisonShown, words: Words) -> Iterator[str]:
-    """What broke, or found nothing to check, of what must: one line for each check and cell.
-
-    Runs that were never made broke nothing; they are one line together.
-    """
+    """One line per required check and cell that failed or was not tested. Missing runs share one line."""
     summary = shown.summary
     if summary.left_over:
         yield words.say("comparison.unfinished", count=summary.runs, total=summary.runs + summary.left_over)
@@ -237,7 +234,7 @@ def _first(shown: ComparisonShown, words: Words) -> Iterator[str]:
 
 
 def _room(shown: ComparisonShown, words: Words) -> str:
-    """How much could still be wrong where nothing broke: the weakest of the bounds."""
+    """The weakest upper bound on the failure rate among checks that never failed."""
     never = [
         (part.at_most, part)
         for check in shown.summary.checks
@@ -305,7 +302,7 @@ def _only(shown: ComparisonShown, words: Words) -> object | None:
 
 @dataclass(frozen=True, slots=True)
 class BrokenRow:
-    """One run that broke, with the way to it."""
+    """A failed run, with its folder and command."""
 
     cell: str
     seed: int
@@ -321,7 +318,7 @@ def _seeds(shown: ComparisonShown, words: Words) -> Sequence[BrokenRow] | None:
 
 def _broken_row(one: BrokenRun, words: Words) -> BrokenRow:
     moment = "" if one.first_bad_us is None else words.moment(one.first_bad_us)
-    # Names of cells are letters, digits, hyphens and plus signs, which mean themselves in a path.
+    # Cell names have only letters, digits, hyphens and plus signs, so they need no escaping in a path.
     link = f"{one.folder}/report.html" if one.folder else ""
     return BrokenRow(one.cell, one.seed, words.list(one.checks), moment, link, one.command)
 

@@ -35,11 +35,6 @@ from ipchain.report.comparison.summary import (
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.page.words import Words
 
-# Counts, seeds and bounds of a comparison in the language of the page.
-#
-# Not here: figures with their units (`ipchain.report.charts.scale`).
-
-
 _SHOWN_SEEDS: Final = 8
 
 WHYS: Final[Mapping[str, str]] = {
@@ -91,7 +86,7 @@ def no_interval(found: Spread, words: Words) -> str:
 
 
 def warm_up(summary: ComparisonSummary, words: Words) -> Iterator[str]:
-    """What of the start of the runs is in no figure."""
+    """Describe the warm-up that the figures exclude."""
     found = summary.warm_up
     if found.stated_us is not None:
         yield words.say("comparison.warm-up-stated", length=words.length(found.stated_us))
@@ -108,7 +103,7 @@ def warm_up(summary: ComparisonSummary, words: Words) -> Iterator[str]:
 
 
 _UNIT: Final = re.compile(r"[^\d.,]*$")
-"""What stands behind the digits of a figure."""
+"""The unit after the digits of a figure."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,7 +130,7 @@ class CellRow:
 
 @dataclass(frozen=True, slots=True)
 class DifferenceRow:
-    """One cell less the baseline."""
+    """The difference between a cell and the baseline."""
 
     cell: str
     pairs: int
@@ -168,7 +163,7 @@ class OnlyRow:
 
 
 def matrix(shown: ComparisonShown, words: Words) -> Figure | None:
-    """Expectations by cells; only those that every cell judges, since an empty field has no word."""
+    """The verdict matrix of the expectations that apply to every cell."""
     cells = [cell.name for cell in shown.summary.cells]
     rows = []
     for check in shown.summary.checks:
@@ -176,7 +171,7 @@ def matrix(shown: ComparisonShown, words: Words) -> Figure | None:
         idle = check.built_in and not any(part.held + part.broke for part in check.cells)
         if set(by_cell) != set(cells) or idle:
             continue
-        # What is asked of some runs only is judged over all of them: its own word counts, not each run.
+        # An expectation on a share of the runs has one verdict for all of them.
         rows.append((check.id, [_outcome(by_cell[cell].held, by_cell[cell].broke, check.runs) for cell in cells]))
     if not rows:
         return None
@@ -321,7 +316,7 @@ def _between(low: str, high: str, words: Words) -> str:
 
 
 def _p(p: float) -> str:
-    """Three digits, and never so many that they pretend to be known."""
+    """A p-value with at most three digits."""
     return "< 0.001" if p < 0.001 else f"{p:.3f}"
 
 

@@ -1,4 +1,4 @@
-"""How far a comparison is: a bar on a terminal, plain lines at growing intervals elsewhere (see `progress`)."""
+"""Progress of a comparison: a bar on a terminal, otherwise lines at growing intervals."""
 
 import time
 from collections.abc import Callable, Iterator

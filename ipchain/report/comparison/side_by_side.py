@@ -1,10 +1,7 @@
-"""Single runs that are there already, put side by side: runs that differ only in their seed make a cell.
+"""Compares stored runs. Runs that differ only in their seed form a cell.
 
-A cell is named after what tells it from the others: the scenario, the overrides, the cell it had in a comparison.
-Runs of different scenarios share no chances, and the pairs of their seeds then mean nothing: no differences are
-taken between scenarios.
-
-Not here: a comparison as its file states it (`comparison_telling`).
+A cell is named by what distinguishes it: scenario, overrides, or its cell in a comparison. Different scenarios share no
+random numbers, so no paired differences are taken between them.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -30,7 +27,7 @@ from ipchain.scenario.metric_words import METRICS
 FORMAT: Final = "ipchain.side-by-side/1"
 
 Choosing = Callable[[Sequence[str]], tuple[Compared, ...]]
-"""From the names of all figures that the runs have to those that are wanted; none means the usual ones."""
+"""Selects figures from the available names. An empty result means the defaults."""
 
 
 class Side(Struct, frozen=True, kw_only=True):
@@ -53,7 +50,7 @@ class SideBySide(Struct, frozen=True, kw_only=True):
 
 
 def put_side_by_side(summaries: Sequence[Summary], baseline: str, choose: Choosing) -> SideBySide:
-    """The runs by cells, with intervals over the seeds of each. Raises UsageError for runs that stand twice."""
+    """Group runs into cells, with intervals over their seeds. Raises UsageError for duplicate runs."""
     names = _names(summaries)
     cells: dict[str, dict[int, Summary]] = {}
     for summary in summaries:
@@ -110,7 +107,7 @@ _Kind = tuple[str, tuple[str, ...], tuple[tuple[str, str], ...], str, str]
 
 
 def _kind(summary: Summary) -> _Kind:
-    """What runs that belong together have in common: everything that decides them but the seed."""
+    """The grouping key: all inputs of a run except the seed."""
     origin = summary.made_from
     return origin.scenario, origin.overrides, tuple(origin.cell.items()), origin.scenario_sha256, origin.signatures
 

@@ -1,9 +1,7 @@
-"""`summary.json` of a comparison: the contract with scripts. Versioned; a field never changes its meaning.
+"""`summary.json` of a comparison: the contract with scripts. It is versioned; a field never changes its meaning.
 
-It holds no clock time, no machine and no path, and nothing of how the work was done: whether runs were taken from the
-shelf, on how many processors or on which cluster, two computers write equal bytes for equal comparisons.
-
-Not here: the number of every single run (`comparison_tables`), and the page (`dossier.comparison`).
+Equal comparisons give equal bytes. The file has no wall-clock time, host or path, and does not depend on caching,
+processors or cluster.
 """
 
 from typing import Annotated, Final, Literal
@@ -21,7 +19,7 @@ Number = int | float
 
 
 class ComparedFrom(Struct, frozen=True, kw_only=True):
-    """Everything that decides a comparison: the same things make the same one."""
+    """The inputs that determine a comparison."""
 
     scenario: Annotated[str, Meta(description="name of the scenario")]
     overrides: Annotated[tuple[str, ...], Meta(description="changes of the command line, path=value, in order")]
@@ -42,7 +40,7 @@ class AxisTold(Struct, frozen=True):
 
 
 class CellTold(Struct, frozen=True, kw_only=True):
-    """One cell and what became of it."""
+    """One cell and its result."""
 
     name: str
     choice: Annotated[dict[str, str], Meta(description="variant by axis")]
@@ -119,7 +117,7 @@ class FigureInCell(Struct, frozen=True, kw_only=True):
 
 
 class DifferenceTold(Struct, frozen=True, kw_only=True):
-    """One figure of a cell less that of another, seed by seed."""
+    """The difference of one figure between two cells, paired by seed."""
 
     cell: str
     baseline: str
@@ -155,7 +153,7 @@ class OnlyOne(Struct, frozen=True, kw_only=True):
 
 
 class WarmUp(Struct, frozen=True, kw_only=True):
-    """What of the start of the runs is in no figure."""
+    """The initial part of the runs that the figures exclude."""
 
     stated_us: Annotated[int | None, Meta(description="as the file states it; null: found in every run by MSER-5")]
     least_us: int
@@ -193,10 +191,9 @@ class ComparisonSummary(Struct, frozen=True, kw_only=True):
     beside: Annotated[str, Meta(description="folder of an earlier comparison of this name that differs; or empty")] = ""
 
     def broken_in(self, cell: CellTold) -> tuple[str, ...]:
-        """The checks that saw a guarantee break in a run of this cell although the cell holds, or was not tested.
+        """The guarantees that broke in a run of this cell without failing the cell.
 
-        Nobody had promised otherwise, as where an office lies under a model that trusts it. No such run withstood
-        anything.
+        The model did not promise them, for example because an office lies under a model that trusts its members.
         """
         if cell.verdict == "does-not-hold":
             return ()

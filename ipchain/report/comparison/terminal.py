@@ -87,7 +87,7 @@ def _cells(summary: ComparisonSummary) -> Iterator[Line]:
         left = f", {cell.left_over} never played" if cell.left_over else ""
         broken = summary.broken_in(cell)
         but = f"; a guarantee broke: {visible_text(', '.join(broken))}" if broken else ""
-        # Never plainly good where a guarantee broke, even if nobody had promised it.
+        # A broken guarantee is never shown as success, even if the model did not promise it.
         yield ((word, "doubt" if broken else TONES[cell.verdict]), (f"{told}{left}{but}", ""), (mark, "faint"))
 
 
@@ -119,7 +119,7 @@ def _checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Line]:
 
 
 def _only_waits(check: CheckTold) -> bool:
-    """True when all that is missing are runs that were never played."""
+    """True if the only gaps are runs that were never made."""
     return any(part.left_over for part in check.cells) and not any(part.broke or part.untested for part in check.cells)
 
 

@@ -74,7 +74,7 @@ def count_of(check: CheckTold, part: CheckInCell) -> str:
     seeds = f" ({seeds_text(part.broke_seeds)})" if part.broke else ""
     rest = f"; not tested in {part.untested} more" if part.untested else ""
     left = f"; {part.left_over} never played" if part.left_over else ""
-    # Where every run broke, nothing is left to be sure of.
+    # If every run failed, there is no bound to give.
     sure = (
         f"; with 95 % confidence at most {per_cent(Fraction(part.at_most))} of all runs would"
         if part.held and part.at_most
@@ -126,7 +126,7 @@ def assumptions(summary: ComparisonSummary) -> Iterator[str]:
 
 
 def warm_up_told(summary: ComparisonSummary) -> Iterator[str]:
-    """What of the start of the runs is in no figure, and where no steady state was seen."""
+    """Describe the excluded warm-up, and the runs that reached no steady state."""
     warm_up = summary.warm_up
     if warm_up.stated_us is not None:
         yield f"The first {warm_up.stated_us / SECOND:g} s of every run are in no figure, as the file says."

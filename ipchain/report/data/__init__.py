@@ -1,1 +1,1 @@
-"""Everything a page shows of one run, as plain values: one module per section, with its Struct and its gatherer."""
+"""The data of a run's page as plain values. Each section has a module with a struct and a `gather_` function."""

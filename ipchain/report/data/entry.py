@@ -1,4 +1,4 @@
-"""What an entry asks for, as plain facts: who, to whom, for where, how much. Read from the bytes that were signed."""
+"""Decodes the signed bytes of an entry into plain facts: parties, territory, share."""
 
 from datetime import date
 from typing import Annotated, Final
@@ -29,7 +29,7 @@ NO_TERM: Final = (0, 0, 0)
 
 
 class Details(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The facts of one entry; what its verb does not have is empty."""
+    """The facts of one entry. Fields that its verb lacks are empty."""
 
     by: Annotated[str, Meta(description="owner, assignor, licensor, opponent, or who asks")] = ""
     to: Annotated[str, Meta(description="assignee or licensee")] = ""

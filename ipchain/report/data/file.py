@@ -1,8 +1,6 @@
-"""`data/dossier.json`: the dossier as a file, so that a page can be written again from the run folder alone.
+"""Writes and reads `data/dossier.json`, from which a run's page can be rewritten.
 
-Whoever changes one byte of it is told so: `provenance.json` beside it has the hash of every file of the run.
-
-Not here: writing the page again (`ipchain.report.rewrite`).
+The reader checks the file against its hash in `provenance.json`.
 """
 
 from pathlib import Path
@@ -17,7 +15,7 @@ from ipchain.report.data.run import RunData
 from ipchain.report.visible_text import json_visible
 
 FILE: Final = "data/dossier.json"
-"""Where it lies in a run folder."""
+"""The path inside a run folder."""
 
 _SUMMARY: Final = "summary.json"
 
@@ -28,10 +26,9 @@ def as_json(dossier: RunData) -> bytes:
 
 
 def read_dossier(run: Path) -> tuple[RunData, bool]:
-    """The dossier of a run folder, and whether this very program wrote it, as `provenance.json` vouches.
+    """The data of a run folder, and whether this build wrote it according to `provenance.json`.
 
-    Raises UsageError for a folder that is no run or has no dossier, Damaged for a file that cannot be what the run
-    wrote.
+    Raises UsageError if the folder has no such file, Damaged if the file was changed or is invalid.
     """
     if not run.is_dir():
         raise UsageError(f"there is no run folder {run}; 'ipchain run' makes one below runs/")

@@ -25,7 +25,7 @@ Share = tuple[int, int]
 
 
 class House(Struct, frozen=True, kw_only=True):
-    """One chamber: who votes in it, of how many votes, and how many are enough when the quota is of all votes."""
+    """One chamber: its members, its total votes, and the votes needed if the quota is of all votes."""
 
     name: str
     votes: tuple[tuple[str, int], ...]
@@ -77,7 +77,7 @@ class MotionShown(Struct, frozen=True, kw_only=True):
 
 
 class Refusal(Struct, frozen=True, kw_only=True):
-    """A motion that was not taken in."""
+    """A motion that was refused."""
 
     name: str
     office: str
@@ -153,7 +153,7 @@ def _share(value: Fraction) -> Share:
 
 
 class _Ledger:
-    """What the ledger says of motions: every replica leaves the same events, so the first of each counts."""
+    """The motions on the ledger. Every office emits the same events, so only the first of each counts."""
 
     def __init__(self, result: Result) -> None:
         self.opened: dict[str, MotionOpened] = {}

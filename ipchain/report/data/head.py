@@ -1,7 +1,4 @@
-"""What a reader must know first: which run this is, who took part, how they agreed, and how it ended.
-
-Not here: what was judged (`must_hold`) and the verdict (`verdict`).
-"""
+"""The header of a run's page: scenario, offices, consensus model, and how the run ended."""
 
 from datetime import date
 from typing import Annotated, Literal
@@ -59,7 +56,7 @@ class Head(Struct, frozen=True, kw_only=True):
 
 
 def gather_head(result: Result, summary: Summary) -> Head:
-    """Who and what, from the scenario; how it ended, from the run."""
+    """Collect the header from the scenario and the summary."""
     scenario = result.scenario
     cautions = (f"caution-{summary.model}", "caution-beyond" if BEYOND in summary.cautions else "caution-nobody-lied")
     return Head(

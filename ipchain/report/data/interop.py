@@ -1,9 +1,6 @@
-"""How well the offices of a run understood one another: layers, labels, losses, copies and deadlines, as plain values.
+"""The interoperability figures of a run, from `ipchain.metrics.interoperability`.
 
-Everything comes from `ipchain.metrics.interoperability`; shares are kept as the two whole numbers they are made of, so
-that a page can show both. A whole of 0 means that there was nothing to measure.
-
-Not here: words (`ipchain.report.page.interop`), and legal effect.
+A share is stored as numerator and denominator, so that a page can show both. A denominator of 0 means not measured.
 """
 
 from collections.abc import Mapping, Sequence
@@ -38,7 +35,7 @@ class Exact(Struct, frozen=True):
 
 
 class LayerShown(Struct, frozen=True, kw_only=True):
-    """One layer: of `reached`, so many `passed`; of `unjudged` nobody can tell."""
+    """One layer: how many items `reached` it, `passed` it, or could not be judged."""
 
     layer: str
     reached: int
@@ -104,7 +101,7 @@ class LabelShown(Struct, frozen=True, kw_only=True):
 
 
 class ReaderShown(Struct, frozen=True, kw_only=True):
-    """How old what one office has of the others is: the 95th percentile, in whole microseconds."""
+    """The staleness of one office's copy: the 95th percentile, in microseconds."""
 
     office: str
     p95_us: int
@@ -174,7 +171,7 @@ def gather_interop(result: Result) -> InteropShown:
 
 
 def shown(found: Interoperability, standards: Standards) -> InteropShown:
-    """What was found, as the page needs it."""
+    """Convert the measurements to page data."""
     offices = tuple(found.by_office)
     stale = found.staleness
     return InteropShown(

@@ -19,17 +19,17 @@ from ipchain.report.data.series import Band, Point, Series, bands_of, thinned
 from ipchain.trace import OfficeHalted, OfficeStarted, OfficeStopped
 
 POINTS: Final = 1_800
-"""Parts of the run over all offices together: what a drawing of 60 kB holds."""
+"""The total number of time slots for all offices, which gives a drawing of about 60 kB."""
 
 SLOTS: Final = (120, 600)
 """Fewest and most parts for one office. 600 is one for each unit of the drawing's width."""
 
 
 class OfficeLag(Struct, frozen=True, kw_only=True):
-    """One office. `most` entries behind at `most_at_us`; `oldest_us` is the greatest age, at `oldest_at_us`.
+    """One office. It was `most` entries behind at `most_at_us`; the greatest age was `oldest_us`, at `oldest_at_us`.
 
-    `behind_since_us` and `level_again_us` enclose the time without a break in which it was behind and `most` fell;
-    None for the second: it still was when the run ended, by `at_end` entries. `down` is when it was stopped.
+    `behind_since_us` and `level_again_us` bound the continuous lag around that peak. The latter is None if the office
+    was still `at_end` entries behind at the end. `down` lists the times it was stopped.
     """
 
     office: OfficeId
@@ -121,9 +121,9 @@ def _entries_behind(counts: Sequence[tuple[Micros, int, int]]) -> list[Point]:
 
 
 def _ages(counts: Sequence[tuple[Micros, int, int]], front: Sequence[Micros], end: Micros) -> list[Point]:
-    """(moment, age in us of the oldest entry that is missing): the corners of a line of slope 1 or 0.
+    """(time, age in us of the oldest missing entry): the corners of a line with slope 1 or 0.
 
-    It grows with time, and drops whenever the office takes effect of that entry; of a drop, both sides are there.
+    The age drops when the office executes that entry. A drop has a point at each end.
     """
     points: list[Point] = [(0, 0)]
     missing: Micros | None = None
@@ -138,7 +138,7 @@ def _ages(counts: Sequence[tuple[Micros, int, int]], front: Sequence[Micros], en
 
 
 def _stretch(behind: Sequence[Point], place: int) -> tuple[Micros, Micros | None]:
-    """The time without a break in which the office was behind and to which this point belongs."""
+    """The continuous period of lag that contains this point."""
     first = place
     while first and behind[first - 1][1]:
         first -= 1

@@ -1,10 +1,7 @@
-"""How long requests took, from the moment they were due until their own office had decided them.
+"""Request latency, from the due time until the request's own office decided it.
 
-The figures are those of the metric `time_to_final` (requests that took effect; open ones with the time they
-waited, from 10 s on), for all requests and cut by verb, by office and by faults. The points are all requests,
-with refused and open ones, so that nothing is hidden by an average.
-
-Not here: drawing and words (`ipchain.report.charts.latency`), service time (counting from due is the rule).
+The statistics are those of the metric `time_to_final`: effective requests, and open ones that have waited 10 s or more.
+They are given overall and by verb, office and faults. The points also include refused and open requests.
 """
 
 from collections.abc import Sequence
@@ -32,11 +29,10 @@ Fate = Literal["final", "refused", "open"]
 
 
 class Spread(Struct, frozen=True, kw_only=True):
-    """One cut of the requests. Times in us; `p99_us` is None below 1,000 samples, all are None without any.
+    """One group of requests. Times are in us; `p99_us` is None below 1,000 samples, and all are None without any.
 
-    `open` counts the samples that are lower bounds, since the run ended before the request was decided.
-    `curve_us` and `curve_ranks`: the so-many-th smallest value (rank 1 is the smallest), thinned by equal steps of
-    rank; the last is the greatest value.
+    `open` counts requests that were undecided at the end, whose times are lower bounds. `curve_us` and `curve_ranks`
+    sample the sorted values at equal steps of rank, from 1 to the maximum.
     """
 
     group: Group
@@ -140,7 +136,7 @@ def _whole(stat: str, weighed: Sequence[Weighed]) -> Micros | None:
 
 
 def _fate(request: Request, end: Micros) -> tuple[Micros, Micros, Fate]:
-    """When it was due, how long it took or has waited, and what became of it."""
+    """A request's due time, latency or waiting time, and outcome."""
     if request.decided is None:
         return request.due, max(0, end - request.due), "open"
     fate: Fate = "final" if request.outcome in TAKES_EFFECT else "refused"

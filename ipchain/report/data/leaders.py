@@ -1,7 +1,4 @@
-"""Who led from when until when, in which term or view, and when nobody did.
-
-Not here: drawing and words (`ipchain.report.charts.leaders`), who should have led.
-"""
+"""The periods of leadership with their terms or views, and the time without a leader."""
 
 from typing import Final
 
@@ -17,7 +14,7 @@ from ipchain.report.data.series import Band, Point, Series, bands_of, thinned
 from ipchain.trace import LeaderChosen, RoundEntered
 
 REIGNS: Final = 400
-"""Reigns that are drawn and listed; a run with more shows its first ones, and says how many there were."""
+"""The most periods of leadership to draw and list. Later ones are only counted."""
 
 ROUND_SLOTS: Final = 600
 

@@ -1,9 +1,7 @@
-"""What the law makes of a run: every act at every office, settled statuses, deals, priority claims, licence conflicts.
+"""The legal results of a run: effects by office, settled statuses, deals, priority claims, licence conflicts.
 
-Codes, dates and whole numbers only, so that the page says them in any language; a refusal's sentence is kept in both.
-Shares are kept as the two whole numbers they are made of.
-
-Not here: words (`ipchain.report.page.legal`), and how effect is worked out (`ipchain.rights.legal_effect`).
+The data are codes, dates and integers, so a page can word them in any language. A share is stored as numerator and
+denominator. `ipchain.rights.legal_effect` has the rules.
 """
 
 from collections.abc import Iterator, Mapping
@@ -25,7 +23,7 @@ from ipchain.scenario.times import latest_start
 from ipchain.trace import EntryExecuted, LifeShown, StepDecided
 
 MOST_ACTS = 40
-"""Acts that a page tells; the trace has them all."""
+"""The most acts on a page; the trace has all."""
 
 
 _ORDERS = frozenset({"freeze", "unfreeze"})
@@ -33,7 +31,7 @@ _ORDERS = frozenset({"freeze", "unfreeze"})
 
 
 class GroundShown(Struct, frozen=True, kw_only=True):
-    """A leaf of an office's file on which an answer rests."""
+    """The value in an office's file that an answer is based on."""
 
     leaf: str
     value: str
@@ -122,7 +120,7 @@ class ClaimShown(Struct, frozen=True, kw_only=True):
 
 
 class LegalShown(Struct, frozen=True, kw_only=True):
-    """The law of one run. Pairs of whole numbers are (so many, of so many)."""
+    """The legal results of one run. A pair of integers is (count, total)."""
 
     acts: tuple[ActShown, ...]
     left_out: int
@@ -138,7 +136,7 @@ class LegalShown(Struct, frozen=True, kw_only=True):
 
 
 def gather_legal(result: Result, story: Story) -> LegalShown:
-    """What the law made of this run; the steps are called as in the story."""
+    """Collect the legal results. Steps have the captions of the story."""
     effects, deals = LegalEffects(), Deals()
     lives: list[LifeShown] = []
     stopped: dict[tuple[str, str], bool] = {}

@@ -27,7 +27,7 @@ class Metric(Struct, frozen=True, kw_only=True):
 
 
 class Assumed(Struct, frozen=True, kw_only=True):
-    """What the run took for granted. Lengths in microseconds, shares in millionths."""
+    """The assumptions of the run. Durations are in microseconds, shares in millionths."""
 
     paper: str
     trust: str
@@ -48,7 +48,7 @@ class Assumed(Struct, frozen=True, kw_only=True):
 
 
 class How(Struct, frozen=True, kw_only=True):
-    """Metrics, and everything one must know to read them."""
+    """The metrics with their assumptions."""
 
     warm_up_us: Micros
     requests: int

@@ -1,10 +1,7 @@
-"""Messages and what offices did, for the space-time diagram: at most 25,000 events around the first thing that failed.
+"""The data of the space-time diagram: at most 25,000 events around the first failure or fault.
 
-Whole columns of numbers, so that the page stays small. A message counts once for each receiver. The events begin a
-tenth of them before the first failure or the first fault, whichever came first: causes come first. Where fewer follow
-than there is room for, more of the earlier ones are taken.
-
-Not here: drawing and words (`ipchain.report.charts.space_time`), executed entries, of which every block has several.
+Events are stored in columns to keep the page small. A message counts once per receiver. A tenth of the events precede
+the failure or fault, to show its causes; more if few events follow it. Executed entries are omitted.
 """
 
 from bisect import bisect_left, insort
@@ -48,11 +45,11 @@ STATIC: Final = 400
 """Messages in the window that is drawn without scripts, at most."""
 
 SLANT: Final = 60
-"""How many times longer than nine of ten messages are under way that window is, at most, or arrows look upright."""
+"""The longest window, in multiples of the 90th percentile of message delay. In a longer one arrows look vertical."""
 
 ARRIVED: Final = 0
 LOST_AT_ONCE: Final = 1
-"""It never was under way: the line was cut, or chance took it."""
+"""Lost when sent: the link was cut, or the loss was random."""
 LOST_UNDER_WAY: Final = 2
 """The line was cut while it was under way."""
 LOST_AT_RECEIVER: Final = 3
@@ -160,7 +157,7 @@ def gather_messages(result: Result) -> Messages:
 
 
 def _start(result: Result, bands: tuple[Band, ...]) -> tuple[Micros | None, str, str]:
-    """The first failure or the first fault: when, which fault, which check; a check goes first at one moment."""
+    """The time, fault and check of the first failure or fault. On a tie the check wins."""
     broken = [
         (verdict.first_bad_at, verdict.id)
         for verdict in result.verdicts
@@ -175,7 +172,7 @@ def _start(result: Result, bands: tuple[Band, ...]) -> tuple[Micros | None, str,
 def _first(
     moments: list[Micros], took: list[int], since: Micros, until: Micros, start: Micros | None
 ) -> tuple[Micros, Micros]:
-    """A window of `STATIC` messages at most, which begins a little before what failed: causes come first."""
+    """A window of at most `STATIC` messages that starts shortly before the failure."""
     begin = since if start is None else start
     lead = STATIC // 10
     place = bisect_left(moments, begin)
@@ -185,7 +182,7 @@ def _first(
     if usual is not None:
         last = min(last, begin + SLANT * int(usual))
     if last <= begin:
-        # What failed at the very end has nothing after it: the window holds what led to it.
+        # For a failure at the very end, show the messages before it.
         earliest = moments[max(0, place - STATIC)] if moments else since
         reach = last - earliest if usual is None else min(last - earliest, SLANT * int(usual))
         return max(0, last - max(1, reach)), max(1, last)
@@ -194,11 +191,11 @@ def _first(
 
 
 class _Sent:
-    """The messages of a run, one row for each receiver, with their fate.
+    """The messages of a run with their outcomes, one row per receiver.
 
-    Usually a message is lost at a stopped office at the very moment at which it was due. Where it `may_wait`, it is due
-    at one moment and lost at a later one: in a live run the computer comes to it a little later, and a simulated office
-    may have others to see to first (`simulation.doorway`). Of several that wait, the last is taken for the lost one.
+    A message to a stopped office is usually lost at its arrival time. With `may_wait` it can be lost later: a live run
+    handles it slightly late, and a simulated office may have a queue (`simulation.service_queue`). If several messages
+    wait, the last one is taken as lost.
     """
 
     def __init__(self, seat: Mapping[OfficeId, int], *, may_wait: bool = False) -> None:
@@ -225,7 +222,7 @@ class _Sent:
                 self.rows.append((now, sender, receiver, kind, 0, LOST_AT_ONCE))
 
     def _lose(self, now: Micros, sender: int, receiver: int, kind: int, why: str) -> None:
-        """Which of those under way it was: the one due now, or the next (a partition), or one that waited."""
+        """Find the lost message: the one due now, the next one (a partition), or one that was queued."""
         waiting = self._under_way.get((sender, receiver, kind), [])
         place = bisect_left(waiting, (now, 0))
         is_ahead = place < len(waiting) and (why == "partition" or waiting[place][0] == now)

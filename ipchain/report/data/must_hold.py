@@ -1,7 +1,4 @@
-"""What had to hold, what was observed, and how each check was decided; and the verdict over all of them.
-
-Expectations stand in the order of the file, the guarantees nobody wrote down after them.
-"""
+"""The checks of a run with their results: expectations in file order, then built-in guarantees."""
 
 from functools import partial
 from typing import Annotated
@@ -16,7 +13,7 @@ from ipchain.scenario.requirements import promise_of, requirement
 
 
 class Shown(Struct, frozen=True, kw_only=True):
-    """One check and what became of it. `needed`: the verdict depends on it (a `must`, or strictly judged)."""
+    """One check and its result. `needed` is true if the verdict depends on it: a `must`, or any in strict mode."""
 
     id: str
     kind: str
@@ -45,12 +42,12 @@ class MustHold(Struct, frozen=True, kw_only=True):
 
     @property
     def expectations(self) -> tuple[Shown, ...]:
-        """What the scenario asks for."""
+        """The checks that the scenario states."""
         return tuple(check for check in self.checks if not check.built_in)
 
     @property
     def guarantees(self) -> tuple[Shown, ...]:
-        """What is checked without being asked."""
+        """The built-in checks."""
         return tuple(check for check in self.checks if check.built_in)
 
 

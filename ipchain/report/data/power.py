@@ -1,9 +1,6 @@
-"""Who has how much power, who could stop what, and in whose hands the run lay.
+"""Voting power, blocking coalitions, and the concentration of leadership in a run.
 
-Power follows from the constitution at the start, for each kind of decision; what was decided in the run may change
-it, and the motions of the section on governance say so.
-
-Not here: the motions (`governance`) and how the figures are worked out (`ipchain.governance`, `ipchain.metrics`).
+Power is computed per kind of decision from the initial constitution. Motions adopted during the run may change it.
 """
 
 from collections.abc import Iterator
@@ -28,7 +25,7 @@ from ipchain.names import OfficeId
 from ipchain.scenario.consensus import Consensus
 
 _SHORT: Final = 12
-"""An exact fraction with more digits than this tells a reader nothing; its value is shown."""
+"""A fraction with more digits is shown as a decimal."""
 
 
 class Ratio(Struct, frozen=True):
@@ -90,7 +87,7 @@ class Shared(Struct, frozen=True, kw_only=True):
 
 
 class Enough(Struct, frozen=True, kw_only=True):
-    """How few offices are enough for each thing; None: not measured."""
+    """The fewest offices needed for each action; None if not measured."""
 
     members: int
     quorum: int
@@ -127,7 +124,7 @@ class PowerShown(Struct, frozen=True, kw_only=True):
 
 
 def gather_power(result: Result) -> PowerShown:
-    """The power under the scenario's constitution; what the run did with it."""
+    """Collect the voting power under the constitution, and the concentration in the run."""
     scenario = result.scenario
     bodies = tuple(_bodies(scenario.governance.constitution))
     members = scenario.consensus.members

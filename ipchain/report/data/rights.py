@@ -1,10 +1,7 @@
-"""The life of each right that the story is about: every entry with who, where, when, position, status and category.
+"""The history of each right that a step names: its entries, statuses and unanswered requests.
 
-Moments are those of the office that signed an entry: when its own copy had executed it. A category is the letter
-of WIPO ST.27, under the standard of the kind of right; `ipchain.rights.lifecycle` says whence the letters are.
-What was asked and never got an answer is told as well.
-
-Not here: the rights of the background load, which are counted and left to `data/events.jsonl`.
+An entry's time is when its signing office executed it. Its category is a letter of WIPO ST.27;
+`ipchain.rights.lifecycle` gives the sources. Rights of the background load are only counted.
 """
 
 from collections.abc import Iterator, Mapping
@@ -32,11 +29,6 @@ from ipchain.trace import (
     RegisterShown,
 )
 
-# The legal-status category of an entry: the row of the life-cycle table that it took, and the standard it is of.
-#
-# Not here: the tables and whence their letters are (`ipchain.rights.lifecycle`).
-
-
 STANDARDS: Final[Mapping[str, str]] = {
     Kind.PATENT.value: "ST.27",
     Kind.UTILITY_MODEL.value: "ST.27",
@@ -45,7 +37,7 @@ STANDARDS: Final[Mapping[str, str]] = {
     Kind.GEOGRAPHICAL_INDICATION.value: "ST.61",
     Kind.DESIGN.value: "ST.87",
 }
-"""The WIPO standard for the legal status events of each kind. ST.61 and ST.87 could not be read: like letters."""
+"""The WIPO standard for legal status events by kind. ST.61 and ST.87 could not be read; ST.27's letters are used."""
 
 
 class Categories:
@@ -90,10 +82,10 @@ def _is_state(word: str) -> bool:
 
 
 MOST_RIGHTS: Final = 24
-"""Lives told on a page; the others are in `data/events.jsonl`."""
+"""The most rights on a page; `data/events.jsonl` has all."""
 
 MOST_ENTRIES: Final = 60
-"""Entries told of one right."""
+"""The most entries shown for one right."""
 
 Owners = tuple[tuple[str, int, int], ...]
 """Owners with their shares: party, numerator, denominator."""
@@ -172,7 +164,7 @@ def gather_rights(result: Result, story: Story) -> Rights:
     """The life of every right that a step names."""
     named = tuple(dict.fromkeys(step.right for step in story.steps if step.right))
     seen = _Seen(result, frozenset(named))
-    # Part of a right's goods that changed hands go on as a right of their own, `X/2`.
+    # Goods that are assigned separately become a new right, `X/2`.
     split = [right for right in seen.entries if right not in named and right.rpartition("/")[0] in named]
     told = (*named, *sorted(split))
     lives = tuple(_life(right, seen, story) for right in told[:MOST_RIGHTS])

@@ -1,7 +1,7 @@
-"""The dossier of a run: everything its page shows, in one value that is filed as `data/dossier.json`.
+"""All data of a run's page in one value, stored as `data/dossier.json`.
 
-A new section is one field here, one line in `dossier_of`, and one row of `ipchain.report.page.sections`.
-The field gets a default of None, so that a dossier of an earlier version can still be read.
+A new section needs a field here, a line in `collect_run_data`, and a row in `ipchain.report.page.sections`. Give the
+field the default None, so that older files stay readable.
 """
 
 from pathlib import PurePath
@@ -30,8 +30,6 @@ from ipchain.report.summary import Summary, made_from, summarise
 from ipchain.scenario.writer import resolved
 from ipchain.sentences.catalogue import Language, or_english
 
-# How to make the run again, how to compare it, and how to cite it.
-
 
 class Reproduce(Struct, frozen=True, kw_only=True):
     """The command, and the hashes that decide whether two runs are the same."""
@@ -44,7 +42,7 @@ class Reproduce(Struct, frozen=True, kw_only=True):
 
 
 def gather_reproduce(result: Result, summary: Summary) -> Reproduce:
-    """From what the run was made from. The file is named without its folder: a page knows no machine."""
+    """Collect the command and hashes. The file name has no folder, so the page is the same on every machine."""
     file = PurePath(result.scenario.path).name
     origin = summary.made_from
     return Reproduce(
@@ -84,9 +82,9 @@ class RunData(Struct, frozen=True, kw_only=True):
 
 
 def collect_run_data(result: Result, summary: Summary | None = None, language: Language | None = None) -> RunData:
-    """Everything a page shows of this run. `summary`, where the caller has it, spares making it again.
+    """Collect the data of a run's page. Pass `summary` if it is already built.
 
-    `language` is that of the page the run writes; None: the scenario's own, as far as there are pages in it.
+    `language` is the page's language. The default is the scenario's, or English if that has no language file.
     """
     if summary is None:
         summary = summarise(result, made_from(result, resolved(result.scenario).encode()), None)

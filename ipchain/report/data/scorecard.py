@@ -37,7 +37,7 @@ IN_TIME_US: Final = 10 * SECOND
 """A request decided within this time is in time; the bound of the metric `availability`."""
 
 DONE: Final = frozenset({"final", "accepted", "issued", "valid", "answered", "jumped", "adopted", "rejected"})
-"""Ends of a step that are what was asked for; a motion is done when it has a result, for or against."""
+"""The outcomes that count as success. A motion succeeds here if it is adopted or rejected."""
 
 
 class Value(Struct, frozen=True):
@@ -61,7 +61,7 @@ class Indicator(Struct, frozen=True, kw_only=True):
 
 @dataclass(frozen=True, slots=True)
 class Seen:
-    """What indicators look at: the run, and what other sections worked out."""
+    """The inputs of the indicators: the run, and the data of other sections."""
 
     result: Result
     power: PowerShown
@@ -113,7 +113,7 @@ _UNSEEN: Final[Judged] = ("not-measured", None)
 
 
 def _part(done: int, of: int, *, partly_from: Fraction = Fraction(0)) -> Judged:
-    """All is met; above `partly_from` is partly; there is nothing to say about none of none."""
+    """Met for the whole, partly met above `partly_from`, not measured for a total of zero."""
     if of == 0:
         return _UNSEEN
     share = Fraction(done, of)
@@ -163,7 +163,7 @@ def _personal_data(seen: Seen) -> Judged:
 
 
 def _corrections(seen: Seen) -> Judged:
-    """A ledger only grows: a correction stands beside what it corrects as long as nothing is lost."""
+    """The ledger is append-only, so corrected entries remain if `nothing-lost` holds."""
     corrections = sum(entry.verb == "correct" and entry.outcome == "final" for entry in seen.copy)
     kept = seen.guarantee("nothing-lost")
     if not corrections or kept is None or kept.finding is Finding.NOT_TESTED:
@@ -230,7 +230,7 @@ def _rule_changes(seen: Seen) -> Judged:
 
 
 def _single_points(seen: Seen) -> Judged:
-    """Offices whose loss stops the ledger, or without whom nothing at all is decided alone."""
+    """Offices whose loss stops the ledger, or that decide alone."""
     dictators = {turn.dictator for body in seen.power.bodies for turn in body.turns if turn.dictator}
     return _none(len(set(seen.power.weak.alone) | dictators))
 
@@ -267,7 +267,7 @@ def _equal_after_faults(seen: Seen) -> Judged:
 
 
 def _mixed_versions(_seen: Seen) -> Judged:
-    """All offices of a simulated run are of one version: there is nothing to see."""
+    """Not measured: all offices of a simulated run have the same version."""
     return _UNSEEN
 
 

@@ -1,8 +1,6 @@
-"""Fewer points for a drawing, by a rule the page states, so that a long run fits into one file.
+"""Time series for charts: the periods of faults, and downsampling so that a long run fits into one file.
 
-What is left out is only ever drawn less often: figures and tables are taken from everything.
-
-Not here: figures of any kind.
+Downsampling affects only drawings; figures and tables use all data. A fault that occurs twice has two bands.
 """
 
 from collections.abc import Iterable, Sequence
@@ -13,12 +11,6 @@ from msgspec import Struct
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros
 from ipchain.trace import Event, FaultBegan, FaultEnded
-
-# When faults were in force: the shaded parts of every chart over time.
-#
-# A fault that strikes twice has two bands. One that was in force when the run ended has no end.
-#
-# Not here: what the fault was, as a sentence (`ipchain.report.summary`).
 
 
 class Band(Struct, frozen=True):
@@ -63,7 +55,7 @@ def windows_during(bands: Sequence[Band], since: Micros, end: Micros) -> tuple[W
 
 
 def windows_outside(bands: Sequence[Band], since: Micros, end: Micros) -> tuple[Window, ...]:
-    """What lies between them, up to and with the run's last moment."""
+    """The windows between faults, including the run's last moment."""
     edges = [since, *(edge for window in windows_during(bands, since, end) for edge in window), end + 1]
     return tuple((first, last) for first, last in zip(edges[::2], edges[1::2], strict=True) if first < last)
 
@@ -110,7 +102,7 @@ def series(points: Sequence[Point], of: int) -> Series:
 
 
 def spread_out(count: int, most: int) -> tuple[int, ...]:
-    """Places 0 to count - 1: all of them, or `most` at equal steps with the first and the last."""
+    """Indices 0 to count - 1: all, or `most` at equal steps including the first and last."""
     if count <= most:
         return tuple(range(count))
     return tuple(step * (count - 1) // (most - 1) for step in range(most))

@@ -1,7 +1,4 @@
-"""The story of a run: what was asked and what became of it, what went wrong on purpose, and what ran beside it.
-
-Not here: what the entries did to rights (`rights`).
-"""
+"""The story of a run: its steps with their outcomes, its faults, and its background load."""
 
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
@@ -32,7 +29,7 @@ from ipchain.trace import EntryExecuted, FaultHit, KeyChanged, Requested, StepDe
 
 
 class Taken(Struct, frozen=True, kw_only=True):
-    """One step: when it was due, what became of it and when."""
+    """One step with its due time, outcome and decision time."""
 
     id: str
     verb: str
@@ -61,7 +58,7 @@ class Struck(Struct, frozen=True, kw_only=True):
 
 
 class KeyEnd(Struct, frozen=True, kw_only=True):
-    """An office's event key signs nothing more: by the first office whose ledger had the change."""
+    """The end of an office's key, at the time when the first office executed the change."""
 
     at_us: int
     office: str

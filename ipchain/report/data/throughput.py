@@ -115,7 +115,7 @@ def _during(moments: Sequence[Micros], windows: Sequence[Window]) -> tuple[int, 
 
 
 def _peak(due: Sequence[Micros], over: Sequence[Micros]) -> tuple[Micros, int]:
-    """When most requests waited, and how many; at one moment, what is over goes first."""
+    """The time and size of the largest backlog. At equal times, decisions count before arrivals."""
     most_at, most, done = 0, 0, 0
     for count, at in enumerate(due, start=1):
         while done < len(over) and over[done] <= at:

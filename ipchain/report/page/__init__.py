@@ -1,1 +1,1 @@
-"""The page of a run: words in two languages, the table of sections, templates, and what makes one file of them."""
+"""The HTML page of a run: sections, templates and rendering."""

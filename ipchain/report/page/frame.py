@@ -1,10 +1,8 @@
-"""What every page of ours is built with: the templates, the assets, the policy, and how a writer's words are shown.
+"""Templates, assets and escaping, shared by the pages of runs and comparisons.
 
-Three guards stand here once, so that no page can forget them: autoescape turns markup into text; `finalize` writes
-controls, direction marks and invisible characters as escapes; and the content security policy allows the one style
-and the one script of ours by their hashes and nothing else, so that the page can send nothing anywhere.
-
-Not here: which pages there are (`render` for a run, `comparison` for a comparison).
+Three guards apply to every page. Autoescape turns markup into text. `finalize` escapes control characters, direction
+marks and invisible characters. The content security policy allows only our style and script, by hash, so the page
+cannot send anything.
 """
 
 import hashlib
@@ -44,7 +42,7 @@ def policy(style: str, script: str) -> str:
 
 
 def said_in(sentence: LocalizedText, language: str, words: Words) -> Markup:
-    """A sentence of the run; one that English stands in for is marked. `language` is that of the writer."""
+    """A text of the run as HTML, marked if it fell back to English. `language` is the author's."""
     if sentence.own:
         return own_in(sentence.en, language, words)
     text = visible_text(words.said(sentence))
@@ -52,7 +50,7 @@ def said_in(sentence: LocalizedText, language: str, words: Words) -> Markup:
 
 
 def own_in(text: str, language: str, words: Words) -> Markup:
-    """The words of the scenario's writer, kept apart from ours whatever direction they run in."""
+    """Text of the scenario's author, isolated so that its writing direction cannot affect ours."""
     line = visible_text(" ".join(text.split()))
     if language == words.language:
         return Markup('<bdi class="own">{}</bdi>').format(line)
@@ -83,13 +81,13 @@ def style_with(names: tuple[str, ...], line: str) -> str:
 
 @cache
 def asset(names: tuple[str, ...]) -> str:
-    """These files of ours, one after the other."""
+    """Concatenate these asset files."""
     folder = files("ipchain.report")
     return "".join(folder.joinpath(*name.split("/")).read_text(encoding="utf-8") for name in names)
 
 
 def _shown(value: object) -> object:
-    """What may be printed: markup of ours as it is, text without anything invisible in it."""
+    """Escape invisible characters in text; pass `Markup` through."""
     if isinstance(value, str) and not isinstance(value, Markup):
         return visible_text(value)
     return value

@@ -126,7 +126,7 @@ class Motion:
 
 @dataclass(frozen=True, slots=True)
 class Refused:
-    """A motion that was not taken in."""
+    """A motion that was refused."""
 
     name: str
     office: str

@@ -1,4 +1,4 @@
-"""How well the offices understood one another, worded for the page: a finding, the tables, and what each number is."""
+"""The interoperability section: a finding, tables and definitions."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -9,9 +9,6 @@ from ipchain.report.data.interop import InteropShown, KappaShown, PairShown, Rou
 from ipchain.report.data.run import RunData
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.words import Words, quoted
-
-# The keys of the words for layers, reasons, claims, status words and definitions of interoperability.
-
 
 LAYERS: Final[Mapping[str, tuple[str, str]]] = {
     "technical": ("interop.technical", "interop.technical-means"),
@@ -38,7 +35,7 @@ CODES: Final[Mapping[str, str]] = {
     "differs-from-own-ledger": "interop.other-ledger",
     "no-certificate": "interop.no-certificate",
 }
-"""Reasons that stand in no list of the registers, with the keys of their sentences."""
+"""The keys for reasons that are not refusal codes of a register."""
 
 SORTS: Final[Mapping[str, str]] = {
     "priority": "interop.priority",

@@ -1,7 +1,6 @@
-"""What the law makes of a run, worded for the page: each act at each office with its reason and what that rests on.
+"""The legal section: each act's effect at each office with its source, and tables of statuses, claims and conflicts.
 
-Not here: the figures (`ipchain.report.data.legal`), the keys (`legal_keys`) and the sentences themselves
-(`messages/<language>/legal.toml`).
+The data come from `ipchain.report.data.legal`.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -17,13 +16,6 @@ from ipchain.report.page.words import Words, quoted
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.figures import term_text
 from ipchain.scenario.yaml.values import legal_term
-
-# The word keys of the section on the law: by answer, class, reason, leaf and value, the key of its word.
-#
-# Keys stand whole, so that a test can find every one of them (`words`).
-#
-# Not here: how they are put together (`legal`).
-
 
 ANSWERS: Final[Mapping[str, tuple[str, str]]] = {
     "yes": ("legal.has-effect", "good"),
@@ -65,7 +57,7 @@ REASONS: Final[Mapping[str, str]] = {
     "not-answered": "legal.not-answered",
     "right-ended": "legal.right-ended",
 }
-"""By code of `rights.effect.EFFECT_REASONS`, the key of its sentence."""
+"""The catalogue key for each reason code of `ipchain.rights.legal_effect`."""
 
 CONFIDENCE: Final[Mapping[str, str]] = {
     "verified": "legal.verified",
@@ -112,16 +104,11 @@ PHASES: Final[Mapping[str, str]] = {
 }
 
 NO_SOURCE: Final = frozenset({"General knowledge", "Invented"})
-"""Sources of an office's file that are none."""
+"""Source labels that mean that no source was read."""
 
 WITH_REFUSAL: Final = frozenset({"refused-yet-by-contract", "office-refused"})
 OF_EXTENSIONS: Final = frozenset({"protected", "not-registered-yet", "office-refused", "not-answered", "right-ended"})
 """Reasons that lie in the office's own answer; on which route it was asked does not matter."""
-
-
-# Tables of the law on the page: when a status is settled, claims of priority, licences that conflict.
-#
-# Not here: each act at each office (`legal`), and the figures (`ipchain.report.data.legal`).
 
 
 MOST_ROWS: Final = 60
@@ -340,8 +327,8 @@ def shows(dossier: RunData, words: Words) -> Told | None:
 
 
 def _least(legal: LegalShown) -> ActShown | None:
-    """The act with the least reach, which is what a reader has to know first; of several, one with many offices."""
-    # What was refused has no reach anywhere, and surprises nobody.
+    """The act with the lowest coverage. On a tie, the one that addresses more offices."""
+    # Skip refused acts: they have no effect anywhere.
     acts = [act for act in _in_order(legal) if not act.refused] or _in_order(legal)
     return min(acts, key=lambda act: (Fraction(len(act.has), len(act.rows)), -len(act.rows)), default=None)
 
@@ -360,7 +347,7 @@ def _finding(least: ActShown | None, words: Words) -> str:
 
 
 def _in_order(legal: LegalShown) -> list[ActShown]:
-    """Sales and licences first; extensions, on which nothing is recorded that others could doubt, after them."""
+    """Assignments and licences first, then extensions."""
     return sorted(legal.acts, key=lambda act: act.verb == "extend")
 
 
@@ -416,7 +403,7 @@ def _facts(act: ActShown, words: Words, called: DisplayNames) -> Iterator[str]:
 
 
 def _answer(row: EffectRow, words: Words, *, contestable: bool) -> tuple[str, str]:
-    """Whether the act has effect at the office, and the tone. What a thief may have signed has none that is safe."""
+    """The act's effect at the office, and its tone. An act signed with a stolen key is never shown as safe."""
     if contestable and row.has_effect == "yes":
         return words.say("legal.contestable-effect"), "wait"
     key, tone = ANSWERS[row.has_effect]

@@ -1,4 +1,4 @@
-"""What had to hold: required, observed, the word, the evidence, why it is asked for, and its line in the file."""
+"""The table of checks: requirement, observation, verdict, evidence, reason and line in the file."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

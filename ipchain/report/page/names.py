@@ -1,4 +1,4 @@
-"""What the page calls offices and parties: by name in the language of the page, by code where there is no room."""
+"""Display names for offices, parties, kinds of rights and states, in the language of the page."""
 
 from collections.abc import Iterable, Mapping
 from typing import Final
@@ -41,9 +41,6 @@ class DisplayNames:
         return self._words.list(f"{self.party(party)} {part}/{whole}" for party, part, whole in held)
 
 
-# The words for kinds of rights and for their states in a register, and what a state means for dealings.
-
-
 KINDS: Final[Mapping[str, str]] = {
     "trade-mark": "status.kind-trade-mark",
     "patent": "status.kind-patent",
@@ -79,7 +76,7 @@ STATES: Final[Mapping[str, str]] = {
 
 
 def status(state: str, words: Words) -> str:
-    """The word for a state; the state's own word where it is none of ours, and nothing for no state."""
+    """The word for a state. An unknown or empty state is returned unchanged."""
     key = STATES.get(state)
     return state if key is None else words.say(key)
 

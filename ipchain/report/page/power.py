@@ -1,4 +1,4 @@
-"""Who has how much power, who could block or stop what, and in whose hands the run lay: worded for the page."""
+"""The section on power: voting power, blocking coalitions, weak points and concentration."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -1,9 +1,6 @@
-"""One HTML file of a dossier: no network, no clock, no path, the same bytes for the same run.
+"""Renders a run as one self-contained HTML file. The same run gives the same bytes.
 
-Styles and scripts are files, put together in the order of `STYLES` and `SCRIPTS`.
-
-Not here: the guards against markup (`frame`), what a section shows (`sections`), and writing the file
-(`ipchain.report.run_files`).
+Styles and scripts are inlined in the order of `STYLES` and `SCRIPTS`. `frame` does the escaping.
 """
 
 from collections.abc import Iterator
@@ -73,7 +70,7 @@ def _parts(templates: Environment, dossier: RunData, words: Words, reader: Reade
 
 
 def _spoken(dossier: RunData, words: Words) -> dict[str, object]:
-    """What every template may use: the words, and the sentences of the run with their language marked."""
+    """The variables of every template."""
     return {
         "head": dossier.head,
         "words": words,

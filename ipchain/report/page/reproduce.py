@@ -18,7 +18,7 @@ class Shows:
 
 
 def shows(dossier: RunData, words: Words) -> Shows:
-    """What a colleague, a referee or a build server needs."""
+    """The section on reproducing and citing the run."""
     made, head = dossier.reproduce, dossier.head
     origin = {"version": head.ipchain, "scenario": head.scenario, "seed": str(head.seed)}
     is_live = head.live is not None

@@ -1,9 +1,4 @@
-"""The life of each right: a strip with its owners and its status in every register, and every entry in words.
-
-What was refused stands in its place among the rest. The category of an entry is shown as data, with its standard.
-
-Not here: where things stand on the strip (`strip`).
-"""
+"""The history of each right: a timeline of its owners and statuses, and a table of its entries."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -19,9 +14,6 @@ from ipchain.report.page.story import OUTCOMES
 from ipchain.report.page.time_bar import Bar, fitting
 from ipchain.report.page.words import Words
 from ipchain.report.visible_text import visible_text
-
-# The strip of a right: one lane for its owners of record, one for each register, over the time of the run.
-
 
 _LANE: Final = 34
 _LEFT, _RIGHT = 176, 944
@@ -116,7 +108,7 @@ def _points(life: Life, middle: dict[str, int], bar: Bar) -> Iterator[Point]:
 
 
 def _summary(life: Life, names: Sequence[str], words: Words, called: DisplayNames) -> str:
-    """What the drawing shows, for whoever does not see it."""
+    """The text alternative of the drawing."""
     if not life.entries:
         return words.say("rights.drawn-nothing")
     owners = words.say("rights.then").join(dict.fromkeys(names)) or words.say("rights.nobody")
@@ -129,7 +121,7 @@ def _summary(life: Life, names: Sequence[str], words: Words, called: DisplayName
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One entry, or one thing that was asked and left none."""
+    """One entry, or one request that left no entry."""
 
     time: str
     position: str
@@ -167,7 +159,7 @@ class Shows:
 
 
 def shows(dossier: RunData, words: Words) -> Shows | None:
-    """The lives; None for a story without rights."""
+    """The histories; None if no step names a right."""
     rights = dossier.rights
     if not rights.lives:
         return None
@@ -267,7 +259,7 @@ _ASKED: Final[Mapping[str, str]] = {
     "disclose": "rights.did-disclose",
     "query": "rights.did-query",
 }
-"""What was asked, where no entry says who and how much."""
+"""The keys for requests that have no entry to take details from."""
 
 _PLAIN: Final[Mapping[str, str]] = {
     "record": "rights.did-record",
@@ -315,7 +307,7 @@ def _assigned(details: Details, by: str, to: str, words: Words) -> str:
 
 
 _SPANS: Final = (("rights.year", "rights.years"), ("rights.month", "rights.months"), ("rights.day", "rights.days"))
-"""One and many of what a term is made of."""
+"""The singular and plural keys for the units of a term."""
 
 
 def _licensed(details: Details, by: str, to: str, words: Words, called: DisplayNames) -> str:

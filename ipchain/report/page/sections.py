@@ -1,11 +1,9 @@
-"""The sections of the page, in their order: one literal table.
+"""The table of the page's sections, in order.
 
-A section is a template `templates/<id>.html.j2`, a catalogue `messages/<language>/<id>.toml` with at least `title`,
-and a function that makes from the dossier what the template shows. The function returns None where a run has
-nothing to show, and the section is left out.
+A section has a template `templates/<id>.html.j2`, a catalogue section `[<id>]` with at least `title`, and a function
+that builds its view from the run data. If the function returns None, the section is omitted.
 
-The template gets `it` (what the function made), `words`, `say` (= `words.say`) and the macros it imports. The page
-puts the heading and the frame around it.
+The template gets `it` (the view), `words` and `say` (= `words.say`). The page adds the heading and frame.
 """
 
 from collections.abc import Callable
@@ -36,10 +34,6 @@ from ipchain.report.page import (
     verdict,
 )
 from ipchain.report.page.words import Words
-
-# The sections that are charts: which figures each has.
-#
-# Not here: the figures (`ipchain.report.charts`), their data (`ipchain.report.data`).
 
 
 @dataclass(frozen=True, slots=True)

@@ -63,7 +63,7 @@ class Beat:
 
 @dataclass(frozen=True, slots=True)
 class Band:
-    """A fault on the bar: its place, and as much of its name as there is room for, in whose language if not ours."""
+    """A fault on the timeline: its position, its shortened name, and the name's language if not the page's."""
 
     x: int
     width: int
@@ -110,7 +110,7 @@ class Shows:
 
 
 def shows(dossier: RunData, words: Words) -> Shows | None:
-    """The story; None where nothing was asked and nothing went wrong."""
+    """The story; None without steps and faults."""
     story, called = dossier.story, DisplayNames(dossier.head, words)
     beats = sorted(_beats(dossier, words, called), key=lambda beat: beat.at_us)
     background = tuple(
@@ -176,7 +176,7 @@ _ANSWERS: Final[Mapping[str, str]] = {
     "valid": "story.valid",
     "invalid": "story.invalid",
 }
-"""What offices answered to an extension or make of a text, or what became of their ballots; else a refusal's reason."""
+"""The keys for an office's answer to an extension, a disclosure or a ballot. Other answers are refusal codes."""
 
 
 def _fault(fault: Struck, words: Words, called: DisplayNames) -> Iterator[Beat]:

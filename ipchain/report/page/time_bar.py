@@ -1,7 +1,4 @@
-"""Where things stand on a bar of time: from microseconds to whole units of a drawing.
-
-All figures are whole numbers, so that the same run gives the same bytes everywhere.
-"""
+"""Maps times to coordinates on a timeline. Coordinates are integers, so every platform writes the same bytes."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -14,7 +11,7 @@ _STEPS: Final = (
     MINUTE, 2 * MINUTE, 5 * MINUTE, 10 * MINUTE, 15 * MINUTE, 30 * MINUTE, 60 * MINUTE, 120 * MINUTE, 360 * MINUTE,
     720 * MINUTE, 1440 * MINUTE,
 )  # fmt: skip
-"""Distances of ticks that people count in."""
+"""Round distances between ticks."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,12 +23,12 @@ class Bar:
     until_us: Micros
 
     def x(self, moment: Micros) -> int:
-        """Where a moment stands; what lies outside stands at the end of the bar."""
+        """The coordinate of a time, clamped to the bar."""
         inside = min(max(moment, 0), self.until_us)
         return self.left + (self.right - self.left) * inside // max(1, self.until_us)
 
     def ticks(self, most: int = 10) -> tuple[Micros, ...]:
-        """Moments worth a tick, at most so many and the beginning."""
+        """The tick times: zero, and at most the given number of others."""
         step = next((step for step in _STEPS if self.until_us // step <= most), self.until_us // most + 1)
         return tuple(range(0, self.until_us + 1, step))
 

@@ -1,10 +1,9 @@
-"""The verdict, and the three questions of a reader without much time: did it hold, what went wrong, who could block.
+"""The verdict section answers three questions: did it hold, what went wrong first, and who could block.
 
-Where a guarantee broke that the model had not promised, because an office lies, the whole may still hold. Then the
-first answer says what broke, and that nothing protects against it.
+A run can hold although a liar broke a guarantee that the model does not promise. The first answer then says so.
 
-The first thing that went wrong is the earliest break of what had to hold; where no break has a moment, the first in
-the order of the file. A run in which nothing failed says what was not put to the test, or that nothing went wrong.
+The first failure is the earliest violation of a required check, or the first in file order if none has a time. Without
+a failure, the section names an untested check, if there is one.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -79,12 +78,12 @@ def shows(dossier: RunData, words: Words) -> Shows:
 
 
 def anchor(held: MustHold, check: Shown) -> str:
-    """Where a check stands on the page: by its place, since its name is a writer's."""
+    """The HTML id of a check. It uses the index, because the name is the author's text."""
     return f"check-{held.checks.index(check) + 1}"
 
 
 def _sentence(held: MustHold, words: Words) -> str:
-    """Two counts: of what the scenario expects, and of what is guaranteed without being asked."""
+    """Count the expectations and the built-in guarantees that hold."""
     return words.sentences(_of_expectations(held, words), _of_guarantees(held, words))
 
 
@@ -138,7 +137,7 @@ def _broken(held: MustHold) -> tuple[Shown, ...]:
 
 
 def _breaks(dossier: RunData, broken: Sequence[Shown], words: Words, called: DisplayNames) -> Iterator[str]:
-    """What broke, when and where, and why nobody had promised otherwise."""
+    """The broken guarantees with time and office, and why the model did not promise them."""
     for check in broken:
         if check.id == "same-ledger":
             told = words.say("verdict.split")

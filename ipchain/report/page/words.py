@@ -22,7 +22,7 @@ from ipchain.sentences.sentence import PLACEHOLDER, format_fact
 
 
 def quoted(text: str) -> Markup:
-    """The text as an element of its own that says which language it is in; `Words.say` takes it as a fact."""
+    """Mark a title as an English quotation. `Words.say` accepts the result as a fact."""
     return Markup('<cite lang="en">{}</cite>').format(visible_text(text))
 
 
@@ -33,7 +33,7 @@ class Words:
         self.language = language
 
     def say(self, key: str, **facts: str | int) -> str:
-        """The sentence of this key with its facts. A missing key, a missing or a needless fact is a bug of ours."""
+        """Fill in the sentence for a key. A missing key, or a missing or surplus fact, is a bug in ipchain."""
         section, _, name = key.partition(".")
         wanted = {fact for fact, _ in PLACEHOLDER.findall(template(ENGLISH, section, name))}
         if wanted != set(facts):
@@ -67,7 +67,7 @@ class Words:
         return names.get(self.language) or otherwise
 
     def time(self, moment_us: Micros) -> str:
-        """A moment of the run: `2:31`, `1:00:05`; the same in both languages."""
+        """A time in the run, the same in every language: `2:31`, `1:00:05`."""
         return clock(moment_us)
 
     def moment(self, moment_us: Micros) -> str:
@@ -84,7 +84,7 @@ class Words:
         return self.units(f"{minutes} min {rest} s" if rest else f"{minutes} min")
 
     def number(self, value: Fraction | float) -> str:
-        """A count with its thousands apart, or a figure of four digits."""
+        """A count with thousands separators, or a figure with four significant digits."""
         if value == int(value):
             return f"{int(value):,}"
         figure = float(value)
@@ -103,5 +103,5 @@ class Words:
         return self.say("language.comma").join(items)
 
     def sentences(self, *said: str) -> str:
-        """Sentences of ours one after another; in Chinese nothing stands between them."""
+        """Join the non-empty sentences with the language's space."""
         return self.say("language.space").join(sentence for sentence in said if sentence)
