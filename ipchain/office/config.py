@@ -18,7 +18,7 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Roster
 from ipchain.ledger.chain import BuiltBlocks
 from ipchain.ledger.key_registry import NextEpoch
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.history import Archive
 from ipchain.office.state import SharedExecutions
 from ipchain.random_streams import RandomStream
@@ -52,6 +52,8 @@ class OfficeConfig:
       consortium file. `ring`, `consensus_ring`: this office's event and consensus keys, where they can change.
     - `archive`: the source of older blocks. Without it all blocks stay in memory.
     - `start`: the latest legal date that ledger time 0 can stand for. None: block times do not bound dates.
+    - `first_number`: where this start's own range of entry numbers begins; 0 if the store is known to hold every entry
+      of the office. `store_height`: the height of the ledger when this store replaced a lost one.
     """
 
     me: OfficeId
@@ -74,6 +76,8 @@ class OfficeConfig:
     consensus_ring: KeyRing | None = None
     archive: Archive | None = None
     start: date | None = None
+    first_number: int = 0
+    store_height: Height = 0
 
     def changing_ring(self, role: KeyRole) -> KeyRing:
         """Return the ring of event or consensus keys. The office's keys must be changeable."""

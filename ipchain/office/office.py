@@ -100,7 +100,7 @@ class Office:
         self._registers = self._state.registers
         self._epochs = Epochs(config.roster.at(0), config.next_epoch)
         self._mempool = Mempool(config.me, config.verifier, keys=self._keys, settled=self._registers.executed)
-        self._own = OwnEntries(config.me, config.ring or KeyRing(config.signer), self._keys)
+        self._own = OwnEntries(config.me, config.ring or KeyRing(config.signer), self._keys, config.first_number)
         self._retransmission = RetransmissionTimer(config.retransmit_after_us)
         self._obligations: dict[str, Action] = {}
         self._recovered = CoreRecords(config.records)
@@ -112,6 +112,8 @@ class Office:
                 self._obligations.pop(record.entry.content.reference, None)
             else:
                 self._recovered.add(place)
+        # Their clients saw the refusal and may have filed again, so these are entered only on a new request.
+        self._own.collided.clear()
         seat = Seat(
             me=config.me,
             roster=self._epochs.roster,
@@ -171,6 +173,10 @@ class Office:
         """True if the office has accepted a request with this reference."""
         return self._own.knows(reference)
 
+    def outcome(self, reference: str) -> str | None:
+        """Why the ledger refused the entry with this known reference; empty if it did not, None while it is pending."""
+        return self._own.outcome(reference)
+
     @property
     def keys(self) -> KeyHistory:
         """The keys of all offices at each height. Read-only."""
@@ -198,7 +204,8 @@ class Office:
 
     def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Accept a client's request: sign, persist and relay it. A repeated reference has no effect."""
-        if self._own.knows(reference):
+        # Below `store_height`, a block that is still missing may contain the reference.
+        if self._own.knows(reference) or self.height < self._config.store_height:
             return NOTHING
         if isinstance(request, Inquiry):
             self._own.note(reference)
@@ -300,6 +307,8 @@ class Office:
     def _answer(self, now: Micros, reference: str) -> Sequence[Effect]:
         if self._me in self._state.council.suspended:
             return NOTHING
+        if self.height < self._config.store_height and not self._own.knows(reference):
+            return [SetTimer(REVIEW_TIMER + reference, self._config.retransmit_after_us)]
         action = self._obligations.pop(reference, None)
         if action is None:
             return NOTHING
@@ -338,14 +347,16 @@ class Office:
         if self._epochs.roster.newest is not epoch:
             # A new epoch is work for the core even if the mempool is empty.
             applied += self._apply_effects(now, self._core.request(now))
-        if self._keys.history is not keys:
+        if self._keys.history is not keys or self._own.collided:
             applied += self._sign_again(now)
         return applied
 
     def _sign_again(self, now: Micros) -> list[Effect]:
-        """Sign again, with the current key, own entries whose key expired before they were committed."""
+        """Sign again the own entries whose key expired before they were committed, or whose number was taken."""
         effects: list[Effect] = []
-        for entry in () if self._keys.event_keys_unchanged else self._own.unsigned(self._mempool):
+        expired = () if self._keys.event_keys_unchanged else self._own.unsigned(self._mempool)
+        collided, self._own.collided = self._own.collided, []
+        for entry in (*expired, *(one for one in collided if not self._own.knows(one.content.reference))):
             content = entry.content
             again = self._own.sign(content.legal_date, content.reference, content.kind, content.payload)
             if again is not None:

@@ -26,6 +26,7 @@ from ipchain.office.obligations import is_closing
 from ipchain.rights.receipt import Receipt
 
 RELAY_TIMER: Final = "office:relay"
+NUMBER_USED: Final = "number-used"
 
 
 class RetransmissionTimer:
@@ -56,15 +57,26 @@ class RetransmissionTimer:
 
 
 class OwnEntries:
-    """The entries of one office, oldest first. `closings` lists all that close a vote; read-only."""
+    """The entries of one office, oldest first. `closings` lists all that close a vote; read-only.
 
-    __slots__ = ("_keys", "_me", "_open", "_references", "_rejected", "_ring", "closings", "count")
+    A store that was replaced, rolled back or copied does not know every number that its office has used. With
+    `first_number`, this start therefore has its own range of numbers, and learns used references from the ledger.
+    """
 
-    def __init__(self, me: OfficeId, ring: KeyRing, keys: KeyRegistry) -> None:
+    __slots__ = (
+        "_first_number", "_keys", "_me", "_open", "_references", "_refusals", "_rejected", "_ring", "closings",
+        "collided", "count",
+    )  # fmt: skip
+
+    def __init__(self, me: OfficeId, ring: KeyRing, keys: KeyRegistry, first_number: int = 0) -> None:
         self._me: Final = me
         self._ring = ring
         self._keys = keys
-        self.count = 0
+        self._first_number = first_number
+        self.collided: list[SignedTransaction] = []
+        """Entries that the ledger refused for their number. Their references are free again."""
+        self._refusals: dict[str, str] = {}
+        self.count = max(0, first_number - 1)
         """The number of the newest entry. Read-only."""
         self._open: dict[str, SignedTransaction] = {}
         """The newest uncommitted entry for each reference."""
@@ -77,6 +89,10 @@ class OwnEntries:
         # Most lookups are for recent references.
         return reference in self._open or digest(reference.encode()) in self._references
 
+    def outcome(self, reference: str) -> str | None:
+        """Why the ledger refused the entry with this known reference; empty if it did not, None while it is pending."""
+        return None if reference in self._open else self._refusals.get(reference, "")
+
     def note(self, reference: str) -> None:
         """Remember a reference."""
         self._references.add(digest(reference.encode()))
@@ -84,9 +100,8 @@ class OwnEntries:
     def keep(self, entry: SignedTransaction) -> None:
         """Store an accepted entry and use up its number."""
         reference = entry.content.reference
-        self.count += 1
+        self.count = max(self.count, entry.content.number) if self._first_number else self.count + 1
         self._open[reference] = entry
-        self.note(reference)
         if is_closing(entry):
             self.closings.append(entry)
 
@@ -119,8 +134,25 @@ class OwnEntries:
                 continue
             if receipt.reason in KEY_FAULTS:
                 self._rejected.add(entry.digest)
-            elif entry.digest not in self._rejected and self._open.get(receipt.reference) == entry:
-                del self._open[receipt.reference]
+            elif entry.digest not in self._rejected:
+                self._settle(entry, receipt)
+
+    def _settle(self, entry: SignedTransaction, receipt: Receipt) -> None:
+        reference = receipt.reference
+        is_from_this_store = self._open.get(reference) == entry
+        if is_from_this_store:
+            del self._open[reference]
+        elif not self._first_number or receipt.outcome == "repeated":
+            return
+        if self._first_number and receipt.reason == NUMBER_USED:
+            if is_from_this_store:
+                self.collided.append(entry)
+            return
+        if receipt.reason and not self.knows(reference):
+            self._refusals[reference] = receipt.reason
+        self.note(reference)
+        if not is_from_this_store and is_closing(entry):
+            self.closings.append(entry)
 
     def unsigned(self, mempool: Mempool) -> tuple[SignedTransaction, ...]:
         """Return the entries that need a new signature because their key expired before they were committed."""

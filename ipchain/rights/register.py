@@ -13,6 +13,7 @@ Governance and key entries share the entry numbers (`use_number`) and the root (
 Not here: signatures and admission, which the office checks.
 """
 
+from bisect import bisect_right
 from collections.abc import Mapping, MutableMapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -61,22 +62,31 @@ Execution is pure and the root covers the whole history, so equal keys give equa
 
 
 class UsedNumbers:
-    """The entry numbers that one office has used: a range from 1, plus single numbers beyond a gap."""
+    """The entry numbers that one office has used, as ranges: a deployed office begins a new one at every start."""
 
-    __slots__ = ("_beyond", "_up_to")
+    __slots__ = ("_bounds",)
 
     def __init__(self) -> None:
-        self._up_to = 0
-        self._beyond: set[int] = set()
+        self._bounds: list[int] = []
+        """Ascending: the first number of a range, the first after it, and so on."""
 
     def use(self, number: int) -> bool:
         """Mark a number as used; False if it already was. Any integer is allowed."""
-        if 1 <= number <= self._up_to or number in self._beyond:
+        bounds = self._bounds
+        if bounds and bounds[-1] == number:  # the common case
+            bounds[-1] += 1
+            return True
+        place = bisect_right(bounds, number)
+        if place % 2:
             return False
-        self._beyond.add(number)
-        while self._up_to + 1 in self._beyond:
-            self._up_to += 1
-            self._beyond.remove(self._up_to)
+        if place < len(bounds) and bounds[place] == number + 1:
+            del bounds[place]
+        else:
+            bounds.insert(place, number + 1)
+        if place and bounds[place - 1] == number:
+            del bounds[place - 1]
+        else:
+            bounds.insert(place, number)
         return True
 
 

@@ -24,11 +24,11 @@ class SimulatedFaultInjector:
 
     def break_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
         """Its disk falls ill."""
-        self._disks().spoil(now, office, how)
+        self._disks().break_disk(now, office, how)
 
     def repair_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> int:
         """Its disk is well again."""
-        return self._disks().spare(now, office, how)
+        return self._disks().repair_disk(now, office, how)
 
     def disk_struck(self, office: OfficeId, how: DiskTrouble) -> int:
         """How often the illness has struck so far."""

@@ -137,6 +137,14 @@ class FaultyDisk(Disk):
             sectors.witness = (walked.last, walked.head)
         return found
 
+    def erase(self) -> None:
+        """Replace the contents with an empty store."""
+        self._sectors = Sectors()
+        self._sectors.witness = (0, self._genesis)
+        self._beneath = {how: self._sectors.copy() for how in self._beneath}
+        self.durable, self._marks = [], ()
+        self.is_full = self._is_lost = self.has_fallen_back = False
+
     def mark(self, row: str) -> None:
         """In quarantine from the next start on, for ever."""
         self._marks = (*self._marks, row)

@@ -38,7 +38,7 @@ def _lapsed_rights_are_sold(honest):
 
 def _forgets_old_numbers(honest):
     """After ten more, a number is free again."""
-    return lambda self, number: honest(self, number) or 1 <= number <= self._up_to - 10
+    return lambda self, number: honest(self, number) or 1 <= number <= self._bounds[1] - 11
 
 
 def _no_quorum_asked(honest):

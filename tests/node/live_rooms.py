@@ -49,17 +49,17 @@ class Puppet:
 class Room:
     """One host with its port, its disk, and what was seen of it outside. Use it inside `played`."""
 
-    def __init__(self, office, *, sync_us=1000, keeper=None):
+    def __init__(self, office, *, sync_us=1000, writer=None):
         loop = asyncio.get_running_loop()
         self.clock = RunClock.starting_now(reading=loop.now_ns)
-        self.keeper = keeper or MemoryWriter(self.clock, sync_us)
+        self.writer = writer or MemoryWriter(self.clock, sync_us)
         self.office = office
         self.heard = []
         self.outside = []
         """What left, with its moment: messages, events, answers."""
         self.failures = []
         self.host = AsyncOfficeHost(
-            office, self, self.keeper, self.clock, leave=self._left, failed=self.failures.append
+            office, self, self.writer, self.clock, leave=self._left, failed=self.failures.append
         )
 
     def _left(self, now, event):

@@ -10,10 +10,10 @@ from ipchain.experiment.runner import run
 from ipchain.names import SECOND
 from ipchain.recovery import diagnosis as recovery
 from ipchain.recovery.diagnosis import RECOVERY, Diagnosis, StoreState
+from ipchain.recovery.restart import Restart
 from ipchain.scenario.faults import Crash, DiskFault, Partition
 from ipchain.scenario.loader import parse
 from ipchain.simulation import faulty_disk as sick_disk
-from ipchain.simulation import peer_queries as colleagues
 from ipchain.trace import LOST_UNHEARD, LedgerShown, StoreOpened
 
 WHO = "X02"
@@ -126,7 +126,7 @@ def believes_its_disk(monkeypatch):
 
 
 def asks_nobody(monkeypatch):
-    monkeypatch.setattr(colleagues.Restart, "_take", lambda self, now, _heard, **_: self._be_sure(now))
+    monkeypatch.setattr(Restart, "_loss", lambda *_: "")
 
 
 @pytest.mark.parametrize(

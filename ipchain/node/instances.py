@@ -1,0 +1,84 @@
+"""The instance numbers of a data folder: each is stored before a frame carries it.
+
+| file | content |
+| life | the newest number |
+| instances | the latest numbers; any other number among them was used by a copy of the folder |
+| location | computer, boot and inode of the folder when its office last began to vote |
+
+A missing or unreadable file counts as empty. Not here: what follows from the numbers (`ipchain.recovery.restart`).
+"""
+
+import os
+import time
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+
+from nacl.bindings import randombytes
+
+from ipchain.errors import ComputerError
+from ipchain.node.storage.atomic_files import put_file
+from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.node.wire.sealing import next_instance
+
+_NEWEST: Final = "life"
+_LATEST: Final = "instances"
+_LOCATION: Final = "location"
+_MOST_KEPT: Final = 1000
+
+_STEP_BYTES: Final = 4
+"""The size of the random step in microseconds: about an hour at most, so that numbers stay near the clock."""
+
+
+class Instances:
+    """Creating it numbers a new start. The folder must be locked. All methods raise ComputerError."""
+
+    def __init__(self, path: Path) -> None:
+        self._path = path
+        newest, self.latest = self._numbers(_NEWEST), self._numbers(_LATEST)
+        if newest and newest[0] not in self.latest:
+            self.latest = newest  # written by a version that keeps no list
+        self.may_be_copy = bool(self.latest) and self._read(_LOCATION) != _location(path)
+        """True if the folder was copied or moved, or the computer restarted."""
+        self.raise_above(max(self.latest, default=0))
+
+    @property
+    def current(self) -> int:
+        """The number in this process's frames."""
+        return self.latest[-1]
+
+    def raise_above(self, number: int) -> None:
+        """Choose and store a higher number."""
+        step = 1 + int.from_bytes(randombytes(_STEP_BYTES))
+        latest = (*self.latest, next_instance(number, time.time_ns() // 1000, step))[-_MOST_KEPT:]
+        self._write(_LATEST, "".join(f"{one}\n" for one in latest).encode())
+        self._write(_NEWEST, f"{latest[-1]}\n".encode())
+        self.latest = latest
+
+    def store_location(self) -> None:
+        """The office votes from here, so the next start here need not wait for an original."""
+        if self._read(_LOCATION) != (location := _location(self._path)):
+            self._write(_LOCATION, location)
+
+    def _numbers(self, name: str) -> tuple[int, ...]:
+        words = self._read(name).split()
+        return tuple(map(int, words)) if all(word.isdigit() and len(word) < 19 for word in words) else ()
+
+    def _read(self, name: str) -> bytes:
+        with suppress(OSError):
+            return FolderOnDisk(self._path).read(name)
+        return b""
+
+    def _write(self, name: str, content: bytes) -> None:
+        try:
+            put_file(FolderOnDisk(self._path), name, content)
+        except OSError as error:
+            raise ComputerError(f"cannot write {self._path / name}: {error.strerror or error}") from error
+
+
+def _location(path: Path) -> bytes:
+    boot = ""
+    with suppress(OSError):  # Linux only; it tells cloned virtual machines apart
+        boot = Path("/proc/sys/kernel/random/boot_id").read_text(encoding="ascii").strip()
+    status = path.stat()
+    return os.fsencode(f"{os.uname().nodename} {boot} {status.st_dev} {status.st_ino}\n")

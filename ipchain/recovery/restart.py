@@ -1,0 +1,355 @@
+"""What an office asks its peers after a start, and when it may vote.
+
+A store that was rolled back or copied as a whole looks valid; only peers know that the office went on from there.
+`Restart` is written like a protocol core: each input returns an ordered list of outputs, and the host supplies
+clock, disk and network. The simulator and the node both drive it.
+
+| state | entered when | left when |
+| asking | the store is valid | all peers have answered, or enough have by the next timeout |
+| voting | no peer knows more than the store | peers know a higher instance |
+| repairing | records are damaged | peers have supplied them all |
+| confirming | the witness is damaged | peers that remember earlier messages confirm the store |
+| learner | the store lost something | never: the office needs a new key |
+| stopped | the store must be reopened, or the process must end | never |
+
+A deployed office can also be started twice. Peers accept only its highest instance number, which works like a Paxos
+ballot: once enough of them have answered an instance, lower ones are shut out and their messages are reported. So a
+deployed office keeps asking. If a second process has taken over and votes, the first one ends. If it does not vote
+yet, the first raises its number and asks again, and the second ends. A process in a copied folder waits long enough
+for that to happen.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from itertools import islice
+from typing import Final
+
+from ipchain.consensus.model import Model
+from ipchain.names import SECOND, Height, Micros, OfficeId
+from ipchain.recovery.diagnosis import Action, Diagnosis, StoreState
+
+TICK_US: Final[Micros] = SECOND
+
+LATE_ANSWER_US: Final[Micros] = 10 * SECOND
+"""How often a voting office that is not deployed asks the peers that have never answered."""
+
+GRACE_TICKS: Final = 1
+"""How long the remaining peers are awaited once enough have answered."""
+
+POLL_TICKS: Final = 2
+"""How often a deployed office checks that its peers accept its messages."""
+
+COPY_TICKS: Final = 2 * POLL_TICKS
+"""How long a process in a copied folder waits for the original to object."""
+
+UNHEARD_TICKS: Final = 3 * POLL_TICKS
+"""How long an answer proves that a peer hears this office."""
+
+
+class State(StrEnum):
+    """See the table above."""
+
+    ASKING = "asking"
+    VOTING = "voting"
+    REPAIRING = "repairing"
+    CONFIRMING = "confirming"
+    LEARNER = "learner"
+    STOPPED = "stopped"
+
+
+@dataclass(frozen=True, slots=True)
+class Deployment:
+    """What a deployed office knows about its start.
+
+    `instances` are the latest instance numbers used with this data folder, ascending; the last is the current one.
+    `may_be_copy`: the folder's lock does not prove that the previous process has ended. `height` is the highest
+    block known to exist. `decides_alone` is True for a hub.
+    """
+
+    instances: tuple[int, ...]
+    may_be_copy: bool = False
+    height: Height = 0
+    decides_alone: bool = False
+
+
+# ---- outputs ------------------------------------------------------------------------------------
+
+
+@dataclass(frozen=True, slots=True)
+class AskLastHeard:
+    """Ask a peer for its latest message from this office; pass the answer to `last_heard`."""
+
+    peer: OfficeId
+
+
+@dataclass(frozen=True, slots=True)
+class AskRecord:
+    """Ask a peer for the record with this hash; write it to `place` and call `record_written`."""
+
+    peer: OfficeId
+    place: int
+    digest: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class SetTimer:
+    """Call `timeout` after this time."""
+
+    after_us: Micros
+
+
+@dataclass(frozen=True, slots=True)
+class Start:
+    """Let the office run, with a vote or as a learner."""
+
+
+@dataclass(frozen=True, slots=True)
+class Quarantine:
+    """Mark the store as rolled back and reopen it. `peer` has the proof."""
+
+    peer: OfficeId
+    why: str
+    heard: int
+
+
+@dataclass(frozen=True, slots=True)
+class RaiseInstance:
+    """Pause a voting office until `Start`, store a higher instance number, and call `instance_raised`."""
+
+    peer: OfficeId
+    above: int
+
+
+@dataclass(frozen=True, slots=True)
+class Reopen:
+    """The store is repaired: reopen it, after rewriting its witness if that was the damage."""
+
+    rewrite_witness: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Unconfirmed:
+    """Report that this peer remembers nothing, so that it cannot confirm a store without a witness."""
+
+    peer: OfficeId
+
+
+@dataclass(frozen=True, slots=True)
+class Exit:
+    """End this process: another one runs as this office."""
+
+
+Output = AskLastHeard | AskRecord | SetTimer | Start | Quarantine | RaiseInstance | Reopen | Unconfirmed | Exit
+
+
+class Restart:
+    """The recovery of one office, from one opening of its store with `held` records.
+
+    Without `asks` a valid store votes at once. `records_at_once` limits the open requests for damaged records.
+    """
+
+    def __init__(
+        self,
+        peers: Sequence[OfficeId],
+        model: Model,
+        found: Diagnosis,
+        held: int,
+        *,
+        asks: bool = True,
+        records_at_once: int | None = None,
+        deployment: Deployment | None = None,
+    ) -> None:
+        self._peers = peers
+        self._held = held
+        self._records_at_once = records_at_once
+        self._deployment = deployment
+        self._quorum = model.restart_quorum(len(peers) + 1)
+        self._liars = model.tolerated(len(peers) + 1) if model.trust == "may lie" else 0
+        self._missing = {fault.place: fault.digest for fault in found.facts.faults if fault.digest is not None}
+        self._instances = list(deployment.instances) if deployment else []
+        self._first_instance = self._instances[-1] if deployment else None
+        self._may_be_copy = deployment is not None and deployment.may_be_copy
+        self._has_voted = False
+        self._ticks = 0
+        self._ticks_with_enough = 0
+        self._awaited = set(peers)
+        """The peers that have not confirmed the store."""
+        self._forgetful: set[OfficeId] = set()
+        self._asked_early: set[OfficeId] = set()
+        self._answered_at: dict[OfficeId, int] = {}
+        """The tick at which each peer last accepted this process."""
+        self._heights: dict[OfficeId, Height] = {}
+        self.needed_height: Height = deployment.height if deployment else 0
+        """Requests wait until the office has this block: the blocks up to it may contain their references."""
+        if found.may_promise:
+            self.state = State.ASKING if asks and peers else State.VOTING
+        elif found.row.action is Action.REPAIR and peers and len(self._missing) == len(found.facts.faults):
+            self.state = State.REPAIRING
+        elif found.case is StoreState.WITNESS_DAMAGED and not found.facts.faults:
+            self.state = State.CONFIRMING
+        else:
+            self.state = State.LEARNER
+        if self.state not in {State.ASKING, State.CONFIRMING}:
+            self._awaited.clear()
+
+    @property
+    def unheard_by(self) -> tuple[OfficeId, ...]:
+        """The peers that have not accepted a message of this deployed office for `UNHEARD_TICKS`."""
+        if self._deployment is None:
+            return ()
+        return tuple(peer for peer in self._peers if self._ticks - self._answered_at.get(peer, 0) >= UNHEARD_TICKS)
+
+    @property
+    def is_heard(self) -> bool:
+        """True while as many peers hear the office as it needs for a start."""
+        return len(self._peers) - len(self.unheard_by) >= self._quorum
+
+    # ---- inputs ----------------------------------------------------------------------------------
+
+    def start(self) -> list[Output]:
+        """The store is open."""
+        if self.state is State.CONFIRMING and not self._peers:
+            return self._confirmed()
+        return self._round() if self.state is State.ASKING else [*self._round(), Start()]
+
+    def timeout(self) -> list[Output]:
+        """The timer fired."""
+        self._ticks += 1
+        self._asked_early.clear()
+        outputs: list[Output] = []
+        if self._has_enough_answers():
+            self._ticks_with_enough += 1
+            if self._waits_for_original():
+                if self._ticks_with_enough >= COPY_TICKS:
+                    self._may_be_copy = False
+                    self._await_all()  # only a fresh answer shows that the original has not objected
+            elif self._ticks_with_enough >= GRACE_TICKS:
+                outputs = self._confirmed()
+        return outputs + self._round()
+
+    def connected(self) -> list[Output]:
+        """The connection is back. A second process with the same certificate may have broken it."""
+        return self._ask_all()
+
+    def peer_asked(self, peer: OfficeId) -> list[Output]:
+        """A peer asks the same question. It may have just started and missed ours."""
+        if peer not in self._awaited - self._forgetful - self._asked_early:
+            return []
+        self._asked_early.add(peer)
+        return [AskLastHeard(peer)]
+
+    def last_heard(self, peer: OfficeId, records: int | None, instance: int = 0, height: Height = 0) -> list[Output]:
+        """A peer with `height` blocks has a message that `instance` of this office sent when it held `records`.
+
+        `records` is None if the peer has no message, or only one from a process that was not voting.
+        """
+        if self.state is State.STOPPED:
+            return []
+        if self._instances and instance > self._instances[-1]:
+            return self._superseded(peer, instance, rival_votes=records is not None)
+        self._answered_at[peer] = self._ticks
+        if self.state in {State.REPAIRING, State.LEARNER}:
+            return []
+        if self._is_this_process(instance):
+            records = None
+        if why := self._loss(records, instance, height):
+            return self._stop(Quarantine(peer, f"{peer} {why}", records or 0))
+        if peer not in self._awaited:
+            return []
+        if self.state is State.CONFIRMING and records is None:
+            is_new = peer not in self._forgetful
+            self._forgetful.add(peer)
+            return [Unconfirmed(peer)] if is_new else []
+        self._awaited.remove(peer)
+        self._heights[peer] = height
+        if self._awaited or self.state is State.VOTING or self._waits_for_original():
+            return []
+        return self._confirmed()
+
+    def instance_raised(self, instance: int) -> list[Output]:
+        """Messages carry this instance number from now on."""
+        self._instances.append(instance)
+        return self._ask_all()
+
+    def record_written(self, place: int) -> list[Output]:
+        """A damaged record is restored."""
+        del self._missing[place]
+        if not self._missing:
+            return self._stop(Reopen())
+        return [] if self._records_at_once is None else self._ask_records()
+
+    # ---- decisions -------------------------------------------------------------------------------
+
+    def _loss(self, records: int | None, instance: int, height: Height) -> str:
+        """How an answer proves that the store lacks a promise of this office; empty if it does not."""
+        if records is not None and self._is_from_another_folder(instance):
+            return "has a message that this office sent from another copy of its data folder"
+        if records is not None and records > self._held:
+            return f"has a message that this office sent with {records:,} records, and {self._held:,} are left"
+        deployment = self._deployment
+        if deployment and deployment.decides_alone and not self._has_voted and height > deployment.height:
+            return f"has {height:,} blocks of this hub, which knows of {deployment.height:,}"
+        return ""
+
+    def _is_this_process(self, instance: int) -> bool:
+        return self._first_instance is not None and instance >= self._first_instance and instance in self._instances
+
+    def _is_from_another_folder(self, instance: int) -> bool:
+        # Counting is not enough here: two copies may have written equally many different records.
+        return bool(self._instances) and instance > self._instances[0] and instance not in self._instances
+
+    def _superseded(self, peer: OfficeId, instance: int, *, rival_votes: bool) -> list[Output]:
+        # If the peer accepted this process before, the higher number is not left over from an earlier one.
+        if peer in self._answered_at and (rival_votes or not self._has_voted):
+            return self._stop(Exit())
+        if self.state in {State.ASKING, State.VOTING}:
+            self.state = State.ASKING
+            self._await_all()
+        return [RaiseInstance(peer, instance)]
+
+    def _has_enough_answers(self) -> bool:
+        if self.state is State.CONFIRMING:
+            return len(self._awaited) <= self._liars
+        return self.state is State.ASKING and len(self._peers) - len(self._awaited) >= self._quorum
+
+    def _waits_for_original(self) -> bool:
+        return self._may_be_copy and self.state is State.ASKING
+
+    def _confirmed(self) -> list[Output]:
+        if self.state is State.CONFIRMING:
+            return self._stop(Reopen(rewrite_witness=True))
+        self.state, self._has_voted = State.VOTING, True
+        # The highest claims may be lies, which would block requests for ever.
+        credible = sorted(self._heights.values(), reverse=True)[self._liars :]
+        self.needed_height = max([self.needed_height, *credible])
+        # These questions are its first messages as a voter: peers can show them to another process.
+        return [Start(), *self._ask_all()]
+
+    def _stop(self, output: Output) -> list[Output]:
+        self.state = State.STOPPED
+        return [output]
+
+    # ---- questions -------------------------------------------------------------------------------
+
+    def _await_all(self) -> None:
+        self._awaited, self._ticks_with_enough = set(self._peers), 0
+
+    def _round(self) -> list[Output]:
+        """The questions of one tick, then the timer. The order decides the random draws of a simulation."""
+        if self.state is State.STOPPED:
+            return []
+        polls = self._deployment is not None and self._ticks % POLL_TICKS == 0
+        outputs: list[Output] = [AskLastHeard(peer) for peer in sorted(self._peers if polls else self._awaited)]
+        if self.state is State.REPAIRING:
+            outputs += self._ask_records()
+        if self._deployment is not None:
+            return [*outputs, SetTimer(TICK_US)]
+        return outputs and [*outputs, SetTimer(LATE_ANSWER_US if self.state is State.VOTING else TICK_US)]
+
+    def _ask_all(self) -> list[Output]:
+        return [AskLastHeard(peer) for peer in self._peers] if self._deployment else []
+
+    def _ask_records(self) -> list[Output]:
+        peer = self._peers[self._ticks % len(self._peers)]
+        return [AskRecord(peer, *missing) for missing in islice(self._missing.items(), self._records_at_once)]
