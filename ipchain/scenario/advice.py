@@ -1,7 +1,6 @@
-"""What is allowed and still doubtful: advice, codes W601 to W605, W609, W610, W613 to W617. The run goes on.
+"""Warnings (codes W6xx) about scenarios that are valid but doubtful. They do not stop a run.
 
-Not here: errors, and advice on motions and ballots (`voting_advice`). W607 (true for yes) is given where the value is
-read (`reading`), W618 (a partition that cuts nothing) where the fault is (`trouble`).
+Warnings about one value or one fault are reported where it is read.
 """
 
 from ipchain.adversary.catalogue import DECEITS
@@ -27,45 +26,41 @@ from ipchain.scenario.network import delays_between
 from ipchain.scenario.offices import OfficeProfile
 from ipchain.scenario.reader import Block, Leaf, ProblemReport
 from ipchain.scenario.steps import Propose, Vote
-from ipchain.scenario.vote_forecast import Reckoning, Refusal, reckoned
+from ipchain.scenario.vote_forecast import Forecast, Refusal, reckoned
 from ipchain.scenario.yaml.problems import Position, has_errors
-
-# Advice on motions and ballots: what will be recorded and not carried out, and what the ledger will refuse.
-#
-# Not here: errors (`motions`, `constitutions`), and other advice (`advice`).
 
 
 def advise_on_votes(top: Block, scenario: Scenario, report: ProblemReport) -> None:
-    """Add what a reader should know about the motions of a sound file."""
+    """Warn about motions that have no effect, stay open or will be refused. The file must be valid."""
     if not any(isinstance(step.act, Propose | Vote) for step in scenario.steps):
         return
     blocks = {item.spot.line: item for item in top.items("steps") if isinstance(item, Block)}
     for step in scenario.steps:
         if isinstance(step.act, Propose) and _is_only_recorded(step.act.content, scenario):
             kind = KIND_OF[type(step.act.content)]
-            acting = blocks[step.line].block("propose")
-            spot = acting.fields["decision"].spot if acting else blocks[step.line].spot
+            details = blocks[step.line].block("propose")
+            spot = details.fields["decision"].spot if details else blocks[step.line].spot
             said = f"a decision of the kind '{kind}' is recorded, and nothing else happens"
             report.add("W611", spot, said, "", "The vote itself is played in full.")
-    reckoning = reckoned(scenario)
-    _open_at_the_end(top, scenario, reckoning, report)
+    forecast = reckoned(scenario)
+    _open_at_the_end(top, scenario, forecast, report)
     meant = {one.check.step for one in scenario.expect if isinstance(one.check, Outcome)}
-    for refusal in reckoning.refusals:
+    for refusal in forecast.refusals:
         if refusal.step.id not in meant:
             said = f"what {refusal.office} hands in with '{refusal.step.id}' will be refused: {refusal.reason}"
             report.add("W612", _spot(blocks[refusal.step.line], refusal), said, "", REASONS[refusal.reason])
 
 
 def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
-    """True for a new version, and for an office that takes no part here: it has no computer that could sit."""
+    """True for an upgrade, and for admitting an office that the scenario does not run."""
     if isinstance(content, AdmitOffice):
         return content.office not in {one.code for one in scenario.offices}
     return isinstance(content, Upgrade)
 
 
-def _open_at_the_end(top: Block, scenario: Scenario, reckoning: Reckoning, report: ProblemReport) -> None:
-    """A decision that is expected, of a vote that outlasts the run."""
-    over = {poll.motion.name: poll.closes_at for poll in reckoning.polls if poll.status == "open"}
+def _open_at_the_end(top: Block, scenario: Scenario, forecast: Forecast, report: ProblemReport) -> None:
+    """Warn about an expected decision whose vote is still open when the run ends."""
+    over = {poll.motion.name: poll.closes_at for poll in forecast.polls if poll.status == "open"}
     checks = {item.spot.line: item for item in top.items("expect") if isinstance(item, Block)}
     for one in scenario.expect:
         if isinstance(one.check, Decision) and one.check.proposal in over:
@@ -88,11 +83,11 @@ _REQUEST_METRICS = frozenset({"time_to_final", "time_to_everywhere", "availabili
 
 
 def advise(top: Block, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport) -> None:
-    """Add what a reader should know. `models` is the variant of the consensus by its name; empty without variants."""
+    """Add all warnings. `models` holds the cell's consensus variant with its name, and is empty without variants."""
     _dishonest(top, scenario, models, report)
     _never_leads(top, scenario, models, report)
     _quota(top, scenario, report)
-    _slow_lines(top, scenario, report)
+    _short_timeouts(top, scenario, report)
     _overload(top, scenario, report)
     _spacing(top, scenario, report)
     _weights(top, scenario, report)
@@ -148,14 +143,14 @@ def _stolen_twice(top: Block, scenario: Scenario, report: ProblemReport) -> None
 def _never_leads(
     top: Block, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport
 ) -> None:
-    """A lie that only a leader can tell, while another office leads and nothing else goes wrong: it is never told."""
+    """Warn about a behaviour that needs the leader role when the office can never become leader."""
     if has_errors(report.problems) or not all(map(_needs_lead, scenario.faults)):
         return
     by_line = {item.spot.line: item for item in top.items("faults") if isinstance(item, Block)}
     for fault in scenario.faults:
         what = fault.what
         assert isinstance(what, Byzantine), what
-        if any(_stays_behind(what.office, one) for _, one in models or (("", scenario.consensus),)):
+        if any(_never_becomes_leader(what.office, one) for _, one in models or (("", scenario.consensus),)):
             said = f"only an office that leads can lie like this, and nothing makes {what.office} lead"
             note = f"Write 'first_leader: {what.office}' under consensus."
             report.add("W616", by_line[fault.line].spot, said, "", note)
@@ -166,8 +161,8 @@ def _needs_lead(fault: Fault) -> bool:
     return isinstance(what, Byzantine) and all(DECEITS[behaviour].needs_lead for behaviour in what.behaviours)
 
 
-def _stays_behind(office: OfficeId, consensus: Consensus) -> bool:
-    """True where one office leads as long as it can, and nobody has said that it is this one."""
+def _never_becomes_leader(office: OfficeId, consensus: Consensus) -> bool:
+    """True if the model has a stable leader and this office is not the first leader."""
     settings = consensus.settings
     match settings:
         case RaftSettings():
@@ -204,8 +199,8 @@ def _quota(top: Block, scenario: Scenario, report: ProblemReport) -> None:
                 return
 
 
-def _slow_lines(top: Block, scenario: Scenario, report: ProblemReport) -> None:
-    """Waits that are over before a message can have come."""
+def _short_timeouts(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn about timeouts that are shorter than the network delay."""
     settings = scenario.consensus.settings
     # Delays may be missing where something else is wrong already.
     if len(scenario.offices) < 2 or has_errors(report.problems):
@@ -225,7 +220,7 @@ def _slow_lines(top: Block, scenario: Scenario, report: ProblemReport) -> None:
 
 
 def _overload(top: Block, scenario: Scenario, report: ProblemReport) -> None:
-    """More entries than blocks can ever take in: whatever comes last waits longer and longer."""
+    """Warn about load above the block capacity: the backlog would grow without bound."""
     if has_errors(report.problems):
         return
     room, (asked, load) = at_most_a_second(scenario), most_a_second(scenario.load)
@@ -240,7 +235,7 @@ def _overload(top: Block, scenario: Scenario, report: ProblemReport) -> None:
 
 
 def _first_wait(settings: Settings) -> tuple[str, Micros | None]:
-    """The setting that says how long a leader's first message is waited for; None where nobody waits for one."""
+    """The key and value of the timeout for a leader's first message; None if the model has none."""
     match settings:
         case TendermintSettings():
             return "propose_timeout", settings.propose_timeout_us
@@ -267,7 +262,7 @@ def _elections(
         note = "Offices will stand for election while a healthy leader is on its way to them."
         report.add("W603", spot, said, "", note)
     elif high_us - low_us < slowest // 2:
-        # Raft paper, section 9.3: without enough chance in the timeouts, votes are split again and again.
+        # Raft paper, section 9.3: too little randomness in the timeouts causes repeated split votes.
         said = (
             f"all offices stand for election within {span_text(high_us - low_us)}, "
             f"and {pair[0]} hears of {pair[1]} after {span_text(slowest // 2)}"
@@ -284,7 +279,7 @@ def _spot_of(top: Block, key: str) -> Position:
 
 
 def _spacing(top: Block, scenario: Scenario, report: ProblemReport) -> None:
-    """Where offices take turns with a wide spacing, fewer may be away than the model promises."""
+    """Warn about a spacing under which authority rotation tolerates fewer failures than the model promises."""
     consensus = scenario.consensus
     block = top.block("consensus")
     if not isinstance(consensus.settings, AuthoritySettings) or block is None or "spacing" not in block.fields:
@@ -297,7 +292,7 @@ def _spacing(top: Block, scenario: Scenario, report: ProblemReport) -> None:
 
 
 def _weights(top: Block, scenario: Scenario, report: ProblemReport) -> None:
-    """Where votes on blocks have weight, one office may have so much that nothing goes on without it."""
+    """Warn about an office with so much voting power that every quorum needs it."""
     consensus = scenario.consensus
     block = top.block("consensus")
     if block is None or "voting_power" not in block.fields or has_errors(report.problems):
@@ -316,7 +311,7 @@ def _weights(top: Block, scenario: Scenario, report: ProblemReport) -> None:
 def slowest_round_trip(
     offices: tuple[OfficeProfile, ...], scenario: Scenario
 ) -> tuple[Micros, tuple[OfficeId, OfficeId]]:
-    """The longest way there and back, without jitter, and between whom. At least two offices."""
+    """The longest round trip without jitter, and its pair of offices. Needs at least two offices."""
     delays = delays_between(offices, scenario.network)
     trips = {(first, second): delay + delays[second, first] for (first, second), delay in delays.items()}
     pair = max(sorted(trips), key=lambda ends: trips[ends])
@@ -324,7 +319,7 @@ def slowest_round_trip(
 
 
 def _never_tested(top: Block, scenario: Scenario, report: ProblemReport) -> None:
-    """Limits on requests or motions that nobody makes."""
+    """Warn about limits on requests or motions that the scenario never makes."""
     verbs = {step.verb for step in scenario.steps} | ({"register"} if scenario.load else set())
     by_line = {item.spot.line: item for item in top.items("expect") if isinstance(item, Block)}
     for one in scenario.expect:
@@ -341,7 +336,7 @@ def _never_tested(top: Block, scenario: Scenario, report: ProblemReport) -> None
 
 
 def advise_comparison(top: Block, report: ProblemReport) -> None:
-    """What a reader should know of a comparison as a whole: settings that no cell has, too few seeds for intervals."""
+    """Warn about settings that no cell uses, and about too few seeds for confidence intervals."""
     compare = top.block("compare")
     if compare is None:
         return

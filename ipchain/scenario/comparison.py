@@ -1,6 +1,9 @@
-"""What stands under `compare`, read as a comparison, and everything that is wrong with it.
+"""Comparisons: the keys under `compare`, the cells they define, and the tree of each cell.
 
-Not here: whether the names under it are variants (`references`), and the scenarios of the cells (`cells`).
+A cell takes one variant of every axis: `raft+equal` uses `raft` for the consensus and `equal` for the governance. All
+cells run with the same seeds.
+
+Not here: checking the names of variants (`references`), and running the cells (`ipchain.experiment`).
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -13,18 +16,10 @@ from ipchain.names import Micros
 from ipchain.scenario.figures import joined, share_text, span_text
 from ipchain.scenario.metric_words import METRICS
 from ipchain.scenario.reader import Block, Leaf, ProblemReport, Row, Value
-from ipchain.scenario.steps import made_id
+from ipchain.scenario.steps import generated_id
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-
-# What a file compares: its axes, the cells they make, the seeds of every cell, the baseline, the figures.
-#
-# A cell takes one variant of every axis: `raft+equal` takes `raft` for the consensus and `equal` for the governance.
-# Every cell is played with the same seeds, so that seed 7 deals the same chances in all of them.
-#
-# Not here: reading it (`compare_block`), the scenario of a cell (`cells`), and playing (`ipchain.experiment`).
-
 
 Choice = tuple[tuple[str, str], ...]
 """One variant for each axis, in the order of the axes."""
@@ -87,19 +82,15 @@ def applies(where: Mapping[str, Sequence[str]], cell: Choice) -> bool:
     return all(variant in where[axis] for axis, variant in cell if axis in where)
 
 
-# The tree of one cell: the file's tree with the chosen variants in place of the keys they replace.
-#
-# What a cell is made of keeps its place in the file, so that a mistake in a variant is told where it stands.
-# Expectations that apply only elsewhere are gone; those that stay keep the names they have in the whole file.
-#
-# Not here: which cells there are (`comparing`), and reading the tree (`reading`).
-
-
 _OF_THE_WHOLE: Final = frozenset({"compare", "variants"})
 
 
 def cell_tree(tree: MapNode, choice: Choice) -> MapNode:
-    """The tree of this cell. Variants that are not there leave their key as it is."""
+    """The file's tree with the cell's variants in place of their keys. An unknown variant leaves its key unchanged.
+
+    Nodes keep their positions, so an error in a variant points at the variant. Expectations for other cells are
+    dropped; the others keep their ids.
+    """
     chosen = {axis: node for axis, variant in choice if (node := _variant(tree, axis, variant)) is not None}
     entries: list[Entry] = []
     for entry in tree.entries:
@@ -108,11 +99,11 @@ def cell_tree(tree: MapNode, choice: Choice) -> MapNode:
             continue
         entries.append(Entry(entry.key, chosen.pop(key).value) if key in chosen else entry)
     entries += [Entry(ScalarNode(entry.key.spot, axis), entry.value) for axis, entry in chosen.items()]
-    return MapNode(tree.spot, tuple(_judged_here(entry, choice) for entry in entries))
+    return MapNode(tree.spot, tuple(_for_cell(entry, choice) for entry in entries))
 
 
 def probes(tree: MapNode, baseline: Choice, seen: Iterable[Choice]) -> tuple[Choice, ...]:
-    """A cell for every variant that no cell has, so that a mistake in it is found as well."""
+    """One extra cell for each unused variant, so that its errors are reported too."""
     used = {pair for choice in seen for pair in choice}
     variants = tree.get("variants")
     found: list[Choice] = []
@@ -130,7 +121,7 @@ def _variant(tree: MapNode, axis: str, variant: str) -> Entry | None:
     return group.entry(variant) if isinstance(group, MapNode) else None
 
 
-def _judged_here(entry: Entry, choice: Choice) -> Entry:
+def _for_cell(entry: Entry, choice: Choice) -> Entry:
     if entry.key.text != "expect" or not isinstance(entry.value, ListNode):
         return entry
     items = tuple(item for item in _with_ids(entry.value.items) if _applies(item, choice))
@@ -150,7 +141,7 @@ def _words(node: Node) -> tuple[str, ...]:
 
 
 def _with_ids(items: Iterable[Node]) -> list[Node]:
-    """Nameless expectations get the name that their place in the whole list gives them."""
+    """Give each expectation without an id the one that follows from its position in the full list."""
     items = tuple(items)
     taken = {
         node.text for item in items if isinstance(item, MapNode) and isinstance(node := item.get("id"), ScalarNode)
@@ -160,7 +151,7 @@ def _with_ids(items: Iterable[Node]) -> list[Node]:
         if not isinstance(item, MapNode) or item.get("id") is not None:
             named.append(item)
             continue
-        name = made_id("check", number, taken)
+        name = generated_id("check", number, taken)
         spot = item.entries[0].key.spot if item.entries else item.spot
         named.append(MapNode(item.spot, (*item.entries, Entry(ScalarNode(spot, "id"), ScalarNode(spot, name)))))
     return named
@@ -195,14 +186,14 @@ ONE_STATISTIC: Final = frozenset(
 
 
 def where_of(block: Block) -> dict[str, tuple[str, ...]]:
-    """The cells that a group of axes with variants means."""
+    """The variants that a group selects, by axis."""
     return {axis: _names(value) for axis, value in block.fields.items()}
 
 
-def comparing_of(top: Block, report: ProblemReport) -> ComparisonPlan | None:
-    """The comparison of a file, or None where it has none, or none that could be understood: then it was reported.
+def parse_comparison(top: Block, report: ProblemReport) -> ComparisonPlan | None:
+    """The comparison of a file; None if it has none or an invalid one.
 
-    Names that are no axis or no variant are reported by `references`, and left out here.
+    Unknown axes and variants are skipped here and reported by `references`.
     """
     block = top.block("compare")
     if block is None:
@@ -238,7 +229,7 @@ def comparing_of(top: Block, report: ProblemReport) -> ComparisonPlan | None:
     )
 
 
-def check_where(top: Block, comparing: ComparisonPlan, report: ProblemReport) -> None:
+def check_where(top: Block, plan: ComparisonPlan, report: ProblemReport) -> None:
     """Report expectations that apply to no cell (E410)."""
     known = _variants_of(top)
     for item in top.items("expect"):
@@ -246,13 +237,13 @@ def check_where(top: Block, comparing: ComparisonPlan, report: ProblemReport) ->
         if where is None or not isinstance(item, Block) or not _is_understood(where, known):
             continue
         meant = where_of(where)
-        if not any(applies(meant, cell.choice) for cell in comparing.cells) or not set(meant) <= _keys(comparing.axes):
+        if not any(applies(meant, cell.choice) for cell in plan.cells) or not set(meant) <= _keys(plan.axes):
             said = "this expectation applies to no cell of the comparison"
-            report.add("E410", item.heads["where"], said, "", f"The cells are {_cells(comparing.cells)}.")
+            report.add("E410", item.heads["where"], said, "", f"The cells are {_cells(plan.cells)}.")
 
 
 def check_without(top: Block, report: ProblemReport) -> None:
-    """Report what has a meaning only in a comparison, in a file that has none (E209, E410; W608)."""
+    """Report keys that need `compare` in a file without it (E209, E410, W608)."""
     measure = top.block("measure")
     for key in ("confidence", "bootstrap"):
         if measure is not None and key in measure.heads:
@@ -273,9 +264,9 @@ def check_without(top: Block, report: ProblemReport) -> None:
             report.add("E209", item.heads["runs"], said, "take it away, or write 'compare'")
 
 
-def check_amount(comparing: ComparisonPlan, block: Block, report: ProblemReport) -> None:
-    """Report more cells or runs than are made without asking (E604)."""
-    cells, runs = len(comparing.cells), len(comparing.cells) * len(comparing.seeds)
+def check_amount(plan: ComparisonPlan, block: Block, report: ProblemReport) -> None:
+    """Report more cells or runs than are allowed without `--allow-large` (E604)."""
+    cells, runs = len(plan.cells), len(plan.cells) * len(plan.seeds)
     if cells > MOST_CELLS:
         said = f"{cells:,} cells are more than {MOST_CELLS}"
         report.add("E604", block.spot_of("axes"), said, "compare less, or run it with '--allow-large'")
@@ -324,7 +315,7 @@ def _repeated(block: Block, report: ProblemReport) -> None:
 
 
 def _kept(block: Block, axes: Sequence[Axis], known: _Known, report: ProblemReport) -> Iterator[Cell]:
-    """Every combination that is not excluded. What excludes nothing is reported: it cannot be what was meant."""
+    """All combinations that are not excluded. Reports an `exclude` entry that matches no cell."""
     every = [
         Cell(tuple(zip((axis.key for axis in axes), variants, strict=True)))
         for variants in product(*(axis.variants for axis in axes))
@@ -419,31 +410,26 @@ def _resamples(measure: Block, report: ProblemReport) -> int:
     return RESAMPLES if stated is None else stated
 
 
-# A comparison in plain language: what varies, how often it is played, against what it is measured.
-#
-# Not here: the story of a cell (`explain`).
-
-
-def comparison_told(comparing: ComparisonPlan) -> Iterator[str]:
+def comparison_told(plan: ComparisonPlan) -> Iterator[str]:
     """One sentence for each of: cells, seeds, baseline, figures, warm-up."""
-    axes = " by ".join(f"{axis.key} ({', '.join(axis.variants)})" for axis in comparing.axes)
-    cells, seeds = len(comparing.cells), len(comparing.seeds)
+    axes = " by ".join(f"{axis.key} ({', '.join(axis.variants)})" for axis in plan.axes)
+    cells, seeds = len(plan.cells), len(plan.seeds)
     yield f"Compares {cells} cell{'' if cells == 1 else 's'}: {axes}."
-    same = f"the same {seeds} seed{'' if seeds == 1 else 's'} ({_seeds_compared_plainly(comparing.seeds)})"
+    same = f"the same {seeds} seed{'' if seeds == 1 else 's'} ({_seeds_text(plan.seeds)})"
     yield f"Each is played with {same}: {cells * seeds} run{'' if cells * seeds == 1 else 's'}."
     if cells > 1:
-        yield f"The others are compared with {comparing.baseline.name}."
-    figures = joined([figure.name for figure in comparing.figures])
-    yield f"Figures: {figures}, with {share_text(comparing.confidence)} intervals over the runs."
-    if comparing.warm_up_us is None:
+        yield f"The others are compared with {plan.baseline.name}."
+    figures = joined([figure.name for figure in plan.figures])
+    yield f"Figures: {figures}, with {share_text(plan.confidence)} intervals over the runs."
+    if plan.warm_up_us is None:
         yield "The start of every run is left out of the figures as far as the run itself shows (MSER-5)."
-    elif comparing.warm_up_us:
-        yield f"The first {span_text(comparing.warm_up_us)} of every run are in no figure."
-    if comparing.wall_time_us is not None:
-        yield f"After {span_text(comparing.wall_time_us)} of real time no run begins; what is left over is not tested."
+    elif plan.warm_up_us:
+        yield f"The first {span_text(plan.warm_up_us)} of every run are in no figure."
+    if plan.wall_time_us is not None:
+        yield f"After {span_text(plan.wall_time_us)} of real time no run begins; what is left over is not tested."
 
 
-def _seeds_compared_plainly(seeds: Sequence[int]) -> str:
+def _seeds_text(seeds: Sequence[int]) -> str:
     if len(seeds) > 2 and list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
         return f"{seeds[0]} to {seeds[-1]}"
     return joined([str(seed) for seed in seeds[:6]]) if len(seeds) <= 6 else f"{seeds[0]}, {seeds[1]}, ... {seeds[-1]}"

@@ -1,9 +1,8 @@
-"""How the offices order the ledger: the consensus model with its settings.
+"""The keys under `consensus`: the protocol, its members and its settings.
 
-What a model needs is said before it is built: enough offices, and settings that fit together. Models that are
-not available yet were reported by `reading`; their settings are not looked at.
+Each default lives in the settings class of its protocol. A new setting needs a field there and a row in `CONSENSUS`.
 
-Not here: what the models do (`ipchain.consensus`), and the constitution (`constitutions`).
+Not here: the protocols (`ipchain.consensus`).
 """
 
 from collections.abc import Callable, Mapping
@@ -26,8 +25,6 @@ from ipchain.scenario.reader import Block, Leaf, ProblemReport, Value
 from ipchain.scenario.yaml.problems import Position
 from ipchain.scenario.yaml.suggestions import listed
 
-# ---- how they agree -----------------------------------------------------------------------------
-
 
 @dataclass(frozen=True, slots=True)
 class Consensus:
@@ -38,15 +35,10 @@ class Consensus:
     members: tuple[OfficeId, ...]
 
     def power_of(self, office: "OfficeProfile") -> int:
-        """What its vote on a block counts: one, unless the model was told to heed weights."""
+        """The office's voting power on blocks: its weight under weighted Tendermint, else 1."""
         settings = self.settings
         by_weight = isinstance(settings, TendermintSettings) and settings.voting_power == "weights"
         return office.weight if by_weight else 1
-
-
-# The words of consensus: the models, and the settings of each.
-#
-# Not here: what they mean (`ipchain.consensus`), and how they become settings (`ipchain.scenario.consensus`).
 
 
 _RAFT_consensus: Final = ("raft",)
@@ -269,7 +261,7 @@ _TENDERMINT: Final = TendermintSettings()
 
 
 def members_of(top: Block, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
-    """Who orders the ledger, in the order of the file: all, unless `members` says who. `offices` all take part."""
+    """The initial members in file order: all `offices`, unless `members` lists some."""
     block = top.block("consensus")
     stated = block.values("members", str) if block else ()
     return tuple(office for office in offices if office in stated) or offices
@@ -278,9 +270,9 @@ def members_of(top: Block, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...
 def parse_consensus(
     value: Value | None, spot: Position, members: tuple[OfficeId, ...], report: ProblemReport
 ) -> Consensus:
-    """The model and its settings; a model that cannot be had is reported, and raft stands in for it.
+    """The model and its settings. Raft replaces an invalid model, so that checking can go on.
 
-    `value` is what stands under `consensus` or as a variant of it; `spot` its key.
+    `value` is the value of `consensus`, and `spot` the position of that key.
     """
     block = value if isinstance(value, Block) else Block(spot)
     chosen = value if isinstance(value, Leaf) else block.leaf("model")
@@ -309,7 +301,7 @@ def parse_consensus(
 
 
 def check_keys(top: Block, model: str, report: ProblemReport) -> None:
-    """Consensus keys change on the ledger with an epoch, so they stay where there is only one."""
+    """Report changes of consensus keys under a model without epochs: such keys change only between epochs."""
     if MODELS[model].next_epoch is not None:
         return
     steps = [item.block("rotate-key") for item in top.items("steps") if isinstance(item, Block)]
@@ -321,7 +313,7 @@ def check_keys(top: Block, model: str, report: ProblemReport) -> None:
 
 
 def check_queries(top: Block, model: str, report: ProblemReport) -> None:
-    """Offices can only say that their copy is the latest where the protocol lets them find out."""
+    """Report `latest: yes` under a model without linearizable reads."""
     for item in top.items("steps"):
         query = item.block("query") if isinstance(item, Block) else None
         if query is not None and query.get("latest", bool) and not MODELS[model].confirms:

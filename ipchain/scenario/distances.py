@@ -1,14 +1,10 @@
-"""How long light needs in a cable between two cities, in whole microseconds that are the same on every platform.
+"""The delay of a fibre link between two cities, in whole microseconds that are the same on every platform.
 
-A trace must not depend on the last bit of a platform's `sin`. So the great circle is worked out with whole numbers:
-angles and ratios are integers in units of 10^-18, sine, cosine and arctangent are their own short series.
-Formula: haversine (Sinnott 1984), which stays exact for cities close together, unlike the law of cosines.
+A trace must not depend on the platform's `sin`, so the great circle uses integers in units of 10^-18 and short series
+for sine, cosine and arctangent. The haversine formula (Sinnott 1984) stays accurate for nearby cities.
 
-From distance to delay: light in fibre does two thirds of its speed in vacuum, and no cable runs straight.
-The factor 1.6 for detours and the least delay are our own illustrative choices; with them EM to RU and back takes
-about 55 ms, RU to AU 230 ms, EM to AU 280 ms.
-
-Not here: which offices there are (`offices`), and delays that a scenario states itself (`networks`).
+Light in fibre travels at two thirds of its speed in vacuum. The detour factor 1.6 and the minimum delay are
+illustrative; they give round trips of about 55 ms for EM-RU, 230 ms for RU-AU and 280 ms for EM-AU.
 """
 
 from fractions import Fraction

@@ -1,11 +1,13 @@
-"""Pages of the codes about what a file means: E4 references, E5 time, E6 models, W6 advice."""
+"""The page that `ipchain explain` prints for each error and warning code.
+
+Families: E1 file and YAML, E2 vocabulary, E3 values, E4 references, E5 time, E6 models, W6 advice. The tests embed each
+example in a small scenario: the bad one must give its code, and the good one none.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Final
-
-# The form of a page about one code.
 
 
 @dataclass(frozen=True, slots=True)
@@ -340,9 +342,6 @@ MEANING_PAGES: Final[Mapping[str, Page]] = {
 }
 
 
-# Pages of the codes about how a file is written: E1 file and YAML, E2 vocabulary, E3 values.
-
-
 WRITING_PAGES: Final[Mapping[str, Page]] = {
     "E101": Page(
         "the file is not YAML",
@@ -558,13 +557,6 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
         "title: A sale and a licence",
     ),
 }
-
-
-# The codes of everything that can be wrong or doubtful in a file: one page each.
-#
-# Families: E1 file and YAML, E2 vocabulary, E3 values, E4 references, E5 time, E6 models, W6 advice.
-# The examples are pieces of a scenario; the tests put each into a small whole one and see that the bad one gives just
-# this code and the good one none.
 
 
 CODES: Final[Mapping[str, Page]] = MappingProxyType({**WRITING_PAGES, **MEANING_PAGES})

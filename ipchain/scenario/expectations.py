@@ -1,6 +1,8 @@
-"""What must hold in a scenario: checks with their modifiers. Judging them is the checkers' affair.
+"""The entries under `expect`: checks and their modifiers.
 
-Source of the format: docs/scenario-format.md.
+A bound has the unit of its metric: microseconds, entries, exact shares, entries per second or bytes.
+
+Not here: checks on the law (`law_expectations`), and judging a run (`ipchain.checkers`).
 """
 
 import re
@@ -50,10 +52,10 @@ class Outcome:
 
 @dataclass(frozen=True, slots=True)
 class Eventually:
-    """Sooner or later: `same_ledger` among offices, a `leader`, an `entry` (step id) final at offices; or `evidence`.
+    """A condition that must become true: `same_ledger`, a `leader`, a final `entry` (step id), or `evidence`.
 
-    That is a proof of this `offence` (an equivocation is any of them) `against` an office, held by `least` of the
-    offices.
+    Evidence is a proof of `offence` `against` an office, held by at least `least` offices. Any offence counts as
+    equivocation.
     """
 
     what: Literal["same_ledger", "leader", "entry", "evidence"]
@@ -106,11 +108,11 @@ class Decision:
 
 @dataclass(frozen=True, slots=True)
 class Power:
-    """Who can decide and who can block, by the constitution in force at the end of the run.
+    """Bounds on voting power under the constitution in force at the end of the run.
 
-    `veto_players` are exactly those who can block alone (empty: nobody). No office has more than `max_share` of the
-    power (Shapley-Shubik), no fewer than `min_to_block` offices can block, no fewer than `min_to_decide` can
-    decide. None is not looked at; at least one is. `decision` None: all of it for every kind of decision.
+    `veto_players` lists exactly the offices that can block alone. `max_share` bounds each Shapley-Shubik index.
+    Blocking needs at least `min_to_block` offices, and deciding `min_to_decide`. A field that is None is not checked;
+    `decision` None means every kind of decision.
     """
 
     veto_players: tuple[OfficeId, ...] | None = None
@@ -139,7 +141,7 @@ class Runs:
         return self.least is None and self.share == 1
 
     def needed(self, runs: int) -> int:
-        """In how many of so many runs it must hold; above `runs` when it asks for more than there are."""
+        """The number of runs in which the check must hold. It can exceed `runs`."""
         return ceil(self.share * runs) if self.least is None else self.least
 
 
@@ -147,7 +149,7 @@ ALL_RUNS: Final = Runs()
 
 
 def is_needed(severity: str, *, strict: bool = False) -> bool:
-    """The rule of severity, for runs, comparisons, searches and tests: what should hold decides under `strict` only."""
+    """True if a check of this severity decides the verdict: `must` always does, `should` only under `strict`."""
     return strict or severity == "must"
 
 
@@ -178,9 +180,6 @@ class Expectation:
     runs: Runs = ALL_RUNS
 
 
-# What can be expected of a run: guarantees, the kinds of checks, and the metrics with their units.
-
-
 GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(
     {
         "one-owner": "a right has exactly one owner of record",
@@ -204,7 +203,7 @@ GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(
 """Named guarantees and what each says; they follow "at every moment, at every office,"."""
 
 BUILT_IN: Final = tuple(GUARANTEES)
-"""What is judged without being asked, unless `built_in: off`: all of them."""
+"""The guarantees that are checked unless the file says `built_in: off`."""
 
 NEVER: Final[Mapping[str, tuple[str, str]]] = MappingProxyType(
     {
@@ -220,7 +219,6 @@ NEVER: Final[Mapping[str, tuple[str, str]]] = MappingProxyType(
     }
 )
 """Named events: the guarantee each one would break, and what it means."""
-"""The closed list of metrics."""
 
 BOUNDS: Final = ("below", "at_most", "above", "at_least", "exactly", "between")
 
@@ -397,13 +395,6 @@ CHECK: Final = Choice(
 )
 
 
-# What must hold: the expectations, each one check with its modifiers.
-#
-# A bound is read in the unit of its metric: microseconds, entries, exact shares, entries per second, bytes.
-#
-# Not here: the sentences (`sentences`), and judging itself (`ipchain.checkers`).
-
-
 _Check = Always | Outcome | Eventually | AtEnd | Limit | Decision | Power
 _TIMED: Final = frozenset({"outcome", "eventually"})
 _FRAMES: Final = ("during", "after", "outside_faults")
@@ -411,7 +402,7 @@ _NOT_BESIDE: Final[Mapping[str, tuple[str, ...]]] = {
     "eventually": ("during", "outside_faults"),
     **dict.fromkeys(("at_end", "decision", "power", "legal_effect", "deal", "settles", "confidential"), _FRAMES),
 }
-"""A motion and a deal have one result, the rest is told by how things stand at the end; sooner or later is any time."""
+"""The time frames that a check cannot have, because it judges one result, the end state or the whole run."""
 _OF_BEFORE: Final = re.compile(r"(\d{1,6}(?:\.\d{1,3})?\s*%)\s+of\s+before", re.ASCII)
 _DECIMAL: Final = re.compile(r"\d{1,15}(?:\.\d{1,6})?", re.ASCII)
 
@@ -657,7 +648,7 @@ def _limit(details: Block, report: ProblemReport) -> Limit | None:
         at_office=OfficeId(office) if office is not None else None,
     )
     bounded = _bounded(limit, details, written[0], metric.unit, report)
-    # A figure that is not available yet was reported by `reading`; there is nothing to judge with it.
+    # The reader has already reported a metric that is not available yet.
     return None if metric.later else bounded
 
 
@@ -673,7 +664,7 @@ def _bounded(limit: Limit, details: Block, key: str, unit: Unit, report: Problem
     bounds: list[Fraction] = []
     for leaf, bound in zip(leaves, read, strict=True):
         if isinstance(bound, InvalidValue):
-            report.complain(bound, leaf.spot)
+            report.add_invalid(bound, leaf.spot)
         else:
             bounds.append(bound)
     if len(bounds) != len(leaves):

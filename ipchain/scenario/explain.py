@@ -33,13 +33,8 @@ from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean
 from ipchain.sentences.glossary import Row, glossary, meanings
 
-# What is known of the votes of a file before it is run: one telling, or one for each constitution it compares.
-#
-# Not here: the words (`voting_words`), and which cells there are (`comparing`).
-
-
 _DECISIVE: Final = frozenset({"governance", "offices", "steps", "duration"})
-"""The keys on which votes depend; whatever else varies, they come out alike."""
+"""The keys that can change the result of a vote."""
 
 
 def votes_told(scenario: Scenario) -> tuple[str, ...]:
@@ -52,7 +47,7 @@ def votes_told(scenario: Scenario) -> tuple[str, ...]:
     chosen: dict[Choice, Choice] = {}
     for cell in scenario.compare.cells:
         chosen.setdefault(tuple(one for one in cell.choice if one[0] in _DECISIVE), cell.choice)
-    # Whoever read the file has allowed its size.
+    # The size was checked when the file was loaded.
     text = text_of(scenario, allow_large=True)
     told: list[str] = []
     for decisive, choice in chosen.items():
@@ -72,7 +67,7 @@ _ORDINALS: Final = (
     *("eleventh", "twelfth"),
 )
 _UNDER: Final = " " * 7
-"""Steps without a moment of their own stand under the sentence of the one they wait for."""
+"""Indentation for steps that wait for another step."""
 
 
 def explain(what: str) -> str:
@@ -83,11 +78,11 @@ def explain(what: str) -> str:
 
 
 def explain_scenario(scenario: Scenario) -> str:
-    """The plain reading of a whole scenario."""
+    """A whole scenario in plain language."""
     parts = [
         "\n".join([scenario.title, *_who(scenario)]),
         "\n".join(_comparison(scenario)),
-        "\n".join([*timeline(scenario), *_all_the_while(scenario)]),
+        "\n".join([*timeline(scenario), *_background_load(scenario)]),
         "\n".join(votes_told(scenario)),
         "\n".join(_checks(scenario)),
     ]
@@ -202,7 +197,7 @@ def _until(fault: Fault, begin: Micros) -> str:
     return f"until {clock_text(begin + fault.for_us)}"
 
 
-def _all_the_while(scenario: Scenario) -> Iterator[str]:
+def _background_load(scenario: Scenario) -> Iterator[str]:
     everybody = {office.code for office in scenario.offices}
     for load in scenario.load:
         whole = load.from_us == 0 and load.until_us >= scenario.duration_us
@@ -226,7 +221,7 @@ def _checks(scenario: Scenario) -> Iterator[str]:
     count = len(scenario.expect)
     if count:
         things = "thing is" if count == 1 else "things are"
-        yield f"{number_word(count).capitalize()} {things} checked. {_duty(scenario.expect)}:"
+        yield f"{number_word(count).capitalize()} {things} checked. {_severities(scenario.expect)}:"
     else:
         yield "Nothing is checked beyond the built-in guarantees."
     width = len(str(count))
@@ -248,11 +243,11 @@ def _checks(scenario: Scenario) -> Iterator[str]:
 
 
 def _is_built_in(one: Expectation) -> bool:
-    """A guarantee written down for the whole run is judged once, with the writer's words."""
+    """True for a guarantee that covers the whole run. It replaces the built-in check of the same name."""
     return isinstance(one.check, Always) and not (one.during or one.after or one.outside_faults)
 
 
-def _duty(expect: tuple[Expectation, ...]) -> str:
+def _severities(expect: tuple[Expectation, ...]) -> str:
     must = sum(one.severity == "must" for one in expect)
     should = len(expect) - must
     if not should:

@@ -1,8 +1,8 @@
-"""What goes wrong: the faults, with their targets and times.
+"""The entries under `faults`: their values, and the table `FAULT` that reads, writes and documents them.
 
-A fault without an end lasts until the run is over. Groups of a partition share no office and leave none out.
+A fault without an end lasts until the run is over.
 
-Not here: how a host inflicts a fault (`ipchain.simulation`), and faults that come later, reported by `reading`.
+Not here: injecting faults (`ipchain.scenario_driver`).
 """
 
 from collections.abc import Iterator
@@ -24,10 +24,6 @@ from ipchain.scenario.steps import KEY_ROLE, id_of
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.writing import Line, flow, in_braces, quoted
 
-# What goes wrong in a scenario: faults as values. How to inflict them is each host's affair.
-#
-# Source of the format: docs/scenario-format.md.
-
 
 @dataclass(frozen=True, slots=True)
 class TargetRole:
@@ -42,11 +38,11 @@ Target = tuple[OfficeId, ...] | TargetRole
 
 @dataclass(frozen=True, slots=True)
 class Partition:
-    """Messages between groups are lost, also those under way. One of these says which.
+    """Messages between groups are lost, including those in flight. Exactly one field defines the groups.
 
-    `groups`; `isolate`: the target and all others; `unheard`: what it says does not arrive at `deaf` (empty: nowhere),
-    while it hears everybody; `bridge`: all others fall into two halves, and only it reaches both; `is_ring`: each
-    reaches only its two neighbours. `every_us`: cut and joined in turns, each for so long.
+    `groups` lists them. `isolate` separates the target from all others. `unheard` drops only the target's outgoing
+    messages, to `deaf` or to all. `bridge` splits the others into halves that only the target connects. `is_ring`
+    leaves each office its two neighbours. With `every_us` the partition flaps at that interval.
     """
 
     groups: tuple[tuple[OfficeId, ...], ...] = ()
@@ -59,7 +55,7 @@ class Partition:
 
 
 Boundary = Literal["before-persist", "after-persist", "half-sent", "before-apply", "after-apply"]
-"""Between which two deeds an office stops; `vocabulary.faults` says what each means."""
+"""A crash point; `FAULT` documents each."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +71,7 @@ class Crash:
 
 @dataclass(frozen=True, slots=True)
 class Busy:
-    """The target is slow: every message keeps it busy for so long, and the next one waits."""
+    """The target needs `each_us` to process each message; later messages queue."""
 
     target: Target
     each_us: Micros
@@ -83,16 +79,16 @@ class Busy:
 
 @dataclass(frozen=True, slots=True)
 class Pause:
-    """Frozen, then it goes on with its memory; what came in meanwhile waits."""
+    """The process is suspended and resumes with its memory; inputs queue meanwhile."""
 
     target: Target
 
 
 @dataclass(frozen=True, slots=True)
 class Slow:
-    """All messages from and to the target, or over one link, take longer: delay x `times` + `plus_us`.
+    """Messages from and to the target, or over one link, take delay x `times` + `plus_us`.
 
-    `is_uneven`: `plus_us` is the average, of which most get less, and a few a hundred times as much.
+    With `is_uneven`, `plus_us` is the mean of a long-tailed distribution that reaches a hundred times as much.
     """
 
     target: Target | None
@@ -104,10 +100,10 @@ class Slow:
 
 @dataclass(frozen=True, slots=True)
 class MessageFault:
-    """lose, duplicate, reorder or garble: the share of messages that suffer, of one office, one link, or everywhere.
+    """A share of the messages of one office, one link or the network is lost, duplicated, reordered or garbled.
 
-    `spread_us`: a reordered or repeated message comes up to so much later. `burst_us`: all messages of so long a time
-    are lost, or none.
+    `spread_us` is the longest extra delay of a reordered or duplicated message. With `burst_us`, losses come in bursts
+    of that length.
     """
 
     share: Fraction
@@ -119,9 +115,9 @@ class MessageFault:
 
 @dataclass(frozen=True, slots=True)
 class Clog:
-    """Messages from and to the target, or over one link, stop on their way; at the end they arrive all at once.
+    """Messages from and to the target, or over one link, are held back and delivered together at the end.
 
-    `in_turns` (swizzle-clog): the lines of the offices stop one after another, and go on in another order.
+    With `in_turns` (swizzle-clog), the offices are clogged one by one and released in another order.
     """
 
     target: Target | None = None
@@ -131,9 +127,9 @@ class Clog:
 
 @dataclass(frozen=True, slots=True)
 class Insist:
-    """Whoever has handed something in at the target hands it in again, every so often.
+    """Clients of the target resubmit their requests every `every_us`; with `elsewhere`, to all other offices too.
 
-    `elsewhere`: at all other offices too. An entry may stand on the ledger twice then, but takes effect once.
+    An entry can then appear twice on the ledger, but takes effect once.
     """
 
     target: Target
@@ -143,7 +139,7 @@ class Insist:
 
 @dataclass(frozen=True, slots=True)
 class Broker:
-    """What carries every message fails. `down`: none passes, those under way are lost. `slow`: each waits a second."""
+    """The broker fails. `down` loses all messages, including those in flight; `slow` delays each by a second."""
 
     state: Literal["down", "slow"]
 
@@ -159,12 +155,12 @@ DiskTrouble = Literal[
     "slow", "failing", "lying", "lose-last-writes", "rolled-back", "corrupt", "zeroed", "stale", "misdirected",
     "unwitnessed", "unreadable", "lost",
 ]  # fmt: skip
-"""Ways in which a disk is ill, but for a full one; `vocabulary.faults` says what each means."""
+"""Disk faults other than a full disk; `FAULT` documents each."""
 
 
 @dataclass(frozen=True, slots=True)
 class DiskFault:
-    """The disk of the target does not keep, or not give back, what it was given."""
+    """The target's disk loses, damages or delays data."""
 
     target: Target
     how: DiskTrouble
@@ -172,10 +168,9 @@ class DiskFault:
 
 @dataclass(frozen=True, slots=True)
 class Skew:
-    """The clock of the target is wrong: `by_us` ahead, negative for behind; and `drift_ppm` too fast, or too slow.
+    """The target's clock is `by_us` ahead and runs `drift_ppm` too fast; both can be negative.
 
-    `is_frozen`: it stands still. `coarse_us`: it shows whole steps of so long only. Legal dates are not the clock's:
-    they follow the calendar.
+    `is_frozen` stops the clock, and `coarse_us` sets its resolution. Legal dates follow the calendar, not this clock.
     """
 
     target: Target
@@ -190,10 +185,7 @@ KeyEvent = Literal["stolen", "lost", "revoked"]
 
 @dataclass(frozen=True, slots=True)
 class KeyFault:
-    """A key of an office is in the wrong hands, or in none. At the end its recovery key puts a new one there.
-
-    `stolen`: a thief signs with it too; `lost`: nobody does; `revoked`: what it signs counts no more.
-    """
+    """A key of an office is stolen, lost or revoked. When the fault ends, the recovery key installs a new one."""
 
     office: OfficeId
     event: KeyEvent
@@ -233,7 +225,7 @@ Mishap = _OfOffices | _OfLines | Insist
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """One thing that goes wrong between two moments; or, with `after`, from a step's decision on for `for_us`."""
+    """A fault that lasts `for_us`. It begins at `from_us`, or when the step `after` is decided."""
 
     id: str
     kind: FaultKind
@@ -246,7 +238,7 @@ class Fault:
 
     @property
     def can_miss(self) -> bool:
-        """True for a kind that may hit nothing, and that says at its end how often it struck."""
+        """True for a fault that may affect nothing. Such a fault reports its number of hits when it ends."""
         what = self.what
         if self.kind == "garble":
             return True
@@ -256,7 +248,7 @@ class Fault:
 
     @property
     def may_mean_nobody(self) -> bool:
-        """True when it is for as many offices as the protocol tolerates: that may be none."""
+        """True if the target is `minority`, which is empty when the protocol tolerates no failure."""
         what = self.what
         meant: tuple[Target | None, ...]
         if isinstance(what, Partition):
@@ -270,7 +262,7 @@ class Fault:
 
 @dataclass(frozen=True, slots=True)
 class Chaos:
-    """So many faults of these kinds between two moments, drawn from the seed before the run (`staging.chaos`)."""
+    """Random faults: `count` faults of these kinds in a time range, drawn from the seed before the run."""
 
     id: str
     count: int
@@ -283,13 +275,13 @@ class Chaos:
 ANY_KIND: Final[tuple[FaultKind, ...]] = (
     "partition", "crash", "pause", "slow", "lose", "duplicate", "reorder", "clog", "skew",
 )  # fmt: skip
-"""What chaos is made of where nothing else is said: every live run can play it, and all is well again afterwards."""
+"""The default kinds for `chaos`: live runs support them, and they do no lasting damage."""
 
 
 def parse_faults(
     top: Block, offices: tuple[OfficeId, ...], duration_us: Micros, report: ProblemReport
 ) -> tuple[Fault, ...]:
-    """The faults in the order of the file; those that could not be read, or come later, are left out."""
+    """The valid faults in file order."""
     blocks = [item for item in top.items("faults") if isinstance(item, Block) and item.word != "chaos"]
     taken = {written for block in blocks if (written := block.get("id", str)) is not None}
     faults = []
@@ -322,7 +314,7 @@ def parse_faults(
 
 
 def chaos_of(top: Block, report: ProblemReport) -> tuple[Chaos, ...]:
-    """What is to be drawn, in the order of the file."""
+    """The valid `chaos` entries in file order."""
     blocks = [item for item in top.items("faults") if isinstance(item, Block) and item.word == "chaos"]
     taken = {written for block in blocks if (written := block.get("id", str)) is not None}
     found = []
@@ -455,8 +447,8 @@ def _dishonesty(value: Block, report: ProblemReport) -> Byzantine | None:
     return Byzantine(OfficeId(office.text), behaviours) if behaviours else None
 
 
-def check_dishonesty(top: Block, model: str, report: ProblemReport) -> None:
-    """A way to lie needs words that the protocol has."""
+def check_behaviours(top: Block, model: str, report: ProblemReport) -> None:
+    """Report Byzantine behaviours for which the protocol has no message."""
     for fault in top.items("faults"):
         value = fault.block("byzantine") if isinstance(fault, Block) else None
         for leaf in value.items("behaviour") if value else ():
@@ -602,9 +594,6 @@ def _target(value: Value, offices: tuple[OfficeId, ...], report: ProblemReport) 
     if value.text == "all":
         return TargetRole("all")
     return (OfficeId(value.text),)
-
-
-# What can go wrong: the faults of a scenario, each with its exact meaning.
 
 
 TARGET: Final = ByForm(single=Scalar("selection"), items=Items(Scalar("office")))
@@ -876,13 +865,8 @@ FAULT: Final = Choice(
 )
 
 
-# Faults written as lines of a scenario file, exactly.
-#
-# Not here: everything else of a scenario (`written_parts`).
-
-
 def fault_lines(fault: Fault) -> Iterator[Line]:
-    """One fault."""
+    """One fault as lines of a scenario file."""
     yield Line(f"  - id: {quoted(fault.id)}", remark=f"line {fault.line}" if fault.line else "")
     if fault.from_us is not None:
         yield Line(f"    at: {span_text(fault.from_us)}")

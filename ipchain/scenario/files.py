@@ -1,11 +1,10 @@
-"""Where scenario files are found, and which other files they may name.
+"""Find scenario files, the files they refer to, and the data shipped with the package.
 
-`healthy`, `basics/healthy` and a path of one's own all work: a path that exists wins, then a shipped scenario, then
-a file with the ending added.
-What a scenario names itself (`extends`, `delays`) lies in its own folder or below, is a regular file, and is reached
-without symbolic links that lead out: a scenario from an e-mail cannot make this program read other files.
+An existing path wins over a shipped scenario, which wins over the path with the suffix added. A scenario can refer
+(`extends`, `delays`) only to regular files in its own folder or below, so an untrusted one cannot read other files.
 
-Not here: what is in the files (`loader`).
+A wheel holds `nodes/` and `scenarios/` inside the package; a checkout keeps them beside it. `importlib.resources` reads
+both, and zipped wheels too.
 """
 
 import os
@@ -22,17 +21,8 @@ from ipchain.scenario.yaml.guard import MOST_BYTES
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import listed, nearest
 
-# Where the data that comes with the package lies: `nodes/` (who), `scenarios/` (what happens to them), the glossary.
-#
-# A wheel carries them inside the package; a checkout keeps them beside it, so that what you edit is what runs.
-# Files are read through `importlib.resources` only, which also works from a zipped wheel.
-# Source of the layout: docs/decisions/, `pyproject.toml` (`force-include`).
-#
-# Not here: what the files mean (`loader`, `offices`, `networks`, `glossary`).
-
-
 SUFFIX = ".ipchain.yaml"
-"""Scenario files end so; everything before is the scenario's name."""
+"""The suffix of scenario files. The part before it is the scenario's name."""
 
 
 def shipped(kind: Literal["nodes", "scenarios"]) -> Traversable:
@@ -65,7 +55,7 @@ _MOST_PARTS: Final = 8
 
 
 class NotReadable(Exception):
-    """A file named by a scenario that is not read; the words say why."""
+    """A file that a scenario refers to cannot be read. The message says why."""
 
 
 Neighbour = Callable[[str], bytes]
@@ -74,7 +64,7 @@ Neighbour = Callable[[str], bytes]
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """A scenario file: its short name, its path for people, its bytes, and how it reads its neighbours."""
+    """A scenario file: its short name, display path and bytes, and a reader for the files it refers to."""
 
     name: str
     path: str
@@ -118,8 +108,8 @@ def short_name(file_name: str) -> str:
     return file_name
 
 
-def noting(neighbour: Neighbour, read: dict[str, bytes]) -> Neighbour:
-    """The same neighbours, with what was read of them noted in `read`."""
+def recording(neighbour: Neighbour, read: dict[str, bytes]) -> Neighbour:
+    """Wrap a reader so that it records every file in `read`."""
 
     def note(name: str) -> bytes:
         read[name] = neighbour(name)
@@ -130,7 +120,7 @@ def noting(neighbour: Neighbour, read: dict[str, bytes]) -> Neighbour:
 
 @dataclass(frozen=True, slots=True)
 class ScenarioText:
-    """Everything a scenario is read from, to be read again anywhere: plain values, no folder."""
+    """All inputs of a scenario as plain values, so that another process can load it without the folder."""
 
     name: str
     path: str
@@ -140,8 +130,8 @@ class ScenarioText:
     allow_large: bool = False
 
 
-def carried(text: ScenarioText) -> Found:
-    """A scenario that travelled; the files it names are those that were carried along."""
+def from_text(text: ScenarioText) -> Found:
+    """A scenario file that reads the files it refers to from `text.beside`."""
     files = dict(text.beside)
 
     def read(wanted: str) -> bytes:
@@ -153,12 +143,12 @@ def carried(text: ScenarioText) -> Found:
 
 
 def no_neighbour(name: str) -> bytes:
-    """For texts that lie in no folder: they cannot name other files."""
+    """The reader for a text without a folder: it refuses every name."""
     raise NotReadable(f"'{shortened(name)}' cannot be found from a text without a folder")
 
 
 def checked_parts(name: str) -> tuple[str, ...]:
-    """The parts of a relative path that stays where it is. Raises NotReadable for anything else."""
+    """Split a relative path that stays inside its folder. Raises NotReadable for any other path."""
     parts = tuple(name.split("/"))
     if len(parts) > _MOST_PARTS or not all(_PART.fullmatch(part) for part in parts):
         raise NotReadable(f"'{shortened(name)}' is not the plain name of a file in this folder or below")

@@ -1,9 +1,9 @@
-"""The constitution: who decides by which quota, made of the keys under `governance` or under a variant of it.
+"""The keys under `governance`, and those of motions and ballots.
 
-What the file says is put together here and judged by the constitution itself when it is born; why it cannot be is
-told at the key that would have to change. Offices that take no part are left out: `references` has reported them.
+`Constitution` validates itself; this module reports its errors at the key that has to change. Unknown offices are
+skipped here and reported by `references`.
 
-Not here: what a constitution means (`ipchain.governance`), a single rule (`rules`), and motions (`motions`).
+Not here: what a constitution means (`ipchain.governance`).
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -53,11 +53,6 @@ class Governance:
     constitution: Constitution
 
 
-# The words of governance: constitutions, rules for kinds of decision, motions and ballots.
-#
-# Not here: what they mean (`ipchain.governance`), and the checks on decisions and power (`checks`).
-
-
 ALL_DECISIONS: Final = "all"
 """The word for the rule of all decisions that have none of their own."""
 
@@ -89,7 +84,7 @@ _QUOTA_OF: Final = OneOf(
 
 
 def _rule(quota: str, base: str, more_than: str, veto: str, open_for: str) -> tuple[Key, ...]:
-    """The keys of a rule; only what holds where they are not written differs from place to place."""
+    """The keys of a rule. The arguments describe their defaults, which depend on where the rule is written."""
     return (
         Key("quota", Scalar("share"), "the share needed to adopt", default=quota),
         Key("quota_of", _QUOTA_OF, "of what the share is taken", default=base),
@@ -193,13 +188,6 @@ VOTE: Final = Group(
 )
 
 
-# One rule of a constitution, from the keys that state it: quota, its base, veto, and how long a vote is open.
-#
-# What is not written stays as in another rule: the default one, the general one of the file, or the one before.
-#
-# Not here: which rule is for which decision (`constitutions`), and motions that change one (`motions`).
-
-
 Figure = TypeVar("Figure", Fraction, int)
 
 _NOTHING = {
@@ -210,7 +198,7 @@ _NOTHING = {
 
 
 def rule_from(block: Block, base: Rule, offices: tuple[OfficeId, ...], report: ProblemReport) -> Rule:
-    """The rule that a block states; what is not written, or cannot be, is that of `base`."""
+    """The rule that a block states. Missing and invalid keys keep the value of `base`."""
     quota_of = block.get("quota_of", str)
     more_than = block.get("more_than", bool)
     return Rule(
@@ -223,7 +211,7 @@ def rule_from(block: Block, base: Rule, offices: tuple[OfficeId, ...], report: P
 
 
 def unused_quota(model: Model) -> str:
-    """Why the quota of a rule counts nowhere under this model; empty where it counts."""
+    """The reason why this model ignores a rule's quota; empty if it uses the quota."""
     match model:
         case LeadOffice(alone=True):
             return "the lead decides alone"
@@ -246,7 +234,7 @@ def as_stated(block: Block, key: str, kind: type[Figure], report: ProblemReport)
 
 
 def each_once(block: Block, key: str, offices: tuple[OfficeId, ...], report: ProblemReport) -> tuple[OfficeId, ...]:
-    """The offices of a list, of those that take part. One that stands twice is reported."""
+    """The offices of a list that take part in the scenario. Reports duplicates."""
     found: list[OfficeId] = []
     for leaf in block.items(key):
         if not isinstance(leaf, Leaf) or leaf.text == NOBODY or leaf.text not in offices:
@@ -259,37 +247,34 @@ def each_once(block: Block, key: str, offices: tuple[OfficeId, ...], report: Pro
 
 
 MODEL: Final = "one-office-one-vote"
-"""How the offices decide when nobody says otherwise."""
+"""The default governance model."""
 
 TURN_US: Final[Micros] = MINUTE
 
-_STAND_IN: Final = (OfficeId("QM"),)
+_PLACEHOLDER: Final = (OfficeId("QM"),)
 
 
 def parse_governance(top: Block, profiles: Sequence[OfficeProfile], report: ProblemReport) -> Governance:
-    """The constitution as stated, or the default one. `profiles` are empty where who takes part is not known."""
+    """The constitution of the file. `profiles` is empty if the offices could not be read."""
     return governance_from(top.fields.get("governance"), top.spot_of("governance"), profiles, report)
 
 
 def governance_from(
     value: Value | None, spot: Position, profiles: Sequence[OfficeProfile], report: ProblemReport
 ) -> Governance:
-    """The constitution of what stands under `governance` or as a variant of it; `spot` is its key.
-
-    What cannot be is reported, and the default constitution stands in for it.
-    """
+    """The constitution for the value of `governance`. The default constitution replaces an invalid one."""
     block = value if isinstance(value, Block) else Block(spot)
     chosen = value if isinstance(value, Leaf) else block.leaf("model")
     model = chosen.text if chosen else MODEL
-    # Somebody has to stand for offices that could not be read, until the file is mended.
-    offices = tuple(profile.code for profile in profiles) or _STAND_IN
+    # A constitution needs a member, so use a placeholder if the offices could not be read.
+    offices = tuple(profile.code for profile in profiles) or _PLACEHOLDER
     for key, head in block.heads.items():
         field = GOVERNANCE.field(key)
         if field and field.models and model not in field.models:
             note = f"write 'model: {field.models[0]}', or take it away"
             report.add("E209", head, f"'{key}' has no meaning under '{model}'", note)
     own = {profile.code: profile.weight for profile in profiles}
-    made = _Made(block, chosen.spot if chosen else spot, offices, own, report)
+    made = _ModelBuilder(block, chosen.spot if chosen else spot, offices, own, report)
     decides = made.model(model)
     default = rule_from(block, Rule(), offices, report)
     if decides is None or not made.is_possible(decides, default, block):
@@ -305,12 +290,12 @@ def governance_from(
 
 
 def with_observers(governance: Governance, observers: tuple[OfficeId, ...]) -> Governance:
-    """The same, where these offices take part without a vote."""
+    """Add offices that take part without a vote."""
     return replace(governance, constitution=replace(governance.constitution, observers=observers))
 
 
-class _Made:
-    """A model put together of its keys. `own` are the weights of the offices themselves."""
+class _ModelBuilder:
+    """Builds a governance model from its keys. `own` holds the weights given under `offices`."""
 
     def __init__(
         self,
@@ -342,7 +327,7 @@ class _Made:
                 return OneOfficeOneVote()
 
     def is_possible(self, model: Model, rule: Rule, block: Block) -> bool:
-        """True when the offices can meet the rule of this block; else why not is reported."""
+        """True if the offices can meet the rule of this block. Otherwise reports why they cannot."""
         try:
             Constitution(self._offices, model, rule)
         except GovernanceError as impossible:
@@ -363,7 +348,7 @@ class _Made:
         if stated is not None:
             return self._votes(stated)
         if "weights" in self._block.heads or not self._own:
-            return None  # what stands there, or who takes part, could not be read
+            return None  # the weights or the offices are invalid
         if all(weight == 1 for weight in self._own.values()):
             said = f"'{model}' needs the key 'weights': votes of each office"
             self._report.add("E203", self._spot, said, "write 'weights: {EM: 2, RU: 1}'")
@@ -371,7 +356,7 @@ class _Made:
         return votes(self._own)
 
     def _votes(self, stated: Block) -> Weights | None:
-        """Votes of those who take part; None when nobody who could be read has any."""
+        """The votes of the participating offices; None if they are all 0."""
         found = {
             OfficeId(code): leaf.value
             for code, leaf in stated.fields.items()
@@ -458,11 +443,6 @@ def _kind(rule: tuple[DecisionKind, Rule]) -> str:
     return rule[0]
 
 
-# The constitution and motions written as lines of a scenario file, exactly, with everything a default fills in.
-#
-# Not here: the other parts of a file (`written_parts`).
-
-
 def governance_lines(governance: Governance) -> Iterator[Line]:
     """The constitution with all its defaults."""
     constitution = governance.constitution
@@ -475,12 +455,12 @@ def governance_lines(governance: Governance) -> Iterator[Line]:
         yield Line("  chambers:", "governance.chambers")
         for chamber in (model.first, model.second):
             yield Line(f"    {quoted(chamber.name)}: {_chamber(chamber)}", f"governance.chambers.{chamber.name}")
-    for key, value in _rule_written_governance(constitution.default, model).items():
+    for key, value in _rule_texts(constitution.default, model).items():
         yield Line(f"  {key}: {value}", f"governance.{key}")
     if constitution.rules:
         yield Line("  decisions:", "governance.decisions")
     for kind, rule in constitution.rules:
-        yield Line(f"    {kind}: {in_braces(_rule_written_governance(rule, model))}", f"governance.decisions.{kind}")
+        yield Line(f"    {kind}: {in_braces(_rule_texts(rule, model))}", f"governance.decisions.{kind}")
 
 
 def motion(content: Content) -> Mapping[str, str]:
@@ -495,7 +475,7 @@ def motion(content: Content) -> Mapping[str, str]:
             return {
                 **kind,
                 "rule": content.decision or ALL_DECISIONS,
-                "becomes": in_braces(_rule_written_governance(_becomes(content))),
+                "becomes": in_braces(_rule_texts(_becomes(content))),
             }
         case Upgrade(version):
             return {**kind, "version": quoted(version)}
@@ -519,7 +499,7 @@ def _model(model: Model) -> Mapping[str, str]:
             assert_never(model)
 
 
-def _rule_written_governance(rule: Rule, model: Model | None = None) -> Mapping[str, str]:
+def _rule_texts(rule: Rule, model: Model | None = None) -> Mapping[str, str]:
     """The keys of a rule; a quota that no chamber of the model uses may not be written."""
     quota = {"quota": share_text(rule.quota), "more_than": yes_no(value=rule.more_than)}
     return {

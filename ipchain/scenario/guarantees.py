@@ -1,9 +1,7 @@
-"""Which guarantees are judged in a scenario without being asked.
+"""Select the built-in guarantees that apply to a scenario.
 
-All of them, but five: where nobody proposes anything, there are no decisions that could follow from ballots; where
-nobody asks for the latest copy, no answer has to fit the others; where no key changes, none
-ends; not every protocol's own rules can be followed from
-the trace; and most faults cannot miss.
+Five are conditional. They need, respectively, a motion, a query with `latest`, a key change, a protocol whose rules the
+trace can show, and a fault that can miss.
 """
 
 from typing import Final
@@ -18,7 +16,6 @@ from ipchain.scenario.steps import Propose, Query, RotateKey
 ON_DECISIONS: Final = "decisions-follow-from-ballots"
 
 ON_ANSWERS: Final = "one-order"
-"""The only guarantee that takes time: `within` says how much."""
 
 ON_SIGNATURES: Final = "only-liars-accused"
 
@@ -27,7 +24,7 @@ PROTOCOL_RULES: Final = "protocol-rules"
 ON_STRIKES: Final = "faults-strike"
 
 WITH_RULES: Final = frozenset(("raft", "hotstuff", "pbft", "tendermint"))
-"""Models whose own rules are judged (`checkers.judge` knows by what)."""
+"""Models whose protocol rules have a checker."""
 
 
 ON_KEYS: Final = "keys-end-in-time"
@@ -41,12 +38,12 @@ def changes_keys(scenario: Scenario) -> bool:
 
 
 def byzantine_offices(scenario: Scenario) -> frozenset[OfficeId]:
-    """Who lies at any moment of the run."""
+    """The offices that are Byzantine at some time in the run."""
     return frozenset(fault.what.office for fault in scenario.faults if isinstance(fault.what, Byzantine))
 
 
 def promises(scenario: Scenario) -> bool:
-    """False when more offices lie than the model can bear: then guarantees are reported, and fail nothing."""
+    """False if more offices lie than the model tolerates. Guarantees are then reported, but cannot fail the run."""
     consensus = scenario.consensus
     model, liars = MODELS[consensus.model], byzantine_offices(scenario)
     lying = sum(consensus.power_of(office) for office in scenario.offices if office.code in liars)

@@ -1,8 +1,6 @@
-"""The vocabulary as a JSON Schema, for completion and hints in editors (`ipchain schema`).
+"""The scenario format as a JSON Schema (draft 2020-12), for completion and hints in editors.
 
-Made from the same table that decides, so every key and word has its meaning as a description. A schema can say less
-than the loader: whether names exist, and whether moments are possible, it leaves to `ipchain check`.
-Source of the form: JSON Schema, draft 2020-12.
+It is generated from the tables that the loader uses. References and times are checked only by `ipchain check`.
 """
 
 import re
@@ -17,7 +15,7 @@ from ipchain.scenario.top_level import TOP
 
 SCHEMA_ID: Final = "https://ipchain.example/schema/1.json"
 _NOTES: Final = {f"^{NOTE_PREFIX}": {"description": "a note of the writer; nobody reads it"}}
-# What YAML makes of an unquoted value before anybody asks: editors see numbers and booleans where we see text.
+# Editors parse unquoted values as numbers and booleans; the loader reads all values as text.
 _UNQUOTED: Final = {"integer": "1", "number": "1.5", "boolean": "true"}
 
 Schema = dict[str, object]

@@ -1,6 +1,6 @@
-"""Checks on the law of a run, read from a file: legal effect, deals, settled statuses, who may read.
+"""Checks on the law: legal effect, deals, settled statuses and readers of confidential texts.
 
-Not here: their sentences (`law_sentences`), and judging itself (`ipchain.checkers.law`).
+See docs/legal-effect.md. Not here: judging them (`ipchain.checkers`).
 """
 
 from collections.abc import Callable, Mapping
@@ -17,20 +17,14 @@ from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 from ipchain.scenario.yaml.writing import flow, in_braces, quoted
 
-# Checks on what the law makes of a run: effects of acts, ends of deals, settled statuses, and who may read what.
-#
-# Source of the format: docs/scenario-format.md; of the ideas: docs/legal-effect.md.
-#
-# Not here: judging them (`ipchain.checkers.law`), and every other check (`expectations`).
-
 
 @dataclass(frozen=True, slots=True)
 class LegalEffect:
-    """What the act of a step (assign, license or extend) does at these offices against third parties.
+    """The effect of a step (assign, license or extend) against third parties, office by office.
 
-    `has` are offices where it has effect, `has_not` where it has none, `unknown` where the office's file does not say;
-    each named office must answer so, others may answer as they like. `coverage` is the share of the offices addressed
-    where it has effect. `gap_days` are days of the legal calendar from the contract to the effect.
+    It has effect at `has` and none at `has_not`; at `unknown` the office's file does not say. Other offices are not
+    checked. `coverage` is the share of the addressed offices where it has effect. `gap_days` are calendar days from the
+    contract to the effect.
     """
 
     step: str
@@ -173,9 +167,6 @@ def _days(details: Block, key: str) -> tuple[tuple[OfficeId, int], ...]:
     )
 
 
-# Checks on what the law makes of a run, as words of the format: effect, deals, settled statuses, who may read what.
-
-
 _OFFICES: Final = Items(Scalar("office"))
 
 LAW_CHECKS: Final = (
@@ -241,10 +232,7 @@ LAW_CHECKS: Final = (
         "a confidential text can be read by some offices and by no others",
     ),
 )
-"""These stand beside those of `checks`."""
-
-
-# Checks on the law written as lines of a scenario file, exactly.
+"""The rows that `expectations.CHECK` includes."""
 
 
 def law_check_text(check: LawCheck) -> str:

@@ -1,4 +1,4 @@
-"""Every word of the format with the places where it can stand: the vocabulary turned round, for looking words up."""
+"""An index of all words of the format and all reason codes, for `ipchain explain` and `ipchain list reasons`."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
@@ -41,7 +41,7 @@ class Entry:
 
 
 def written_as(shape: Shape) -> str:
-    """What may stand in a place, in a few words; empty for groups, whose keys are listed instead."""
+    """A short description of a shape; empty for groups, whose keys are listed instead."""
     match shape:
         case Scalar():
             return SCALARS[shape.kind].write
@@ -168,14 +168,6 @@ LEXICON: Final = _lexicon()
 """Word to its places; places where it means the same are one entry."""
 
 
-# Every reason that the result of a step can give, in words: one list for `ipchain list reasons` and `ipchain explain`.
-#
-# Most come from the registers, from votes and from what an entry does in law, which have tables of their own. Here are
-# those of requests that enter nothing: a text that is shown, a certificate that is checked, a thief without a key.
-#
-# Not here: the Chinese sentences (`ipchain.report.chinese`).
-
-
 UNREAD: Final[Mapping[str, str]] = MappingProxyType(
     {
         "not-named": "The office is not among those that may read the text.",
@@ -184,7 +176,7 @@ UNREAD: Final[Mapping[str, str]] = MappingProxyType(
         "another-text": "The text that was shown is not the one that was entered.",
     }
 )
-"""Why a confidential text was not shown, or not believed."""
+"""Why a confidential text could not be disclosed or verified."""
 
 OF_REQUESTS: Final[Mapping[str, str]] = MappingProxyType(
     {

@@ -1,9 +1,11 @@
-"""How fast blocks can take entries in: a bound that follows from the settings and the lines, whatever the offices do.
+"""The size limits of a scenario, and the throughput that its settings allow.
 
-Two full blocks lie `block_interval` apart at least. Where a protocol begins a block only when the last one has gone so
-far, they lie as many message delays apart as `Model.busy_delays` says. More than `block_size` entries are in none.
+The limits keep a valid file from exhausting the machine; `--allow-large` lifts them.
 
-Not here: bandwidth and processors, which may allow less; `ipchain.metrics` shows what came out.
+A block holds at most `block_size` entries. Two full blocks are at least `block_interval` and `Model.busy_delays`
+message delays apart. Bandwidth and processor time can lower the throughput further.
+
+Not here: limits on the text (`yaml.guard`), and the budget of a run (`Budget`).
 """
 
 from collections.abc import Iterable
@@ -21,20 +23,20 @@ from ipchain.scenario.steps import Load
 
 
 def entry_takes_us(consensus: Consensus, delay_us: Micros) -> Fraction:
-    """The room that an entry takes in blocks that are always full, in microseconds, when a message takes so long."""
+    """Microseconds per entry when all blocks are full and a message takes `delay_us`."""
     settings = consensus.settings
     apart_us = max(settings.block_interval_us, MODELS[consensus.model].busy_delays * delay_us)
     return Fraction(apart_us, settings.block_size)
 
 
 def at_most_a_second(scenario: Scenario) -> Fraction | None:
-    """More entries a second than this never fit, not even over the fastest line; None where there is no such bound."""
+    """An upper bound on entries per second, using the fastest link; None if there is no bound."""
     taken_us = entry_takes_us(scenario.consensus, min(_delays(scenario), default=0))
     return SECOND / taken_us if taken_us else None
 
 
 def backlog_entry_us(scenario: Scenario) -> Fraction:
-    """How long an entry that waits needs for itself where every message goes over the slowest line, and to disk."""
+    """Microseconds per queued entry when every message takes the slowest link and a disk write."""
     jitter, disk_us = scenario.network.jitter, scenario.network.disk_us
     slowest = max(_delays(scenario), default=0)
     return entry_takes_us(
@@ -65,14 +67,6 @@ def _delays(scenario: Scenario) -> Iterable[Micros]:
     return delays_between(members, scenario.network).values()
 
 
-# How much one file may ask for, so that a valid scenario is no bomb either.
-#
-# At most 128 offices, 2,000 steps, 200,000 requests of background load, 2,000 drawn or written faults, and 30 days of
-# simulated time; more needs the explicit permission of whoever runs it (`allow_large`).
-#
-# Not here: bounds on the text itself (`guard`), and budgets of a run (`Budget`).
-
-
 MOST_STEPS: Final = 2_000
 MOST_FAULTS: Final = 2_000
 MOST_REQUESTS: Final = 200_000
@@ -80,7 +74,7 @@ LONGEST_RUN_US: Final[Micros] = 30 * DAY
 
 
 def check_caps(top: Block, scenario: Scenario, report: ProblemReport) -> None:
-    """Report what is more than this program runs without being told to (E604)."""
+    """Report a scenario that needs `--allow-large` (E604)."""
     counted = (
         ("offices", len(scenario.offices), MOST_OFFICES, "offices"),
         ("steps", len(scenario.steps), MOST_STEPS, "steps"),
@@ -100,8 +94,8 @@ def requests_of(scenario: Scenario) -> int:
     total = 0
     for load in scenario.load:
         lasts = max(0, min(load.until_us, scenario.duration_us) - load.from_us)
-        desks = 1 if load.shared else len(load.at_offices)
-        total += int(load.rate * desks * lasts / 1_000_000)
+        offices = 1 if load.shared else len(load.at_offices)
+        total += int(load.rate * offices * lasts / 1_000_000)
     return total
 
 

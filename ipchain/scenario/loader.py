@@ -1,11 +1,9 @@
-"""From a name or a path to a Scenario, or to every problem the file has.
+"""Load a scenario file, or report all its problems.
 
     scenario = load("cable-cut", seed=7, overrides=("consensus.model=pbft",))
 
-One pass finds everything: the guard and the parser first, then the vocabulary, then names, moments, models and caps.
-Nothing is run, and nothing that a file says is ever evaluated.
-
-Not here: each of these passes, which has a module of its own.
+The loader parses the YAML, checks keys and values, builds the scenario, and then checks references, times and limits.
+It never evaluates anything that a file says.
 """
 
 from collections.abc import Sequence
@@ -23,14 +21,14 @@ from ipchain.scenario.comparison import (
     check_amount,
     check_where,
     check_without,
-    comparing_of,
+    parse_comparison,
     probes,
 )
 from ipchain.scenario.consensus import check_keys, check_queries, members_of, parse_consensus
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import parse_expectations
-from ipchain.scenario.faults import chaos_of, check_dishonesty, parse_faults
-from ipchain.scenario.files import Found, NotReadable, ScenarioText, carried, find, no_neighbour, noting
+from ipchain.scenario.faults import chaos_of, check_behaviours, parse_faults
+from ipchain.scenario.files import Found, NotReadable, ScenarioText, find, from_text, no_neighbour, recording
 from ipchain.scenario.governance import parse_governance, with_observers
 from ipchain.scenario.limits import check_caps
 from ipchain.scenario.model import Budget, Scenario
@@ -94,8 +92,8 @@ def text_of(scenario: Scenario, *, allow_large: bool = False) -> ScenarioText:
 
 
 def load_text(text: ScenarioText) -> Scenario:
-    """The scenario of a text that travelled. Raises ScenarioError."""
-    scenario, problems = _examined(carried(text), text.overrides, allow_large=text.allow_large)
+    """Load a scenario from its inputs in memory. Raises ScenarioError."""
+    scenario, problems = _examined(from_text(text), text.overrides, allow_large=text.allow_large)
     if scenario is None:
         raise ScenarioError(problems)
     return scenario
@@ -103,7 +101,7 @@ def load_text(text: ScenarioText) -> Scenario:
 
 def cell_of(text: ScenarioText, choice: Choice) -> Scenario:
     """The scenario of one cell of a comparison. Raises ScenarioError."""
-    found = carried(text)
+    found = from_text(text)
     report = ProblemReport()
     tree = _tree(found, text.overrides, report)
     cell = _cell(tree, choice, found, report, allow_large=text.allow_large) if isinstance(tree, MapNode) else None
@@ -117,7 +115,7 @@ def _examined(
 ) -> tuple[Scenario | None, tuple[Problem, ...]]:
     report = ProblemReport()
     beside: dict[str, bytes] = {}
-    found = replace(found, neighbour=noting(found.neighbour, beside))
+    found = replace(found, neighbour=recording(found.neighbour, beside))
     tree = _tree(found, overrides, report)
     top = read(tree, TOP, report) if tree is not None else None
     scenario: Scenario | None = None
@@ -135,39 +133,39 @@ def _examined(
 
 
 def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport) -> Node | None:
-    """The file's tree on the one it extends, with the overrides; None where there is nothing to read."""
+    """The file's tree, merged with its base and the overrides; None if it cannot be parsed."""
     tree, problems = tree_and_problems(found.raw, found.path)
     report.problems.extend(problems)
     if tree is not None:
-        tree = _built_on(tree, found, report)
-    # Without the scenario it extends, a file would only be told what is missing.
+        tree = _with_base(tree, found, report)
+    # Without its base, a file would only get misleading errors about missing keys.
     return overridden(tree, overrides, report) if tree is not None else None
 
 
 def _compared(
     tree: MapNode, top: Block, found: Found, overrides: tuple[str, ...], report: ProblemReport, *, allow_large: bool
 ) -> Scenario | None:
-    """The scenario of the baseline, with what is compared; problems of every cell and variant are in the report."""
+    """The baseline's scenario with the comparison plan. Reports the problems of every cell and variant."""
     check_comparison(top, report)
     advise_comparison(top, report)
-    comparing = comparing_of(top, report)
-    if comparing is None:
+    plan = parse_comparison(top, report)
+    if plan is None:
         return None
-    check_where(top, comparing, report)
+    check_where(top, plan, report)
     if not allow_large:
-        check_amount(comparing, top.block("compare") or top, report)
-    _not_overridden(comparing, overrides, report)
-    cells = [cell.choice for cell in comparing.cells[: None if allow_large else MOST_CELLS]]
+        check_amount(plan, top.block("compare") or top, report)
+    _not_overridden(plan, overrides, report)
+    cells = [cell.choice for cell in plan.cells[: None if allow_large else MOST_CELLS]]
     known = {(problem.code, problem.place) for problem in report.problems}
     told: dict[Problem, list[str]] = {}
     baseline: Scenario | None = None
-    for choice in (*cells, *probes(tree, comparing.baseline.choice, cells)):
+    for choice in (*cells, *probes(tree, plan.baseline.choice, cells)):
         own = ProblemReport()
         scenario = _cell(tree, choice, found, own, allow_large=allow_large)
         for problem in own.problems:
             told.setdefault(problem, []).append("+".join(variant for _, variant in choice))
-        if choice == comparing.baseline.choice and scenario is not None:
-            baseline = replace(scenario, compare=comparing, cell=())
+        if choice == plan.baseline.choice and scenario is not None:
+            baseline = replace(scenario, compare=plan, cell=())
     for problem, names in told.items():
         if (problem.code, problem.place) not in known:
             report.problems.append(_in_cells(problem, names, len(cells)))
@@ -179,9 +177,9 @@ def _cell(tree: MapNode, choice: Choice, found: Found, report: ProblemReport, *,
     if top is None:
         return None
     scenario = _scenario(top, found, report, allow_large=allow_large)
-    # The wall time of a comparison is for all its runs together; each has the usual one.
+    # The wall time of a comparison covers all its runs; each run gets the default budget.
     scenario = replace(scenario, cell=choice, budget=Budget(events=scenario.budget.events))
-    # Another model stands in for one that is not available yet; nothing is said of what it would do.
+    # Advice would be misleading if part of the file is not available yet.
     if not any(problem.code == "E690" for problem in report.problems):
         variant = dict(choice).get("consensus")
         advise(top, scenario, ((variant, scenario.consensus),) if variant is not None else (), report)
@@ -189,15 +187,15 @@ def _cell(tree: MapNode, choice: Choice, found: Found, report: ProblemReport, *,
 
 
 def _in_cells(problem: Problem, names: Sequence[str], cells: int) -> Problem:
-    """The problem with the cells it arises in, where that is not everywhere; advice says so by itself."""
+    """Add the names of the affected cells to an error that does not occur in all of them."""
     if len(names) >= cells or problem.severity == "advice":
         return problem
     return replace(problem, advice=(*problem.advice, f"In the cell{'' if len(names) == 1 else 's'} {listed(names)}."))
 
 
-def _not_overridden(comparing: ComparisonPlan, overrides: tuple[str, ...], report: ProblemReport) -> None:
-    """An override of a key that varies would be replaced in every cell, without a word."""
-    varied = {axis.key for axis in comparing.axes}
+def _not_overridden(plan: ComparisonPlan, overrides: tuple[str, ...], report: ProblemReport) -> None:
+    """Report an override of a key that varies: every cell would silently replace it."""
+    varied = {axis.key for axis in plan.axes}
     for text in overrides:
         path = text.partition("=")[0]
         key = path.strip().partition(".")[0]
@@ -207,8 +205,8 @@ def _not_overridden(comparing: ComparisonPlan, overrides: tuple[str, ...], repor
             report.add("E209", Position(Source("--set", (text,)), 1, 1, max(1, len(path))), said, note)
 
 
-def _built_on(tree: Node, found: Found, report: ProblemReport) -> Node | None:
-    """The tree with the scenario it extends below it; None where that one cannot be read."""
+def _with_base(tree: Node, found: Found, report: ProblemReport) -> Node | None:
+    """Merge the tree over the scenario it extends; None if that one cannot be read."""
     named = tree.get("extends") if isinstance(tree, MapNode) else None
     if not isinstance(tree, MapNode) or not isinstance(named, ScalarNode):
         return tree
@@ -237,9 +235,9 @@ def _fetched(leaf: Leaf, found: Found, report: ProblemReport) -> bytes | None:
 
 
 def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: bool) -> Scenario:
-    """Everything of the file, as far as it could be read; what is wrong with it is in the report."""
+    """Build the scenario from the valid parts of the file, and report the rest."""
     profiles = parse_offices(top, report)
-    # Where an office could not be read, nobody is told that it takes no part.
+    # If one office is invalid, skip all checks of which offices take part.
     offices = tuple(profile.code for profile in profiles) if len(profiles) == _written(top) else ()
     parties = parties_of(top)
     duration_us = duration_of(top)
@@ -284,7 +282,7 @@ def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: b
     check_references(top, offices, report)
     check_keys(top, scenario.consensus.model, report)
     check_queries(top, scenario.consensus.model, report)
-    check_dishonesty(top, scenario.consensus.model, report)
+    check_behaviours(top, scenario.consensus.model, report)
     check_times(top, scenario, report)
     if not allow_large:
         check_caps(top, scenario, report)

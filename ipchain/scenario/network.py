@@ -1,11 +1,7 @@
-"""How messages travel between offices: the profiles of `nodes/networks/`, and the delay of every pair.
+"""The keys under `network`, the profiles in `nodes/networks/`, and the delay of each pair of offices.
 
-A profile states the defaults that a scenario may change. The delay of a pair comes, in this order, from a link that
-states it, from a table of measurements, from the profile's own delay, or from the distance between the cities.
-Format of the files: nodes/README.md. Great circle and cable: `geography`.
-
-Not here: reading the table (`delay_table`), what becomes of a message (`ipchain.simulation`), and how a scenario
-changes a profile (`loader`).
+A profile gives the defaults. A pair's delay comes from the first of these: its link, a table of measurements, the
+profile's fixed delay, the distance between the cities.
 """
 
 import csv
@@ -32,7 +28,11 @@ from ipchain.scenario.yaml.values import InvalidValue, duration, free_text, shar
 
 @dataclass(frozen=True, slots=True)
 class Jitter:
-    """Spread of a delay: a share of it, or so many microseconds; shaped by `shape`."""
+    """The spread of a delay, as a share of it or in microseconds.
+
+    Shape `normal` uses it as standard deviation and never goes below a tenth of the delay. `uniform` draws from delay
+    +- jitter. `exponential` adds a draw with the jitter as its mean.
+    """
 
     share: Fraction = Fraction(0)
     absolute_us: Micros = 0
@@ -56,12 +56,11 @@ class Link:
 
 @dataclass(frozen=True, slots=True)
 class Network:
-    """How messages travel. `topology` is `mesh` (all pairs), or `links`: only the listed links exist.
+    """The network model. `topology` is `mesh` (all pairs) or `links` (only the listed links).
 
-    `delay_us` None means: from the distance between the cities (profile `geographic`).
-    `bandwidth_bps` are bits per second of each directed link, `uplink_bps` what an office can send in all; None means
-    no limit. `disk_us` is how long a record takes to become durable, `handling_us` what each message costs beside its
-    way, and `processing_us` how long it keeps the office that gets it from the next one.
+    `delay_us` None derives delays from distance. `bandwidth_bps` limits each directed link and `uplink_bps` all links
+    of a sender; None means no limit. `disk_us` is the time of a durable write, `handling_us` a fixed overhead per
+    message, and `processing_us` the time for which a message occupies its receiver.
     """
 
     profile: str
@@ -190,7 +189,7 @@ def _network(file: Form) -> tuple[Network, str] | None:
 
 
 def _stated(file: Form, key: str, parse: Parse[Value]) -> Value | None:
-    """A number with what it rests on: a source, or the word illustrative."""
+    """A value with its source, which can be the word "illustrative"."""
     group = file.part(key, ("value", "source"))
     if group is None:
         return None
@@ -235,20 +234,6 @@ def _word_of(words: Mapping[str, Value]) -> Parse[Value]:
         return words[text] if text in words else not_listed(text, tuple(words))
 
     return parse
-
-
-# Measured delays between offices, as a table that comes out of any spreadsheet: from, to, one_way_ms.
-#
-#     from,to,one_way_ms
-#     EM,RU,31.5
-#     EM,AU,152
-#
-# Spreadsheets write the same table in their country's way: with semicolons or tabs between the values, with decimal
-# commas, with quotes and empty rows. The first line shows what stands between the values. Decimals have a point or,
-# where values are not divided by commas, a comma, the same in the whole table, and at most three digits after it.
-# A pair that stands one way only counts for both ways.
-#
-# Not here: which pairs a scenario needs (`networks.delays_between`).
 
 
 _COLUMNS: Final = ("from", "to", "one_way_ms")
@@ -324,11 +309,6 @@ def _row(parts: list[str], marks: set[str]) -> tuple[Pair, Micros] | InvalidValu
     if not 0 < delay_us <= _MOST_DELAY_US:
         return InvalidValue("E302", "a delay is above 0 and at most 60 seconds")
     return (OfficeId(sender), OfficeId(receiver)), delay_us
-
-
-# How messages travel: a network profile, and what the file says differently.
-#
-# Not here: the profiles themselves (`networks`), and how delays are drawn (`ipchain.simulation`).
 
 
 Fetch = Callable[[Leaf], bytes | None]

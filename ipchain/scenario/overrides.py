@@ -1,11 +1,8 @@
-"""`--set path=value`: changes to a file's tree before it is read as a scenario.
+"""Change a file's tree before it is read: `extends` and `--set path=value`.
 
-A path is keys with dots between them; list entries go by id or by number: `faults.cable-cut.for=3 min`. The value is
-YAML of one line. The new nodes stand in a source of their own, so that a wrong override is shown as it was typed.
-Setting `consensus.model` or `governance.model` drops settings that only another model has: they cannot be meant any
-more.
-
-Not here: whether the result makes sense; it is read like any other tree.
+A path is keys joined by dots; list entries go by id or index: `faults.cable-cut.for=3 min`. The value is one line of
+YAML with its own `Source`, so that errors show the option as typed. Setting `consensus.model` or `governance.model`
+drops the settings of other models.
 """
 
 from collections.abc import Mapping
@@ -19,19 +16,11 @@ from ipchain.scenario.reader import ProblemReport
 from ipchain.scenario.yaml.problems import Position, Source, shortened
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, tree_and_problems
 
-# `extends: base.ipchain.yaml`: build on another scenario, one level deep, without anchors.
-#
-# The file's keys win over the base's. Groups are joined key by key; lists whose entries have ids are joined by id:
-# same id replaces, a new one is added at the end. Every other value is replaced as a whole.
-#
-# Not here: which files may be named (`files`).
-
-
 ONLY_OF_THE_FILE = frozenset({"extends"})
 
 
 def extended(base: MapNode, own: MapNode) -> MapNode:
-    """The base with the file's own keys over it; `extends` itself is gone."""
+    """Merge a file over its base: groups by key, and lists by id if all entries have one. Other values are replaced."""
     kept = tuple(entry for entry in own.entries if entry.key.text not in ONLY_OF_THE_FILE)
     return _joined(base, MapNode(own.spot, kept))
 
@@ -159,7 +148,7 @@ def _is_meant(item: Node, number: int, wanted: str) -> bool:
 
 
 def _without_foreign_settings(tree: Node, key: str, model: Node) -> Node:
-    """Take away the settings under a key that only another model than the one now set has."""
+    """Remove the settings under a key that the new model does not have."""
     chosen = tree.entry(key) if isinstance(tree, MapNode) else None
     if not isinstance(tree, MapNode) or chosen is None or not isinstance(chosen.value, MapNode):
         return tree

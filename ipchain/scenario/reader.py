@@ -1,11 +1,9 @@
-"""The vocabulary applied to a tree: every key, word and value checked, and typed values with their places out.
+"""Check a YAML tree against the shapes of the format, and return typed values with their positions.
 
-    values = read(tree, TOP, report)
+The reader reports an invalid value, leaves it out and goes on, so one pass finds all problems. Later passes skip
+missing values silently.
 
-Reading never stops at a problem: what cannot be read is left out of the result and reported, so that one pass finds
-everything. Later passes work on the result and leave alone what is missing, because it was reported here.
-
-Not here: whether names refer to anything (`references`), and what the whole means (`who`, `story`, `judging`).
+Not here: checking that names exist (`references`).
 """
 
 from collections.abc import Iterator, Mapping
@@ -31,14 +29,6 @@ from ipchain.scenario.yaml.problems import Position, Problem, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.values import InvalidValue, damaged
-
-# Values with their places, after reading: what later passes work on, and where they report what is wrong.
-#
-# A `Block` answers for a key in its Python type, or with None where the key is not written or could not be read;
-# then the problem was reported already, and nobody need mention it again.
-#
-# Not here: how a tree becomes these values (`reading`).
-
 
 Wanted = TypeVar("Wanted")
 
@@ -66,8 +56,8 @@ class Row:
 class Block:
     """A group of keys.
 
-    `heads` has the place of every key, `fields` what could be read; `word` is the chosen word of a step, fault or
-    check, empty elsewhere and where it could not be read. `spot` is where messages about the whole point.
+    `heads` has the position of every written key, and `fields` the valid values. `word` is the verb of a step, fault or
+    check, and empty otherwise. Messages about the whole group point at `spot`.
     """
 
     spot: Position
@@ -136,18 +126,16 @@ class ProblemReport:
         """Note one problem; words (E1 and E2) are shown with the lines around them."""
         self.problems.append(Problem(code, spot, message, note, advice, wide=code.startswith(("E1", "E2"))))
 
-    def complain(self, complaint: InvalidValue, spot: Position) -> None:
-        """Note what is wrong with a value; the complaint may narrow the place."""
-        if complaint.length:
-            spot = Position(spot.source, spot.line, spot.column + complaint.start, complaint.length)
-        wide = complaint.code.startswith("E2")
-        self.problems.append(
-            Problem(complaint.code, spot, complaint.message, complaint.note, complaint.advice, wide=wide)
-        )
+    def add_invalid(self, invalid: InvalidValue, spot: Position) -> None:
+        """Report an invalid value, or the part of it that the error marks."""
+        if invalid.length:
+            spot = Position(spot.source, spot.line, spot.column + invalid.start, invalid.length)
+        wide = invalid.code.startswith("E2")
+        self.problems.append(Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice, wide=wide))
 
 
 NOTE_PREFIX: Final = "x-"
-"""Keys that begin so are the writer's own notes, anywhere in a file."""
+"""The prefix of keys that hold the author's own notes. They are allowed anywhere."""
 
 NOT_VARIED: Final = frozenset(
     {"ipchain", "title", "language", "extends", "seed", "variants", "compare", "measure", "budget"}
@@ -155,7 +143,7 @@ NOT_VARIED: Final = frozenset(
 """Keys without variants: they say what the whole file is, or hold for a comparison as a whole."""
 
 
-class Reading:
+class Reader:
     """One pass over one tree."""
 
     def __init__(self, report: ProblemReport, top: Group) -> None:
@@ -163,7 +151,7 @@ class Reading:
         self._top = top
 
     def value(self, node: Node, shape: Shape, what: str, spot: Position) -> Value | None:
-        """What stands at a node, read as a shape. `what` and `spot` are the key it stands under."""
+        """Read a node as a shape. `what` and `spot` are the name and position of its key."""
         match shape:
             case Scalar() | OneOf():
                 return self._single(node, shape, what)
@@ -194,16 +182,16 @@ class Reading:
             self._report.add("E206", node.spot, f"'{what}' has no value", f"write {_wanted(shape)}")
             return None
         prose = isinstance(shape, Scalar) and SCALARS[shape.kind].prose
-        if not prose and (complaint := damaged(node.text)):
+        if not prose and (invalid := damaged(node.text)):
             shift = 1 if node.quoted else 0
-            at = InvalidValue(complaint.code, complaint.message, complaint.note, (), complaint.start + shift, 1)
-            self._report.complain(at, node.spot)
+            at = InvalidValue(invalid.code, invalid.message, invalid.note, (), invalid.start + shift, 1)
+            self._report.add_invalid(at, node.spot)
             return None
         if isinstance(shape, OneOf):
             return self._word(node, shape)
         read = SCALARS[shape.kind].read(node.text)
         if isinstance(read, InvalidValue):
-            self._report.complain(read, node.spot)
+            self._report.add_invalid(read, node.spot)
             return None
         if shape.kind == "yes-no" and node.text in {"true", "false"}:
             plain = "yes" if read else "no"
@@ -334,7 +322,7 @@ class Reading:
             self._report.add("E204", heads[second], said, note, shape.hint)
         self._exclusive(shape.exclusive, heads)
         if len(chosen) != 1:
-            # Its other keys still count, so that nobody misses the id.
+            # Keep the other keys, so that references to its id still resolve.
             return Block(node.entries[0].key.spot if node.entries else node.spot, heads, fields)
         return Block(heads[chosen[0]], heads, fields, chosen[0])
 
@@ -359,8 +347,8 @@ class Reading:
         return heads, fields
 
     def _unknown_key(self, key: ScalarNode, shape: Group | Choice, what: str) -> None:
-        if complaint := damaged(key.text):
-            self._report.complain(complaint, key.spot)
+        if invalid := damaged(key.text):
+            self._report.add_invalid(invalid, key.spot)
             return
         if isinstance(shape, Choice):
             words = [one.key for one in (*shape.words, *shape.common)]
@@ -411,7 +399,7 @@ class Reading:
         return Block(spot, heads, fields)
 
     def _group_for_list(self, node: ListNode, detailed: MapNode, what: str) -> None:
-        """One entry of a list has details: then all of them stand in one group."""
+        """Report a list entry with details, and suggest the group form."""
         parts = [
             f"{shortened(entry.key.text)}: {{...}}"
             for item in node.items
@@ -432,7 +420,7 @@ def read(tree: Node, top: Group, report: ProblemReport) -> Block | None:
     if not isinstance(tree, MapNode):
         report.add("E206", tree.spot, "a scenario is a group of keys", "begin with 'ipchain: 1'")
         return None
-    value = Reading(report, top).value(
+    value = Reader(report, top).value(
         tree, top, "a scenario", Position(tree.spot.source, tree.spot.line, tree.spot.column)
     )
     return value if isinstance(value, Block) else None
@@ -465,7 +453,7 @@ def _is_nothing(node: Node) -> bool:
 
 
 def _plain_in(node: MapNode, shape: ByForm) -> str:
-    """The value of a group that says no more than this one value alone would, and lacks a key; else empty."""
+    """The value of an incomplete group that could be written as this value alone; else empty."""
     only = node.entries[0] if len(node.entries) == 1 else None
     if (
         only is None

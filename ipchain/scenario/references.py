@@ -1,9 +1,7 @@
-"""Names that refer to something: offices, parties, rights, steps, faults, variants.
+"""Check references to offices, parties, rights, steps, faults and variants.
 
-One pass over all single values: their kind in the vocabulary says what each must refer to. Rights are looked at in
-the order of the steps, because a right exists only after it was filed, and a licence reaches only where the right does.
-
-Not here: moments (`timing`).
+The kind of each scalar says what it must refer to. Rights are checked in step order: a right exists only after its
+filing, and a licence reaches only as far as the right.
 """
 
 from collections.abc import Iterable, Mapping
@@ -25,7 +23,7 @@ _ROLES = frozenset({"leader", "minority", "all"})
 def check_references(top: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Report every name that refers to nothing.
 
-    `offices` are those that take part; empty where that is not known, then only codes nobody has are reported.
+    `offices` is empty if the participants could not be read; then only codes that do not exist are reported.
     """
     written = {key: value for key, value in top.fields.items() if key != "offices"}
     ids = _ids(top, report)
@@ -98,15 +96,15 @@ def _keyed_offices(top: Block, offices: tuple[OfficeId, ...], report: ProblemRep
 def _concerned_offices(top: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """A motion concerns an office that takes part; only one to be admitted comes from outside."""
     for step in _steps(top):
-        acting = step.block("propose")
-        leaf = acting.leaf("office") if acting else None
-        if acting is not None and leaf is not None and leaf.text not in offices:
-            joins = acting.get("decision", str) == "admit-office"
+        details = step.block("propose")
+        leaf = details.leaf("office") if details else None
+        if details is not None and leaf is not None and leaf.text not in offices:
+            joins = details.get("decision", str) == "admit-office"
             _check_code(leaf.text, leaf.spot, () if joins else offices, report)
 
 
 def _thieves(top: Block, report: ProblemReport) -> None:
-    """A thief hands in entries, and only of an office whose event key is stolen at some time."""
+    """Check that a step signed by a thief makes an entry, and that a fault steals the office's event key."""
     stolen = {
         key.get("office", str)
         for fault in top.items("faults")
@@ -114,10 +112,10 @@ def _thieves(top: Block, report: ProblemReport) -> None:
         if (key.get("role", str) or "event") == "event"
     }
     for step in _steps(top):
-        leaf, acting = step.leaf("signed_by"), step.block(step.word)
-        if leaf is None or leaf.text != "thief" or acting is None:
+        leaf, details = step.leaf("signed_by"), step.block(step.word)
+        if leaf is None or leaf.text != "thief" or details is None:
             continue
-        office = acting.get("at_office", str)
+        office = details.get("at_office", str)
         if step.word not in FORGED:
             report.add("E302", leaf.spot, f"a thief hands in nothing with '{step.word}'", "take 'signed_by' away")
         elif "confidential" in step.heads:
@@ -181,11 +179,11 @@ def _rights_in_order(top: Block, report: ProblemReport) -> None:
     filed_later = {right: number for number, step in enumerate(steps) if (right := _filed(step))}
     reach: dict[str, list[str]] = {}
     for number, step in enumerate(steps):
-        acting = step.block(step.word)
-        if acting is None:
+        details = step.block(step.word)
+        if details is None:
             continue
         for key in ("right", "priority_of"):
-            leaf = acting.leaf(key)
+            leaf = details.leaf(key)
             if leaf is None or (step.word == "register" and key == "right"):
                 continue
             filing = filed_later.get(leaf.text)
@@ -193,18 +191,18 @@ def _rights_in_order(top: Block, report: ProblemReport) -> None:
                 said = f"the right '{leaf.text}' is used before it exists"
                 note = f"it is filed in line {steps[filing].spot.line}"
                 report.add("E403", leaf.spot, said, note)
-        right, office = acting.get("right", str), acting.get("at_office", str)
+        right, office = details.get("right", str), details.get("at_office", str)
         if right is None:
             continue
         if step.word == "register":
             if right in reach:
                 said = f"the right '{right}' is filed twice"
-                report.add("E408", acting.fields["right"].spot, said, "give the second one another name")
+                report.add("E408", details.fields["right"].spot, said, "give the second one another name")
             reach.setdefault(right, []).append(office or "")
         elif step.word == "extend":
-            reach.setdefault(right, []).extend(acting.values("to", str))
+            reach.setdefault(right, []).extend(details.values("to", str))
         elif step.word == "license" and all(one.word and one.is_whole() for one in steps):
-            _territory(acting, right, reach, report)
+            _territory(details, right, reach, report)
 
 
 def _votes_in_order(top: Block, report: ProblemReport) -> None:
@@ -212,8 +210,8 @@ def _votes_in_order(top: Block, report: ProblemReport) -> None:
     steps = _steps(top)
     proposed = {step.get("id", str): number for number, step in enumerate(steps) if step.word == "propose"}
     for number, step in enumerate(steps):
-        acting = step.block("vote")
-        leaf = acting.leaf("proposal") if acting else None
+        details = step.block("vote")
+        leaf = details.leaf("proposal") if details else None
         made = proposed.get(leaf.text) if leaf else None
         if leaf is not None and made is not None and (made > number or _earlier(step, steps[made])):
             said = f"'{leaf.text}' is voted on before it is proposed"
@@ -225,8 +223,8 @@ def _steps(top: Block) -> list[Block]:
 
 
 def _filed(step: Block) -> str | None:
-    acting = step.block("register")
-    return acting.get("right", str) if acting else None
+    details = step.block("register")
+    return details.get("right", str) if details else None
 
 
 def _earlier(step: Block, other: Block) -> bool:
@@ -235,9 +233,9 @@ def _earlier(step: Block, other: Block) -> bool:
     return mine is not None and others is not None and mine < others
 
 
-def _territory(acting: Block, right: str, reach: Mapping[str, list[str]], report: ProblemReport) -> None:
+def _territory(details: Block, right: str, reach: Mapping[str, list[str]], report: ProblemReport) -> None:
     covered = reach.get(right)
-    for item in acting.items("territory"):
+    for item in details.items("territory"):
         if covered and isinstance(item, Leaf) and item.text not in covered and "" not in covered:
             said = f"the right '{right}' does not reach {item.text}"
             report.add("E407", item.spot, said, f"it reaches {listed(covered)}; extend it first")

@@ -1,6 +1,6 @@
-"""What each kind of single value is: its grammar, how to write it, and what the JSON Schema can check of it.
+"""The kinds of scalar: how each is parsed, written and described.
 
-Patterns are for editors and are as wide as the real grammar in `ipchain.scenario.yaml.values` or wider, never narrower.
+A schema pattern accepts at least everything that the parser accepts.
 """
 
 import re
@@ -58,7 +58,7 @@ class Random:
 
 
 def as_written(text: str) -> str:
-    """A reference or a word that a later check judges."""
+    """A reference or word that a later pass checks."""
     return text.strip()
 
 
@@ -155,7 +155,7 @@ def selection(text: str) -> str | Random | InvalidValue:
 
 
 FARTHEST_CLOCK_US: Final[Micros] = 20 * 366 * DAY
-"""How far a clock can be off: a computer without a battery wakes up years ago."""
+"""The largest clock offset. A computer without a clock battery can boot years in the past."""
 
 
 def shift(text: str) -> Micros | InvalidValue:

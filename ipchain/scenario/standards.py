@@ -1,9 +1,8 @@
-"""What the offices exchange, read from `nodes/standards/`: the common model, and the table of status labels.
+"""Read the common data model and the table of status labels from `nodes/standards/`.
 
-Both files are forms like those of the offices: every leaf is a fact with source, day and confidence, and all mistakes
-are told with their places. Format and sources: nodes/standards/README.md.
+Every leaf is a fact with source, date and confidence. Format: nodes/standards/README.md.
 
-Not here: what follows from them (`ipchain.interop`).
+Not here: the measures based on them (`ipchain.interop`).
 """
 
 from collections.abc import Iterator, Mapping

@@ -1,4 +1,7 @@
-"""The verbs of a scenario: what the parties and the offices do, and the words for how a step can end."""
+"""The entries under `steps` and `load`: their values, the table `STEP`, and the ledger request for each step.
+
+Not here: checking times (`times`) and names (`references`), and submitting requests (`ipchain.scenario_driver`).
+"""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -28,11 +31,6 @@ from ipchain.scenario.binding import Choice, Group, Items, Key, OneOf, Scalar
 from ipchain.scenario.governance import ALL_DECISIONS, PROPOSE, VOTE, as_stated, rule_from
 from ipchain.scenario.reader import Block, Leaf, ProblemReport
 from ipchain.scenario.yaml.writing import flow, in_braces
-
-# What happens in a scenario: the acts on rights, the steps that order them, and the background load.
-#
-# Times are whole microseconds since the start of the run; shares are exact; lines are those of the scenario file.
-# Source of the format: docs/scenario-format.md.
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,7 +98,7 @@ class License:
 
 @dataclass(frozen=True, slots=True)
 class Decide:
-    """An office decides what waits in its register: `upheld` ends the right there, else it goes on or is granted."""
+    """An office decides an opposition or application. `upheld` ends the right there; else it goes on or is granted."""
 
     right: RightId
     at_office: OfficeId
@@ -136,10 +134,7 @@ class Verify:
 
 @dataclass(frozen=True, slots=True)
 class Disclose:
-    """An office that may read the confidential contents of an earlier step shows them to others.
-
-    Each of them holds the text against what its own copy of the ledger was committed to.
-    """
+    """An office shows the confidential text of an earlier step to others, who check it against their ledger."""
 
     contents_of: str
     at_office: OfficeId
@@ -148,7 +143,7 @@ class Disclose:
 
 @dataclass(frozen=True, slots=True)
 class Query:
-    """An office is asked what its copy of the ledger says of a right; `latest`: once that has everything final."""
+    """Read a right from an office's ledger. `latest` makes the read linearizable."""
 
     right: RightId
     at_office: OfficeId
@@ -184,7 +179,7 @@ class Vote:
 
 @dataclass(frozen=True, slots=True)
 class RotateKey:
-    """An office gets a new key; the old one agrees."""
+    """An office gets a new key, authorised by the old one."""
 
     at_office: OfficeId
     role: KeyRole = KeyRole.EVENT
@@ -215,7 +210,7 @@ Reaches = Literal["submitted", "accepted", "final"]
 
 @dataclass(frozen=True, slots=True)
 class Confidential:
-    """A text that comes with an entry, and the offices that may read it. It is shown nowhere, not even here."""
+    """A confidential text of an entry, and the offices that may read it. `repr` hides the text."""
 
     readers: tuple[OfficeId, ...]
     text: str = field(repr=False)
@@ -223,11 +218,10 @@ class Confidential:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One thing that is done. It is due at `at_us`, or when step `after` reaches its mark; never both.
+    """One action. It is due at `at_us`, or when the step `after` has reached the state `reaches`.
 
-    The loader fills `after` with the step before where the file says neither; only a first step has neither,
-    and is due at once. `reaches` final means: the earlier step is decided. `by_thief`: whoever stole the event key of
-    the office hands it in, not the office.
+    If the file gives neither, `after` is the previous step, and the first step is due at once. With `by_thief`, the
+    thief of the office's event key submits it.
     """
 
     id: str
@@ -265,15 +259,6 @@ class Load:
     line: int
 
 
-# The confidential text of a step: read from its writer's file, and withheld wherever a scenario is written out.
-# There `withheld: 1` stands instead of `text`, with the length of the text in buckets.
-#
-# A simulated run depends on the length of the text alone, in the steps in which everybody sees it. So the file of a run
-# leaves the same trace as the writer's.
-#
-# Not here: how a text is sealed (`ipchain.identity.confidential`).
-
-
 _WITHOUT: Final = frozenset({"certify", "verify", "disclose", "query", "jump", "propose", "vote", "rotate-key"})
 """Verbs that enter nothing on a right."""
 
@@ -281,7 +266,7 @@ _MOST_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
 
 
 def confidential_of(step: Block, report: ProblemReport) -> Confidential | None:
-    """What the step enters in confidence; None where there is nothing, or something is wrong with it."""
+    """The confidential text of a step; None if it is absent or invalid."""
     block = step.block("confidential")
     if block is None:
         return None
@@ -311,34 +296,23 @@ def confidential_of(step: Block, report: ProblemReport) -> Confidential | None:
 
 
 def withheld_text(confidential: Confidential) -> str:
-    """As a group on one line, without the text."""
+    """The `confidential` group with the padded length in place of the text.
+
+    A simulation depends only on that length, so the written scenario gives the same trace.
+    """
     return in_braces({"to": flow(confidential.readers), "withheld": str(buckets_of(confidential.text))})
 
 
-# Deals: steps that belong together, such as the sale of one portfolio at several offices.
-#
-# A deal is a name that its steps share. Nothing couples them on the ledger: each office decides on its own entry, as
-# offices do. So a deal can end half-done, and that is what is measured.
-#
-# Not here: how a deal ended (`ipchain.metrics.deals`), and a ledger that would do all or nothing.
-
-
 def deals_of(steps: Iterable[Step]) -> Mapping[str, tuple[str, ...]]:
-    """The ids of the steps of every deal, in the order of the file."""
+    """The step ids of each deal, in file order.
+
+    A deal is only a name that its steps share. Each office decides its own entry, so a deal can end half-done.
+    """
     found: dict[str, list[str]] = {}
     for step in steps:
         if isinstance(step.act, Assign | License) and step.act.deal:
             found.setdefault(step.act.deal, []).append(step.id)
     return {deal: tuple(ids) for deal, ids in found.items()}
-
-
-# Motions and ballots: what an office asks of the consortium, and how the offices vote on it.
-#
-# A motion that changes a rule states the whole new rule; keys that are not written stay as the file's constitution
-# has them for that kind of decision.
-#
-# Not here: whether the ledger will take a motion (`ipchain.governance.voting_record`), and advice about it
-# (`voting_advice`).
 
 
 _NEEDED: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
@@ -353,32 +327,32 @@ _NEEDED: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "revoke-entry": ("entry",),
     }
 )
-"""What each kind of decision must say."""
+"""The required keys of each kind of decision."""
 
 _ALSO: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
     {"change-weight": ("chamber",), "change-rules": ("rule",)}
 )
-"""What it may say besides."""
+"""The optional keys."""
 
 _OF_ANY: Final = ("at_office", "decision", "open_for")
 
 
-def propose_of(acting: Block, office: OfficeId, constitution: Constitution, report: ProblemReport) -> Propose | None:
+def propose_of(details: Block, office: OfficeId, constitution: Constitution, report: ProblemReport) -> Propose | None:
     """The proposal, or None where something it needs is missing or wrong."""
-    kind = acting.get("decision", str)
+    kind = details.get("decision", str)
     if kind is None:
         return None
-    _keys(acting, kind, report)
-    open_for_us = as_stated(acting, "open_for", int, report)
-    content = _content(acting, cast("DecisionKind", kind), constitution, report)
+    _keys(details, kind, report)
+    open_for_us = as_stated(details, "open_for", int, report)
+    content = _content(details, cast("DecisionKind", kind), constitution, report)
     return Propose(office, content, open_for_us or 0) if content is not None else None
 
 
-def vote_of(acting: Block, report: ProblemReport) -> Vote | None:
+def vote_of(details: Block, report: ProblemReport) -> Vote | None:
     """The ballots in the order of the file, or None where they could not be read."""
-    proposal, stated = acting.get("proposal", str), acting.block("ballots")
+    proposal, stated = details.get("proposal", str), details.block("ballots")
     if stated is not None and not stated.heads:
-        report.add("E206", acting.heads["ballots"], "'ballots' names nobody", "write 'ballots: {EM: yes, RU: no}'")
+        report.add("E206", details.heads["ballots"], "'ballots' names nobody", "write 'ballots: {EM: yes, RU: no}'")
     if proposal is None or stated is None:
         return None
     ballots = tuple(
@@ -389,25 +363,25 @@ def vote_of(acting: Block, report: ProblemReport) -> Vote | None:
     return Vote(proposal, ballots) if ballots else None
 
 
-def _keys(acting: Block, kind: str, report: ProblemReport) -> None:
-    """Report what the decision needs and lacks, and what says nothing about it."""
+def _keys(details: Block, kind: str, report: ProblemReport) -> None:
+    """Report missing and irrelevant keys of a motion."""
     for key in _NEEDED[kind]:
-        if key not in acting.heads:
+        if key not in details.heads:
             field = PROPOSE.field(key)
             meaning = field.meaning.removeprefix(f"for {kind}: ") if field else ""
-            report.add("E203", acting.fields["decision"].spot, f"'{kind}' needs the key '{key}': {meaning}")
-    for key, head in acting.heads.items():
+            report.add("E203", details.fields["decision"].spot, f"'{kind}' needs the key '{key}': {meaning}")
+    for key, head in details.heads.items():
         if key not in (*_OF_ANY, *_NEEDED[kind], *_ALSO.get(kind, ())):
             report.add("E209", head, f"'{key}' says nothing about '{kind}'", "take it away")
 
 
-def _content(acting: Block, kind: DecisionKind, constitution: Constitution, report: ProblemReport) -> Content | None:
+def _content(details: Block, kind: DecisionKind, constitution: Constitution, report: ProblemReport) -> Content | None:
     if kind == "change-rules":
-        return _change_of_rules(acting, constitution, report)
+        return _change_of_rules(details, constitution, report)
     if kind == "upgrade":
-        version = acting.get("version", str)
+        version = details.get("version", str)
         return Upgrade(version) if version is not None else None
-    named = acting.get("office", str)
+    named = details.get("office", str)
     if named is None:
         return None
     office = OfficeId(named)
@@ -421,19 +395,19 @@ def _content(acting: Block, kind: DecisionKind, constitution: Constitution, repo
         case "readmit-office":
             return ReadmitOffice(office)
         case "change-weight":
-            weight, chamber = acting.get("weight", int), acting.get("chamber", str)
+            weight, chamber = details.get("weight", int), details.get("chamber", str)
             return ChangeWeight(office, weight, chamber or "weights") if weight is not None else None
         case "revoke-entry":
             return None  # not available yet, already reported
 
 
-def _change_of_rules(acting: Block, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
-    becomes = acting.block("becomes")
+def _change_of_rules(details: Block, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
+    becomes = details.block("becomes")
     if becomes is None:
         return None
     if not becomes.heads:
         report.add("E203", becomes.spot, "it does not say what the rule becomes", "write 'becomes: {quota: 3/4}'")
-    named = acting.get("rule", str) or ALL_DECISIONS
+    named = details.get("rule", str) or ALL_DECISIONS
     kind = "" if named == ALL_DECISIONS else named
     before = constitution.rule_for(cast("DecisionKind", kind)) if kind else constitution.default
     rule = rule_from(becomes, before, constitution.members, report)
@@ -448,26 +422,19 @@ def _change_of_rules(acting: Block, constitution: Constitution, report: ProblemR
     )
 
 
-# What happens: the steps with their acts, and the background load.
-#
-# A step without `at` and `after` waits until the step before it is decided; only the first is due at once.
-#
-# Not here: whether the moments make sense together (`timing`), and whether names exist (`references`).
-
-
 _SIMPLE_story: Final = frozenset({"record", "renew", "surrender", "correct", "oppose", "freeze"})
 
 
 def id_of(block: Block, prefix: str, number: int, taken: set[str]) -> str:
-    """The written id, or one made of what it is and its place in the file, such as `step-3`."""
+    """The written id, or a generated one such as `step-3`."""
     written = block.get("id", str)
     if written is not None:
         return written
-    return made_id(prefix, number, taken)
+    return generated_id(prefix, number, taken)
 
 
-def made_id(prefix: str, number: int, taken: set[str]) -> str:
-    """A name made of what it is and its place in the file, unlike the `taken` ones, to which it is added."""
+def generated_id(prefix: str, number: int, taken: set[str]) -> str:
+    """Generate an id that is not in `taken`, and add it there."""
     made = f"{prefix}-{number}"
     while made in taken:
         made += "-x"
@@ -476,10 +443,7 @@ def made_id(prefix: str, number: int, taken: set[str]) -> str:
 
 
 def parse_steps(top: Block, constitution: Constitution, report: ProblemReport) -> tuple[Step, ...]:
-    """The steps in the order of the file; steps that could not be read, or are not available yet, are left out.
-
-    `constitution` has what a motion that changes a rule leaves as it is.
-    """
+    """The valid steps in file order. A motion that changes a rule takes its omitted keys from `constitution`."""
     blocks = [item for item in top.items("steps") if isinstance(item, Block)]
     taken = {written for block in blocks if (written := block.get("id", str)) is not None}
     steps: list[Step] = []
@@ -549,53 +513,53 @@ def _act(block: Block, constitution: Constitution, report: ProblemReport) -> Act
     if block.word == "jump":
         term = block.get("jump", Term)
         return Jump(term) if term is not None else None
-    acting = block.block(block.word)
+    details = block.block(block.word)
     if block.word == "vote":
-        return vote_of(acting, report) if acting else None
-    at_office = acting.get("at_office", str) if acting else None
-    if acting is None or at_office is None:
+        return vote_of(details, report) if details else None
+    at_office = details.get("at_office", str) if details else None
+    if details is None or at_office is None:
         return None
     office = OfficeId(at_office)
     if block.word == "verify":
-        issued = acting.get("certificate_of", str)
+        issued = details.get("certificate_of", str)
         return Verify(issued, office) if issued is not None else None
     if block.word == "disclose":
-        shown, to = acting.get("contents_of", str), tuple(OfficeId(code) for code in acting.values("to", str))
+        shown, to = details.get("contents_of", str), tuple(OfficeId(code) for code in details.values("to", str))
         return Disclose(shown, office, tuple(dict.fromkeys(to))) if shown is not None and to else None
     if block.word == "propose":
-        return propose_of(acting, office, constitution, report)
+        return propose_of(details, office, constitution, report)
     if block.word == "rotate-key":
-        return RotateKey(office, KeyRole(acting.get("role", str) or KeyRole.EVENT.value))
-    named = acting.get("right", str)
+        return RotateKey(office, KeyRole(details.get("role", str) or KeyRole.EVENT.value))
+    named = details.get("right", str)
     if named is None:
         return None
     right = RightId(named)
     match block.word:
         case "register":
-            return _register(acting, right, office)
+            return _register(details, right, office)
         case "extend":
-            to = tuple(OfficeId(code) for code in acting.values("to", str))
+            to = tuple(OfficeId(code) for code in details.values("to", str))
             return Extend(right, office, to) if to else None
         case "assign":
-            return _assign(acting, right, office)
+            return _assign(details, right, office)
         case "license":
-            return _license(acting, right, office)
+            return _license(details, right, office)
         case "decide":
-            upheld = acting.get("upheld", bool)
-            return None if upheld is None else Decide(right, office, upheld, acting.get("grounds", str) or "")
+            upheld = details.get("upheld", bool)
+            return None if upheld is None else Decide(right, office, upheld, details.get("grounds", str) or "")
         case "certify":
             return Certify(right, office)
         case "query":
-            return Query(right, office, acting.get("latest", bool) or False)
+            return Query(right, office, details.get("latest", bool) or False)
         case word if word in _SIMPLE_story:
-            by = acting.get("by", str)
-            return Simple(right, office, acting.get("grounds", str) or "", PartyId(by) if by is not None else None)
+            by = details.get("by", str)
+            return Simple(right, office, details.get("grounds", str) or "", PartyId(by) if by is not None else None)
         case _:
             return None  # a verb that is not available yet, already reported
 
 
-def _register(acting: Block, right: RightId, office: OfficeId) -> Register | None:
-    kind, owner, priority = acting.get("kind", str), acting.get("owner", str), acting.get("priority_of", str)
+def _register(details: Block, right: RightId, office: OfficeId) -> Register | None:
+    kind, owner, priority = details.get("kind", str), details.get("owner", str), details.get("priority_of", str)
     if kind is None or owner is None:
         return None
     return Register(
@@ -603,36 +567,36 @@ def _register(acting: Block, right: RightId, office: OfficeId) -> Register | Non
         kind=Kind(kind),
         at_office=office,
         owner=PartyId(owner),
-        words=acting.get("words", str) or "",
-        nice_classes=acting.values("nice_classes", int),
-        ipc=acting.values("ipc", str),
-        number=acting.get("number", str) or "",
-        documents=acting.values("documents", str),
+        words=details.get("words", str) or "",
+        nice_classes=details.values("nice_classes", int),
+        ipc=details.values("ipc", str),
+        number=details.get("number", str) or "",
+        documents=details.values("documents", str),
         priority_of=RightId(priority) if priority is not None else None,
     )
 
 
-def _assign(acting: Block, right: RightId, office: OfficeId) -> Assign | None:
-    sides = _sides(acting)
+def _assign(details: Block, right: RightId, office: OfficeId) -> Assign | None:
+    sides = _sides(details)
     if sides is None:
         return None
-    share = acting.get("share", Fraction)
+    share = details.get("share", Fraction)
     return Assign(
         right=right,
         at_office=office,
         assignor=sides[0],
         assignee=sides[1],
         share=Fraction(1) if share is None else share,
-        part_of=acting.values("part_of", int),
-        documents=acting.values("documents", str),
-        signed=acting.get("signed", date),
-        deal=acting.get("deal", str) or "",
+        part_of=details.values("part_of", int),
+        documents=details.values("documents", str),
+        signed=details.get("signed", date),
+        deal=details.get("deal", str) or "",
     )
 
 
-def _license(acting: Block, right: RightId, office: OfficeId) -> License | None:
-    sides = _sides(acting)
-    territory = tuple(OfficeId(code) for code in acting.values("territory", str))
+def _license(details: Block, right: RightId, office: OfficeId) -> License | None:
+    sides = _sides(details)
+    territory = tuple(OfficeId(code) for code in details.values("territory", str))
     if sides is None or not territory:
         return None
     return License(
@@ -641,21 +605,19 @@ def _license(acting: Block, right: RightId, office: OfficeId) -> License | None:
         licensor=sides[0],
         licensee=sides[1],
         territory=territory,
-        exclusive=acting.get("exclusive", bool) or False,
-        term=acting.get("term", Term),
-        sublicence=acting.get("sublicence", bool) or False,
-        part_of=acting.values("part_of", int),
-        signed=acting.get("signed", date),
-        deal=acting.get("deal", str) or "",
+        exclusive=details.get("exclusive", bool) or False,
+        term=details.get("term", Term),
+        sublicence=details.get("sublicence", bool) or False,
+        part_of=details.values("part_of", int),
+        signed=details.get("signed", date),
+        deal=details.get("deal", str) or "",
     )
 
 
-def _sides(acting: Block) -> tuple[PartyId, PartyId] | None:
-    giver, taker = acting.get("from", str), acting.get("to", str)
+def _sides(details: Block) -> tuple[PartyId, PartyId] | None:
+    giver, taker = details.get("from", str), details.get("to", str)
     return (PartyId(giver), PartyId(taker)) if giver is not None and taker is not None else None
 
-
-"""`all`, one office, or a list of offices."""
 
 KINDS: Final = OneOf(
     "kind of right",

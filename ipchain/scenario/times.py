@@ -1,8 +1,6 @@
-"""Moments: how long a run is, and whether everything happens inside it and in an order that is possible.
+"""The length of a run, and checks that steps, faults and deadlines fit into it.
 
-A step that waits for another is due when that one is decided; what is known beforehand is the earliest moment.
-
-Not here: caps on what one file may ask for (`caps`).
+For a step that waits for another, only the earliest possible time is known before the run.
 """
 
 from collections.abc import Mapping
@@ -20,20 +18,13 @@ from ipchain.scenario.reader import Block, Leaf, ProblemReport, Row
 from ipchain.scenario.scalars import Moment
 from ipchain.scenario.steps import Jump, Step
 
-# Which legal date the start of a run can stand for, at most: by it the time of a block bounds the dates in it.
-#
-# The ledger's time begins with the run, and legal dates with `calendar`; a `jump` moves them on, whenever its turn
-# comes. Who executes a block knows its time, not how many jumps had come by then. So the latest date is reckoned with
-# all.
-#
-# Only where members may lie: there they hold a block's time against their own clocks before they vote. A model that
-# trusts its members believes one clock, which may be wrong, and every date.
-#
-# Not here: which date it is at a moment of a run (`ipchain.metrics.legal_calendar`, `ipchain.scenario_driver.clients`).
-
 
 def latest_start(scenario: Scenario) -> date | None:
-    """The calendar with every jump made, a few days late rather than one early; None where no block bounds a date."""
+    """An upper bound on the legal date that block time 0 stands for; None if block times do not bound dates.
+
+    An office that executes a block cannot know how many jumps came before it, so the bound includes all of them. Only
+    Byzantine models have it, because only their members check a block's time against their own clocks.
+    """
     if MODELS[scenario.consensus.model].trust != "may lie":
         return None
     ahead = sum(_most_days(step.act.by) for step in scenario.steps if isinstance(step.act, Jump))
@@ -45,7 +36,7 @@ def _most_days(term: Term) -> int:
 
 
 AFTER_THE_LAST: Final[Micros] = 2 * MINUTE
-"""Without `duration`, a run goes on for so long after the last thing that happens."""
+"""Without `duration`, a run continues this long after its last known event."""
 
 
 def duration_of(top: Block) -> Micros:
@@ -76,14 +67,14 @@ def _between(item: Block) -> list[Leaf]:
 
 def _open_for(top: Block, step: Block) -> Micros:
     """How long votes can be cast on the motion of a step at most, so that its end is seen; 0 for other steps."""
-    acting = step.block("propose")
-    if acting is None:
+    details = step.block("propose")
+    if details is None:
         return 0
     governance = top.block("governance")
     decisions = governance.block("decisions") if governance else None
     rules = [block for block in (decisions.fields.values() if decisions else ()) if isinstance(block, Block)]
     general = (governance.get("open_for", int) if governance else None) or Rule().period_us
-    return acting.get("open_for", int) or max([general, *(rule.get("open_for", int) or 0 for rule in rules)])
+    return details.get("open_for", int) or max([general, *(rule.get("open_for", int) or 0 for rule in rules)])
 
 
 def earliest_moments(steps: tuple[Step, ...]) -> Mapping[str, Micros]:

@@ -1,4 +1,4 @@
-"""The top level of a scenario file: who, how they agree, what happens, what goes wrong, what must hold."""
+"""The top-level keys of a scenario file."""
 
 from typing import Final
 

@@ -1,10 +1,13 @@
-"""The arithmetic of a constitution and of the given ballots, in words: what a reader can know before anything is run.
+"""Predict and describe the votes of a scenario without running it.
 
-    They decide as 'weighted': 75 of 100 votes are needed (QM 30, QR 20, QN 15, QP 15, QT 10, QS 5, QX 5).
     QM can block alone; it takes 4 offices to decide.
     "suspend-qx", by the given ballots: 80 of 100 votes, 75 needed: adopted.
 
-Not here: the indices of power, which a report shows in full, and languages other than English.
+The forecast feeds the steps to the code that counts votes at every office, as if each request were final at once. In a
+run, delays and faults can make ballots late.
+
+Under a rotating chair, an office can block if it can in some turn, the smallest coalitions are the smallest of any
+turn, and shares of power are averaged over the turns.
 """
 
 from dataclasses import dataclass
@@ -37,14 +40,6 @@ from ipchain.scenario.expectations import Power
 from ipchain.scenario.figures import joined, share_text, span_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.steps import Propose, Step, Vote
-
-# Who can decide and who can block under a constitution: the few facts that a reader asks for first.
-#
-# Under a rotating chair every turn has its own electorate. Then an office can block alone when it can at some turn, the
-# fewest who can block or decide are those of the turn where it takes the fewest, and shares of power are
-# averaged over the turns.
-#
-# Not here: the indices themselves (`ipchain.governance.power`), and the words for people (`voting_words`).
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,18 +83,9 @@ def kinds_by_rule(constitution: Constitution) -> tuple[tuple[DecisionKind, ...],
     return tuple(tuple(group) for group in sorted(groups, key=len, reverse=True))
 
 
-# How the votes of a scenario come out by the given ballots, reckoned before anything is run.
-#
-# The steps are taken at the moments the file gives, as if every request were final at once, and put to the same
-# council that every office keeps. A step that follows a vote is due when that vote is decided or over. Delays and
-# faults can only make ballots later; what they change is seen in a run.
-#
-# Not here: the words for people (`voting_words`), and advice (`voting_advice`).
-
-
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """What the ledger will not take: the step, the office whose motion or ballot it is, and the reason code."""
+    """A motion or ballot that the ledger will refuse, with its reason code."""
 
     step: Step
     office: OfficeId
@@ -107,21 +93,21 @@ class Refusal:
 
 
 @dataclass(frozen=True, slots=True)
-class Reckoning:
-    """The motions that are taken, in the order they are proposed, and everything that is refused."""
+class Forecast:
+    """The accepted motions in the order of proposal, and all refusals."""
 
     polls: tuple[Poll, ...]
     refusals: tuple[Refusal, ...]
 
 
-def reckoned(scenario: Scenario) -> Reckoning:
+def reckoned(scenario: Scenario) -> Forecast:
     """The outcome of every motion by the ballots of the file."""
-    reckoner = _Reckoner(scenario)
+    reckoner = _Forecaster(scenario)
     reckoner.go()
-    return Reckoning(reckoner.council.polls, tuple(reckoner.refusals))
+    return Forecast(reckoner.council.polls, tuple(reckoner.refusals))
 
 
-class _Reckoner:
+class _Forecaster:
     """Takes the steps in the order of their moments, each as a block of its own."""
 
     def __init__(self, scenario: Scenario) -> None:
@@ -139,7 +125,7 @@ class _Reckoner:
                 heappush(self._due, (step.at_us or 0, place, step))
 
     def go(self) -> None:
-        """Take every step, then end every vote whose time is over before the run is."""
+        """Apply every step, then close the votes that expire before the run ends."""
         while self._due:
             due, _, step = heappop(self._due)
             done = self._taken(due, step)
@@ -149,7 +135,7 @@ class _Reckoner:
         self._until(self._end)
 
     def _taken(self, due: Micros, step: Step) -> Micros:
-        """When the step is decided."""
+        """Apply a step, and return the time at which it is decided."""
         act = step.act
         if isinstance(act, Propose):
             self._until(due)
@@ -176,7 +162,7 @@ class _Reckoner:
         return refused < len(acts)
 
     def _until(self, moment: Micros) -> None:
-        """End the votes that are over by then, each in its turn."""
+        """Close the votes that have expired by then, in order."""
         for over in sorted({poll.closes_at for poll in self.council.polls if not poll.closed}):
             if over <= moment:
                 self._end_block(over)
@@ -208,10 +194,10 @@ def constitution_told(scenario: Scenario) -> tuple[str, ...]:
 
 def ballots_told(scenario: Scenario) -> tuple[str, ...]:
     """How each motion comes out by the ballots of the file, and what is refused; without delays and faults."""
-    reckoning = reckoned(scenario)
-    told = [f'"{poll.motion.name}", by the given ballots: {_outcome(poll)}.' for poll in reckoning.polls]
+    forecast = reckoned(scenario)
+    told = [f'"{poll.motion.name}", by the given ballots: {_outcome(poll)}.' for poll in forecast.polls]
     by_step: dict[tuple[str, str], list[str]] = {}
-    for refusal in reckoning.refusals:
+    for refusal in forecast.refusals:
         by_step.setdefault((refusal.step.id, refusal.reason), []).append(refusal.office)
     for (step, reason), offices in by_step.items():
         told.append(f'"{step}": what {joined(offices)} hand{"s" if len(offices) == 1 else ""} in is refused: {reason}.')

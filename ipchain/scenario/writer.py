@@ -1,6 +1,8 @@
-"""Steps, faults, expectations and settings written as lines of a scenario file, exactly.
+"""Write a scenario with all defaults filled in, and a comment on where each value came from.
 
-Not here: faults (`written_faults`), the order of the whole file and where values came from (`resolved`).
+    election_timeout: [1 s, 2 s]           # default
+
+Loading the text gives the same scenario. In a comparison, keys that vary appear only under `variants`.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -318,14 +320,6 @@ def _bound(check: Limit) -> Mapping[str, str]:
     return {"at_most" if check.high_included else "below": high}
 
 
-# A comparison as lines of a scenario file: its variants, its cells, its seeds, exactly.
-#
-# What varies is taken from a cell that has it, so a variant is written out with every default filled in, like
-# everything else; keys that vary stand under `variants` only.
-#
-# Not here: the lines of one cell (`resolved`).
-
-
 Sections = Mapping[str, Sequence[Line]]
 """The lines of a file by the key at their top."""
 
@@ -341,27 +335,27 @@ def sections_of(lines: Iterable[Line]) -> dict[str, list[Line]]:
     return found
 
 
-def comparison_lines(scenario: Scenario, comparing: ComparisonPlan, cells: Mapping[Choice, Sections]) -> Iterator[Line]:
+def comparison_lines(scenario: Scenario, plan: ComparisonPlan, cells: Mapping[Choice, Sections]) -> Iterator[Line]:
     """The whole file. `cells` are the lines of every cell, each with where its value came from."""
-    varied = {axis.key for axis in comparing.axes}
+    varied = {axis.key for axis in plan.axes}
     whole = {"expect", "measure", "budget"} | varied
-    for key, lines in cells[comparing.baseline.choice].items():
+    for key, lines in cells[plan.baseline.choice].items():
         if key not in whole:
             # A line that differs although its key does not vary is a default that follows from what does.
             others = [{line.text for line in sections.get(key, ())} for sections in cells.values()]
             yield from (line for line in lines if all(line.text in other for other in others))
     if "expect" not in varied:
-        yield from cells[comparing.baseline.choice]["expect"]
-    yield from _variants(comparing, cells)
-    yield from _compare(comparing)
+        yield from cells[plan.baseline.choice]["expect"]
+    yield from _variants(plan, cells)
+    yield from _compare(plan)
     yield Line("measure:")
-    if comparing.warm_up_us is not None:
-        yield Line(f"  warm_up: {span_text(comparing.warm_up_us)}", "measure.warm_up")
-    yield Line(f"  confidence: {share_text(comparing.confidence)}", "measure.confidence")
-    yield Line(f"  bootstrap: {comparing.resamples}", "measure.bootstrap")
+    if plan.warm_up_us is not None:
+        yield Line(f"  warm_up: {span_text(plan.warm_up_us)}", "measure.warm_up")
+    yield Line(f"  confidence: {share_text(plan.confidence)}", "measure.confidence")
+    yield Line(f"  bootstrap: {plan.resamples}", "measure.bootstrap")
     yield Line("budget:")
-    if comparing.wall_time_us is not None:
-        yield Line(f"  wall_time: {span_text(comparing.wall_time_us)}", "budget.wall_time")
+    if plan.wall_time_us is not None:
+        yield Line(f"  wall_time: {span_text(plan.wall_time_us)}", "budget.wall_time")
     if scenario.budget.events is not None:
         yield Line(f"  events: {scenario.budget.events}", "budget.events")
     yield Line("  on_exceeded: not-tested", "budget.on_exceeded")
@@ -389,11 +383,11 @@ def every_expectation(cells: Iterable[Scenario]) -> tuple[Expectation, ...]:
     return tuple(sorted(found.values(), key=lambda one: one.line))
 
 
-def _variants(comparing: ComparisonPlan, cells: Mapping[Choice, Sections]) -> Iterator[Line]:
+def _variants(plan: ComparisonPlan, cells: Mapping[Choice, Sections]) -> Iterator[Line]:
     yield Line("variants:", "variants")
-    for axis in comparing.axes:
+    for axis in plan.axes:
         yield Line(f"  {axis.key}:", f"variants.{axis.key}")
-        for variant in dict.fromkeys(dict(cell.choice)[axis.key] for cell in comparing.cells):
+        for variant in dict.fromkeys(dict(cell.choice)[axis.key] for cell in plan.cells):
             shown = next(sections for choice, sections in cells.items() if (axis.key, variant) in choice)
             head, *rest = shown[axis.key]
             value = head.text.removeprefix(f"{axis.key}:")
@@ -402,27 +396,26 @@ def _variants(comparing: ComparisonPlan, cells: Mapping[Choice, Sections]) -> It
                 yield Line(f"    {line.text}", line.path, line.remark)
 
 
-def _compare(comparing: ComparisonPlan) -> Iterator[Line]:
+def _compare(plan: ComparisonPlan) -> Iterator[Line]:
     yield Line("compare:", "compare")
     yield Line("  axes:", "compare.axes")
-    for axis in comparing.axes:
+    for axis in plan.axes:
         yield Line(f"    {axis.key}: {flow(axis.variants)}", f"compare.axes.{axis.key}")
-    keys = [axis.key for axis in comparing.axes]
+    keys = [axis.key for axis in plan.axes]
     every = [
-        Cell(tuple(zip(keys, variants, strict=True)))
-        for variants in product(*(axis.variants for axis in comparing.axes))
+        Cell(tuple(zip(keys, variants, strict=True))) for variants in product(*(axis.variants for axis in plan.axes))
     ]
     for key, listed in (
-        ("include", [cell for cell in comparing.cells if cell not in every]),
-        ("exclude", [cell for cell in every if cell not in comparing.cells]),
+        ("include", [cell for cell in plan.cells if cell not in every]),
+        ("exclude", [cell for cell in every if cell not in plan.cells]),
     ):
         if listed:
             yield Line(f"  {key}:", f"compare.{key}")
         for cell in listed:
             yield Line(f"    - {_cell(cell)}")
-    yield Line(f"  seeds: {_seeds(comparing.seeds)}", "compare.seeds")
-    yield Line(f"  baseline: {_cell(comparing.baseline)}", "compare.baseline")
-    yield Line(f"  metrics: {flow([figure.name for figure in comparing.figures])}", "compare.metrics")
+    yield Line(f"  seeds: {_seeds(plan.seeds)}", "compare.seeds")
+    yield Line(f"  baseline: {_cell(plan.baseline)}", "compare.baseline")
+    yield Line(f"  metrics: {flow([figure.name for figure in plan.figures])}", "compare.metrics")
 
 
 def _cell(cell: Cell) -> str:
@@ -433,16 +426,6 @@ def _seeds(seeds: Sequence[int]) -> str:
     if len(seeds) > 1 and list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
         return f"{seeds[0]}-{seeds[-1]}"
     return flow(seeds)
-
-
-# A scenario written out with every default filled in, and a remark where each value came from.
-#
-#     election_timeout: [1 s, 2 s]           # default
-#
-# The text is a scenario file itself: reading it gives the same scenario, so a run can be repeated from it alone.
-# Remarks: `line 14` is a line of the file, `--set ...` an override, `default` what holds when nobody says otherwise.
-#
-# Not here: laying out single parts (`written_parts`), and the scenario's own text, which is kept beside it.
 
 
 _REMARK_COLUMN: Final = 56
@@ -460,28 +443,28 @@ def resolved(scenario: Scenario) -> str:
 
 
 def kept_source(scenario: Scenario) -> bytes:
-    """The scenario's own text as the files of a run hold it: as written, or written out where it has something secret.
+    """The source text to store with a run: the original, or the resolved text if the original is confidential.
 
-    Digests are taken of this too: one of the true text would tell whether a guess is right.
+    Digests use this text too, because a digest of the original would confirm a guess of the secret.
     """
-    return resolved(scenario).encode() if _tells_secrets(scenario.source) else scenario.source
+    return resolved(scenario).encode() if _may_be_confidential(scenario.source) else scenario.source
 
 
 def kept_beside(scenario: Scenario) -> tuple[tuple[str, bytes], ...]:
-    """The files it names, but for those with something secret; what is needed of them is written out."""
-    return tuple((name, raw) for name, raw in scenario.beside if not _tells_secrets(raw))
+    """The referenced files to store with a run: all but the confidential ones."""
+    return tuple((name, raw) for name, raw in scenario.beside if not _may_be_confidential(raw))
 
 
 def without_secrets(scenario: Scenario, *, allow_large: bool = False) -> Scenario:
-    """The scenario with a stand-in for every confidential text: fit to be kept, hashed and sent to other computers."""
-    if not any(map(_tells_secrets, (scenario.source, *(raw for _, raw in scenario.beside)))):
+    """The scenario with placeholders for confidential texts, safe to store, hash and send to workers."""
+    if not any(map(_may_be_confidential, (scenario.source, *(raw for _, raw in scenario.beside)))):
         return scenario
     text = text_of(scenario, allow_large=allow_large)
     return load_text(replace(text, source=resolved(scenario).encode(), beside=kept_beside(scenario)))
 
 
-def _tells_secrets(raw: bytes) -> bool:
-    """True for a file with a confidential text, and for some that only speak of it. It may be in UTF-16."""
+def _may_be_confidential(raw: bytes) -> bool:
+    """True if the file may hold a confidential text. Also works for UTF-16."""
     return b"confidential" in raw.replace(b"\0", b"")
 
 
@@ -490,7 +473,7 @@ def printable_name(scenario: Scenario) -> str:
     return "".join(sign for sign in scenario.name if sign.isprintable())
 
 
-def _compared(scenario: Scenario, comparing: ComparisonPlan) -> Iterator[Line]:
+def _compared(scenario: Scenario, plan: ComparisonPlan) -> Iterator[Line]:
     cells = cells_of(scenario, allow_large=True)
     expected = list(expect_lines(every_expectation(cells)))
     written: dict[Choice, Sections] = {}
@@ -505,7 +488,7 @@ def _compared(scenario: Scenario, comparing: ComparisonPlan) -> Iterator[Line]:
             list(expect_lines(every_expectation(of_variant))) if dict(cell.cell).get("expect") else expected
         )
         written[cell.cell] = found
-    return comparison_lines(scenario, comparing, written)
+    return comparison_lines(scenario, plan, written)
 
 
 class _Origin:

@@ -1,10 +1,6 @@
-"""Reading our own data files as forms: which keys a group may have, what each holds, and every mistake with its place.
+"""Read the package's data files: groups with fixed keys, with every error reported at its position.
 
-A form collects problems instead of stopping at the first, so that whoever edits an office file sees all of them.
-A *fact* is a legal value as a group of its own: value, source, as_of, confidence, and perhaps a note. A fact
-without a source is a mistake like any other: nothing legal enters the program on nobody's word.
-
-Not here: what the keys mean (`offices`, `office_law`, `networks`).
+A *fact* is a legal value with source, as_of, confidence and an optional note. A fact without a source is an error.
 """
 
 from collections.abc import Callable, Sequence
@@ -21,7 +17,7 @@ from ipchain.scenario.yaml.values import InvalidValue, calendar_date, free_text
 Value = TypeVar("Value")
 Word = TypeVar("Word", bound=Enum)
 Parse = Callable[[str], Value | InvalidValue]
-"""Text in, a value or a complaint out, as the readers of `values` do."""
+"""A parser like those of `values`."""
 
 FACT_KEYS: Final = ("value", "source", "as_of", "confidence", "note")
 
@@ -130,5 +126,5 @@ def listed(known: Sequence[str]) -> Parse[str]:
 
 
 def not_listed(text: str, known: Sequence[str]) -> InvalidValue:
-    """The complaint about a word that a closed list does not have, with the nearest one."""
+    """The error for a word that is not in a closed list, with the nearest word."""
     return InvalidValue("E202", f"'{shortened(text)}' is not one of {', '.join(known)}", did_you_mean(text, known))

@@ -1,12 +1,10 @@
-"""The guard before the parser: what a scenario text may contain at all, decided before anybody believes it.
+"""Limit what a YAML text may contain, so that a hostile file cannot exhaust time or memory.
 
-A text from an e-mail may be a bomb: references that multiply, brackets without end, a megabyte of list.
-The bounds here are checked on the bytes, on the characters and on every parser event, so that the work is
-bounded before it is done: at most 256 KiB, 20,000 parts and 24 levels, Unicode, one document, and no anchors,
-aliases, tags or merge keys, which scenario files do not need.
-Source of the attacks: "billion laughs" and its relatives; measured in docs/errors.md.
+The limits apply to the bytes, the characters and each parser event. Anchors, aliases, tags and merge keys are refused,
+which rules out "billion laughs" and similar attacks.
 
-Not here: duplicate keys and the tree (`tree`), and what the parser itself complains about (`yaml_errors`).
+The module also names the characters that word processors put in place of plain ones. YAML reads most of them as
+letters, so they are allowed only in free text.
 """
 
 import re
@@ -25,13 +23,6 @@ from ruamel.yaml.events import (
 from ruamel.yaml.main import YAML
 
 from ipchain.scenario.yaml.problems import Position, Problem, Source
-
-# What word processors and input methods do to plain text: curly quotes, wide colons, spaces that are none.
-#
-# YAML takes most of these for ordinary letters, so `seed:1` with a wide colon is silently a text. They are fine in
-# titles and captions; where a key, a number or a name is expected they are named, with what to write instead.
-#
-# Not here: invisible control characters, which no text may contain (`guard`).
 
 
 class Damage(NamedTuple):
@@ -96,14 +87,14 @@ MOST_BYTES: Final = 256 * 1024
 MOST_EVENTS: Final = 20_000
 MOST_DEPTH: Final = 24
 
-# What Windows editors write before a text, and the encoding it names. The longer mark first: it begins like another.
+# Byte order marks. UTF-32 comes first, because its mark begins with that of UTF-16.
 _MARKS: Final = (
     (b"\xff\xfe\0\0", "UTF-32"),
     (b"\xef\xbb\xbf", "UTF-8"),
     (b"\xff\xfe", "UTF-16-LE"),
     (b"\xfe\xff", "UTF-16-BE"),
 )
-# Line ends that the parser counts and editors do not, and characters that no keyboard writes.
+# Control characters, and line ends that the parser counts but editors do not.
 _FORBIDDEN: Final = re.compile(
     "[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]|\r(?!\n)"
 )
@@ -116,7 +107,7 @@ _STRUCTURE: Final = re.compile(r"[,\[{]|: ")
 
 
 class Refused(Exception):
-    """The text is not read any further. Carries the problem."""
+    """Stops reading a text, and carries the problem."""
 
     def __init__(self, problem: Problem) -> None:
         super().__init__(problem.message)
@@ -204,7 +195,7 @@ def spot_of(source: Source, event: Event) -> Position:
 
 
 def _decoded(raw: bytes, name: str) -> str:
-    """UTF-8, or what the mark at the beginning says; the mark itself is not part of the text."""
+    """Decode as UTF-8, or as the byte order mark says."""
     mark, encoding = next((row for row in _MARKS if raw.startswith(row[0])), (b"", "UTF-8"))
     if encoding == "UTF-32":
         raise Refused(Problem("E108", Position(Source(name, ()), 1, 1), "the file is written in UTF-32", _SAVE))

@@ -1,11 +1,6 @@
-"""What is wrong with a file, and how it is told.
+"""Errors and advice about a file, rendered as text, JSON or GitHub annotations.
 
-`file:line:column`, a code, one plain sentence, the source lines with a marker, one suggestion, more to read.
-
-A `Problem` is a value; three renderings of it exist: text for people, JSON for machines, and annotations for
-GitHub. All problems of a file are told at once, at most `MOST_PROBLEMS`, in the order of their lines.
-
-Not here: which code means what (`codes`), and who finds the problems (`guard`, `tree`, `values`, `loader`).
+A problem has a position, a code, a message and a suggestion. `error_pages` explains the codes.
 """
 
 from collections.abc import Iterable, Sequence
@@ -16,7 +11,7 @@ from unicodedata import east_asian_width
 from ipchain.errors import IpchainError
 
 MOST_PROBLEMS: Final = 20
-"""So many problems are told in one go; the rest would only hide the first."""
+"""The most problems shown at once. More would hide the first."""
 
 _LINES_BEFORE: Final = 2
 _LINES_AFTER: Final = 1
@@ -66,10 +61,10 @@ class ProblemJson(TypedDict):
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """One thing that is wrong, or doubtful (`advice`), with its place.
+    """An error or a piece of advice, with its position.
 
-    `note` is the suggestion beside the marker; `advice` are whole sentences below the source lines;
-    `wide` shows the lines around, where the place in its block matters (words), not only the line (values).
+    `note` is the suggestion beside the marker, and `advice` the sentences below. `wide` also shows the surrounding
+    lines.
     """
 
     code: str
@@ -152,7 +147,7 @@ class ScenarioError(IpchainError):
 
 
 def printable(text: str) -> str:
-    """The text with everything a terminal would obey replaced by a space."""
+    """The text with spaces in place of control characters."""
     return "".join(character if character.isprintable() else " " for character in text)
 
 

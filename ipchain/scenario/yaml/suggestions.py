@@ -1,6 +1,7 @@
-"""What people write, and the words of the format that may be meant, best first.
+"""Suggest the known word that the author probably meant.
 
-Used beside spelling: nobody finds `assign` from `transfer` by comparing letters.
+Synonyms come first, because spelling does not lead from `transfer` to `assign`. Then `difflib` compares spellings,
+ignoring case, spaces and underscores.
 """
 
 from collections.abc import Iterable, Mapping
@@ -127,12 +128,6 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "tps": ("throughput",),
     }
 )
-
-
-# Did you mean? The nearest known word for one that is not known.
-#
-# First a small table of what people call things (`vocabulary.synonyms`), then likeness of spelling, at least 0.6 of
-# 1 by `difflib`. Capitals, spaces and underscores do not count.
 
 
 CUT_OFF = 0.6

@@ -1,14 +1,11 @@
-"""A file as a tree of nodes with positions: what both the scenario loader and the office loader read.
-
-Every scalar stays text, with the knowledge whether it was quoted; our own schema gives it a type. So `NO` is
-Norway and `12:30` is not 750. Mappings keep the order of the file and the place of every key.
+"""Parse YAML into a tree of nodes with positions, and explain syntax errors in plain words.
 
     tree = read_tree(raw, "cable-cut.ipchain.yaml")     # raises ScenarioError with all problems
-    title = tree.get("title")                           # a node or None, if tree is a MapNode
 
-Sizes, depth, encodings, anchors, tags: `guard`. The parser's own complaints, in plain words: `yaml_errors`.
+Every scalar stays text until the format gives it a type, so `NO` is Norway and `12:30` is not 750. Mappings keep the
+order of the file.
 
-Not here: any meaning. A node knows where it stands and what is written there.
+Not here: limits, encodings, anchors and tags (`guard`).
 """
 
 import re
@@ -30,15 +27,7 @@ from ruamel.yaml.events import (
 from ipchain.scenario.yaml.guard import DAMAGE, Refused, checked_text, damage_in, guarded_events, name_of, spot_of
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source, has_errors, in_order, shortened
 
-# What the YAML parser complains about, said in plain words, at the place where the user should look.
-#
-# The parser knows tokens and contexts; a reader knows that a quote was not closed or a space is missing. The table
-# maps one to the other; what is not in the table is told with the parser's own words.
-#
-# Not here: what we refuse although it is YAML (`guard`), and keys and values (`schema`, `values`).
-
-
-# (part of the parser's complaint, what is said, what to write)
+# (part of the parser's message, our message, suggestion)
 _PLAIN_WORDS: Final = (
     ("mapping values are not allowed here", "a colon is not possible here", 'put the text in quotes: "..."'),
     ("while scanning a quoted scalar", "a quote is opened here and never closed", "close it with the same quote"),
@@ -60,7 +49,7 @@ _PLAIN_WORDS: Final = (
     ("while scanning an anchor", "'&' cannot begin a value", 'put the text in quotes: "..."'),
     ("while scanning an alias", "'*' cannot begin a value", 'put the text in quotes: "..."'),
 )
-# Complaints about something opened earlier are shown where it was opened.
+# These errors are shown where the quote or bracket was opened.
 _AT_THE_START: Final = (
     "while scanning a quoted scalar",
     "while parsing a flow sequence",
@@ -73,9 +62,9 @@ _NO_SPACE: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*):(?=[^\s:/])")
 
 
 def translated(error: MarkedYAMLError, source: Source) -> Problem:
-    """One E101 problem for one complaint of the parser; E110 where a word processor did the damage."""
-    complaint = f"{error.context or ''} {error.problem or ''}"
-    early = error.context_mark is not None and complaint.startswith(_AT_THE_START)
+    """A parser error as E101, or as E110 if a typographic character caused it."""
+    invalid = f"{error.context or ''} {error.problem or ''}"
+    early = error.context_mark is not None and invalid.startswith(_AT_THE_START)
     mark = error.context_mark if early else error.problem_mark or error.context_mark
     line = min(mark.line, max(0, len(source.lines) - 1)) if mark else 0
     column = mark.column if mark and mark.line == line else 0
@@ -93,7 +82,7 @@ def translated(error: MarkedYAMLError, source: Source) -> Problem:
     if problem := _missing_colon(source, line):
         return problem
     for part, said, note in _PLAIN_WORDS:
-        if part in complaint:
+        if part in invalid:
             return Problem("E101", Position(source, line + 1, column + 1), said, note, wide=True)
     said = f"this is not YAML: {shortened(str(error.problem or error.context or 'unreadable'))}"
     return Problem("E101", Position(source, line + 1, column + 1), said, wide=True)
@@ -131,7 +120,7 @@ def _missing_space(source: Source, line: int) -> Problem | None:
 
 
 def _missing_colon(source: Source, line: int) -> Problem | None:
-    """A lone word above a list or a deeper line: the parser reads on in it, and trips over the next colon."""
+    """Detect a key without a colon. The parser reports only the colon on the next line."""
     above = next((n for n in range(line - 1, -1, -1) if source.lines[n].strip()), None)
     alone = _ALONE.match(source.lines[above]) if above is not None else None
     if above is None or alone is None or _depth(source.lines[line]) < _depth(source.lines[above]):
@@ -145,7 +134,7 @@ def _depth(line: str) -> int:
 
 
 def _too_deep(source: Source, line: int, column: int) -> Problem | None:
-    """A key below one that has its value already: the parser reads on in that value, and trips over the colon."""
+    """Detect a key indented below a key that has a value. The parser reads it as part of that value."""
     above = next((n for n in range(line - 1, -1, -1) if source.lines[n].strip()), None)
     if above is None:
         return None
@@ -159,7 +148,7 @@ def _too_deep(source: Source, line: int, column: int) -> Problem | None:
 
 
 KNOWN_FILES: Final = 8
-"""Trees that are remembered: the cells of a comparison, and all that is written of them, come from the same few."""
+"""The size of the parse cache. All cells of a comparison come from the same few files."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -239,7 +228,7 @@ def tree_and_problems(raw: str | bytes, name: str) -> tuple[Node | None, tuple[P
     except MarkedYAMLError as error:
         problems.append(translated(error, source))
     except (YAMLError, ValueError, OverflowError, AssertionError):
-        # The parser stumbles without saying where: an escape beyond the last character of Unicode.
+        # The parser gives no position for an escape beyond the last character of Unicode.
         problems.append(unplaced(source))
     return tree, in_order(problems)
 
@@ -287,7 +276,7 @@ class _Builder:
             key = self._node(event)
             value = self._node(next(self._events))
             if isinstance(value, ScalarNode) and value.spot.line > key.spot.line and not (value.text or value.quoted):
-                # The parser finds a missing value only where the next word begins; the reader misses it at its key.
+                # The parser places a missing value at the next token; show it at its key.
                 value = ScalarNode(key.spot, "")
             if not isinstance(key, ScalarNode):
                 said = "a key must be one word, not a list or a group of keys"

@@ -1,10 +1,6 @@
-"""The values of a scenario file: text in, an exact value or a complaint out.
+"""Parsers for scalars: each returns an exact value, or an `InvalidValue` that says what to write.
 
-Nothing is guessed: a length of time has a unit, a share is a percentage or a fraction and stays exact, yes and no
-are words, and office codes are text whatever YAML thinks of `NO`. Every complaint says what to write instead.
-Grammar and wording: docs/scenario-format.md, docs/errors.md. Times become whole microseconds.
-
-Not here: what a key means or may hold (`vocabulary`), and whether a name exists (`references`).
+Times are whole microseconds, and shares are fractions. Grammar: docs/writing-scenarios.md.
 """
 
 import re
@@ -56,7 +52,7 @@ _TIME_UNITS: Final[Mapping[str, Micros]] = MappingProxyType(
 _LEGAL_UNITS: Final[Mapping[str, str]] = MappingProxyType(
     {"day": "days", "days": "days", "month": "months", "months": "months", "year": "years", "years": "years"}
 )
-# What people write for a unit, and what it is called here.
+# Common spellings of units, and the format's own.
 _OTHER_NAMES: Final[Mapping[str, str]] = MappingProxyType(
     {
         "sec": "s", "secs": "s", "second": "s", "seconds": "s",

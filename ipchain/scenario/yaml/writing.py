@@ -1,7 +1,4 @@
-"""How single values stand in a scenario file that is written out: a line, a text, a list.
-
-Not here: the parts of a file (`written_parts`, `written_governance`), and their order (`resolved`).
-"""
+"""Format texts, lists and groups as YAML."""
 
 import json
 import re
