@@ -31,7 +31,7 @@ from ipchain.rights.entry_reader import read
 from ipchain.rights.law import PRIORITY_MONTHS
 from ipchain.rights.legal_profile import LegalProfile, Term
 from ipchain.rights.register import Registers
-from ipchain.scenario import model
+from ipchain.scenario import steps as acts
 from ipchain.scenario.steps import Step
 from ipchain.trace import EntryExecuted, Event, Requested
 
@@ -140,7 +140,7 @@ def claims_of(
             claims.append(Claim(sort, entry.signer, entry.right, due_on, final_on, last))
     for step in steps:
         act = step.act
-        if not isinstance(act, model.Register | model.Simple) or (act.at_office, step.id) in on_ledger:
+        if not isinstance(act, acts.Register | acts.Simple) or (act.at_office, step.id) in on_ledger:
             continue
         asked = due.get((act.at_office, step.id))
         found = _open_limit(step, run.registers)
@@ -191,10 +191,10 @@ def _at_part(action: Oppose | Renew, office: OfficeId, registers: Registers) -> 
 def _open_limit(step: Step, registers: Registers) -> tuple[Sort, date] | None:
     """The limit of a step that never reached the ledger, by the registers at the end."""
     act = step.act
-    if isinstance(act, model.Register):
+    if isinstance(act, acts.Register):
         return _priority(registers, act.priority_of, act.kind.value)
-    if isinstance(act, model.Simple) and step.verb == "oppose":
+    if isinstance(act, acts.Simple) and step.verb == "oppose":
         return _at_part(Oppose(act.right, PartyId(""), ""), act.at_office, registers)
-    if isinstance(act, model.Simple) and step.verb == "renew":
+    if isinstance(act, acts.Simple) and step.verb == "renew":
         return _at_part(Renew(act.right), act.at_office, registers)
     return None

@@ -24,7 +24,7 @@ from ipchain.scenario.metric_words import METRICS
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import delays_between
 from ipchain.scenario.offices import OfficeProfile
-from ipchain.scenario.reader import Block, Leaf, ProblemReport
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport
 from ipchain.scenario.steps import Propose, Vote
 from ipchain.scenario.vote_forecast import Forecast, Refusal, reckoned
 from ipchain.scenario.yaml.problems import Position, has_errors

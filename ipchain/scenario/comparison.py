@@ -13,13 +13,15 @@ from itertools import product
 from typing import Final
 
 from ipchain.names import Micros
+from ipchain.scenario.binding import ByForm, Group, Items, Key, Keyed, Scalar
 from ipchain.scenario.figures import joined, share_text, span_text
 from ipchain.scenario.metric_words import METRICS
-from ipchain.scenario.reader import Block, Leaf, ProblemReport, Row, Value
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value
 from ipchain.scenario.steps import generated_id
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.writing import Line, flow
 
 Choice = tuple[tuple[str, str], ...]
 """One variant for each axis, in the order of the axes."""
@@ -183,6 +185,56 @@ ONE_STATISTIC: Final = frozenset(
     }
 )
 """Metrics that are one figure for a run, with no statistic but their own."""
+
+
+_CELLS: Final = Keyed(Scalar("name"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell"))))
+
+COMPARE: Final = Group(
+    "compare",
+    (
+        Key(
+            "axes",
+            Keyed(Scalar("name"), Items(Scalar("axis-cell"))),
+            "what varies: names of 'variants'",
+            required=True,
+        ),
+        Key("include", Items(Keyed(Scalar("name"), Scalar("axis-cell"))), "further cells", default="none"),
+        Key("exclude", Items(_CELLS), "cells left out", default="none"),
+        Key(
+            "seeds",
+            ByForm(single=Scalar("seeds"), items=Items(Scalar("whole"))),
+            "the seeds of every cell",
+            default=f"{DEFAULT_SEEDS[0]}-{DEFAULT_SEEDS[-1]}",
+        ),
+        Key(
+            "baseline",
+            Keyed(Scalar("name"), Scalar("axis-cell")),
+            "the cell the others are compared with",
+            default="the first cell",
+        ),
+        Key(
+            "metrics",
+            Items(Scalar("metric-name")),
+            "the figures that are compared",
+            default=", ".join(DEFAULT_FIGURES),
+        ),
+    ),
+)
+
+MEASURE: Final = Group(
+    "measure",
+    (
+        Key(
+            "warm_up",
+            Scalar("duration"),
+            "not counted in any figure",
+            default="0 s; in a comparison found in each run",
+        ),
+        Key("confidence", Scalar("share"), "of the intervals of a comparison", default=share_text(CONFIDENCE)),
+        Key("bootstrap", Scalar("whole"), "draws for the intervals of a comparison", default=str(RESAMPLES)),
+        Key("windows", Scalar("duration"), "length of the windows of a time plot", later=True),
+    ),
+)
 
 
 def where_of(block: Block) -> dict[str, tuple[str, ...]]:
@@ -433,3 +485,36 @@ def _seeds_text(seeds: Sequence[int]) -> str:
     if len(seeds) > 2 and list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
         return f"{seeds[0]} to {seeds[-1]}"
     return joined([str(seed) for seed in seeds[:6]]) if len(seeds) <= 6 else f"{seeds[0]}, {seeds[1]}, ... {seeds[-1]}"
+
+
+def compare_lines(plan: ComparisonPlan) -> Iterator[Line]:
+    """The group `compare` as lines of a scenario file."""
+    yield Line("compare:", "compare")
+    yield Line("  axes:", "compare.axes")
+    for axis in plan.axes:
+        yield Line(f"    {axis.key}: {flow(axis.variants)}", f"compare.axes.{axis.key}")
+    keys = [axis.key for axis in plan.axes]
+    every = [
+        Cell(tuple(zip(keys, variants, strict=True))) for variants in product(*(axis.variants for axis in plan.axes))
+    ]
+    for key, cells in (
+        ("include", [cell for cell in plan.cells if cell not in every]),
+        ("exclude", [cell for cell in every if cell not in plan.cells]),
+    ):
+        if cells:
+            yield Line(f"  {key}:", f"compare.{key}")
+        for cell in cells:
+            yield Line(f"    - {_write_cell(cell)}")
+    yield Line(f"  seeds: {_write_seeds(plan.seeds)}", "compare.seeds")
+    yield Line(f"  baseline: {_write_cell(plan.baseline)}", "compare.baseline")
+    yield Line(f"  metrics: {flow([figure.name for figure in plan.figures])}", "compare.metrics")
+
+
+def _write_cell(cell: Cell) -> str:
+    return f"{{{', '.join(f'{axis}: {variant}' for axis, variant in cell.choice)}}}"
+
+
+def _write_seeds(seeds: Sequence[int]) -> str:
+    if len(seeds) > 1 and list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
+        return f"{seeds[0]}-{seeds[-1]}"
+    return flow(seeds)

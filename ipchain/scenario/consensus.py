@@ -1,29 +1,43 @@
 """The keys under `consensus`: the protocol, its members and its settings.
 
-Each default lives in the settings class of its protocol. A new setting needs a field there and a row in `CONSENSUS`.
+Each default lives in the settings class of its protocol. A new setting needs a field there and a row in `_PROTOCOLS`.
 
 Not here: the protocols (`ipchain.consensus`).
 """
 
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass
-from fractions import Fraction
-from typing import Final
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from typing import Any, Final
 
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.catalogue import MODELS, Settings
-from ipchain.consensus.hotstuff.settings import LEAST_WINDOW, HotStuffSettings, Variant
+from ipchain.consensus.hotstuff.settings import LEAST_WINDOW, HotStuffSettings
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import MILLISECOND, Micros, OfficeId
-from ipchain.scenario.binding import OFFICES, Group, Key, OneOf, Pair, Scalar
+from ipchain.names import MILLISECOND, OfficeId
+from ipchain.scenario.binding import (
+    OFFICES,
+    Above,
+    Check,
+    Context,
+    Fields,
+    Group,
+    Key,
+    OneOf,
+    Pair,
+    Scalar,
+    build,
+    with_defaults,
+    write_fields,
+)
 from ipchain.scenario.offices import OfficeProfile
-from ipchain.scenario.reader import Block, Leaf, ProblemReport, Value
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Value
 from ipchain.scenario.yaml.problems import Position
 from ipchain.scenario.yaml.suggestions import listed
+from ipchain.scenario.yaml.writing import Line, flow
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,13 +55,6 @@ class Consensus:
         return office.weight if by_weight else 1
 
 
-_RAFT_consensus: Final = ("raft",)
-_PBFT_consensus: Final = ("pbft",)
-_HOTSTUFF_consensus: Final = ("hotstuff",)
-_TENDERMINT_consensus: Final = ("tendermint",)
-_AUTHORITY_consensus: Final = ("authority",)
-_HUB_consensus: Final = ("hub",)
-
 MODEL_WORDS: Final = OneOf(
     "consensus model",
     {
@@ -60,123 +67,129 @@ MODEL_WORDS: Final = OneOf(
     },
 )
 
-CONSENSUS: Final = Group(
-    "consensus",
-    (
-        Key("model", MODEL_WORDS, "the protocol", default="raft"),
-        Key("block_interval", Scalar("duration"), "the least time between two blocks", default="1 s"),
-        Key("block_size", Scalar("whole"), "the most entries in a block", default="500"),
-        Key("first_leader", Scalar("office"), "who leads first", default="by the model's own rule"),
-        Key("members", OFFICES, "who orders the ledger; the others only read", default="all"),
-        Key("heartbeat", Scalar("duration"), "how often a leader is heard", models=_RAFT_consensus, default="250 ms"),
+
+def _timer(key: str, meaning: str) -> Key:
+    """A repeating timer. Below a millisecond, its events would swamp the run."""
+    above = Above(MILLISECOND - 1, f"'{key}' is at least 1 ms", "write '250 ms'")
+    return Key(key, Scalar("duration"), meaning, always=True, above=above)
+
+
+def _positive(key: str) -> Above:
+    return Above(0, f"'{key}' is above 0", "write a larger value, or take the key away")
+
+
+def _capped(defaults: Settings, key: str) -> Check:
+    """The check for a timeout that backs off up to a cap. The default cap rises to a longer first timeout."""
+    first, cap = f"{key}_us", f"{key}_cap_us"
+
+    def check(fields: Fields, block: Block, context: Context) -> None:
+        first_us = fields.get(first, getattr(defaults, first))
+        if fields.setdefault(cap, max(first_us, getattr(defaults, cap))) < first_us:
+            said = "the longest wait is shorter than the first one"
+            context.report.add("E603", block.spot_of(f"{key}_cap"), said, "write a longer time")
+
+    return check
+
+
+def _check_raft(fields: Fields, block: Block, context: Context) -> None:
+    report, defaults = context.report, RaftSettings()
+    if fields.get("leader_returns") and "first_leader" not in block.heads:
+        said = "nobody is named to whom the lead could return"
+        report.add("E603", block.spot_of("leader_returns"), said, "add 'first_leader', or take the key away")
+    shortest_us, _ = fields.get("election_timeout_us", defaults.election_timeout_us)
+    if fields.get("heartbeat_us", defaults.heartbeat_us) >= shortest_us:
+        key = "election_timeout" if "election_timeout" in block.heads else "heartbeat"
+        said = "the heartbeat is not shorter than the election timeout, so every leader would be unseated"
+        report.add("E603", block.spot_of(key), said, "write 'heartbeat: 250 ms' and 'election_timeout: [1 s, 2 s]'")
+
+
+def _check_hotstuff(fields: Fields, block: Block, context: Context) -> None:
+    _capped(HotStuffSettings(), "pacemaker_timeout")(fields, block, context)
+    if fields.get("leader_window", LEAST_WINDOW) < LEAST_WINDOW:
+        said = "no leader would have time for a whole chain, and one silent office could stop the ledger"
+        context.report.add("E302", block.spot_of("leader_window"), said, f"write {LEAST_WINDOW} or more")
+
+
+_BLOCKS: Final = (
+    Key("block_interval", Scalar("duration"), "the least time between two blocks", always=True),
+    Key("block_size", Scalar("whole"), "the most entries in a block", always=True, above=_positive("block_size")),
+)
+_FIRST_LEADER: Final = Key("first_leader", Scalar("office"), "who leads first", default="by the model's own rule")
+_STATUS_INTERVAL: Final = _timer("status_interval", "how often status is exchanged")
+
+
+def _protocol(settings: type[Settings], *keys: Key, check: Check | None = None) -> Group:
+    return Group("consensus", with_defaults(settings, *_BLOCKS, _FIRST_LEADER, *keys), value=settings, check=check)
+
+
+_PROTOCOLS: Final[Mapping[str, Group]] = {
+    "raft": _protocol(
+        RaftSettings,
+        _timer("heartbeat", "how often a leader is heard"),
         Key(
             "election_timeout",
             Pair(Scalar("duration")),
             "how long a silent leader is waited for",
-            models=_RAFT_consensus,
-            default="[1 s, 2 s]",
+            attribute="election_timeout_us",
+            always=True,
         ),
         Key(
-            "pre_vote",
-            Scalar("yes-no"),
-            "ask before standing, so that a returning office unseats nobody",
-            models=_RAFT_consensus,
-            default="yes",
+            "pre_vote", Scalar("yes-no"), "ask before standing, so that a returning office unseats nobody", always=True
         ),
-        Key(
-            "check_quorum",
-            Scalar("yes-no"),
-            "a leader that hears no majority steps down",
-            models=_RAFT_consensus,
-            default="yes",
-        ),
+        Key("check_quorum", Scalar("yes-no"), "a leader that hears no majority steps down", always=True),
         Key(
             "commit_notice",
             Scalar("yes-no"),
             "the leader tells followers of a commit at once, not with the next entry or heartbeat",
-            models=_RAFT_consensus,
-            default="yes",
         ),
-        Key(
-            "leader_returns",
-            Scalar("yes-no"),
-            "the first leader gets the lead back when it can take it again",
-            models=_RAFT_consensus,
-            default="no",
-        ),
+        Key("leader_returns", Scalar("yes-no"), "the first leader gets the lead back when it can take it again"),
         Key(
             "append_size",
             Scalar("size"),
             "how much a leader puts into one message, but at least one entry",
-            models=_RAFT_consensus,
-            default="196608 B",
+            attribute="max_append_bytes",
+            above=_positive("append_size"),
         ),
         Key(
             "in_flight",
             Scalar("whole"),
             "entries sent to an office before it answers",
-            models=_RAFT_consensus,
-            default="256",
+            attribute="max_in_flight_entries",
+            above=_positive("in_flight"),
         ),
+        Key("kept_entries", Scalar("whole"), "entries kept in memory; older ones are read from the ledger"),
+        check=_check_raft,
+    ),
+    "pbft": _protocol(
+        PbftSettings,
+        _timer("view_change_timeout", "how long a silent primary is waited for; doubles with every failure"),
+        _timer("view_change_timeout_cap", "the longest such wait"),
         Key(
-            "kept_entries",
+            "checkpoint_interval",
             Scalar("whole"),
-            "entries kept in memory; older ones are read from the ledger",
-            models=_RAFT_consensus,
-            default="1000",
+            "entries between checkpoints",
+            always=True,
+            above=_positive("checkpoint_interval"),
         ),
-        Key(
-            "view_change_timeout",
-            Scalar("duration"),
-            "how long a silent primary is waited for; doubles with every failure",
-            models=_PBFT_consensus,
-            default="4 s",
-        ),
-        Key(
-            "view_change_timeout_cap",
-            Scalar("duration"),
-            "the longest such wait",
-            models=_PBFT_consensus,
-            default="1 min",
-        ),
-        Key(
-            "checkpoint_interval", Scalar("whole"), "entries between checkpoints", models=_PBFT_consensus, default="128"
-        ),
-        Key(
-            "request_age_limit",
-            Scalar("duration"),
-            "how long an entry may wait while others are served, before the primary is replaced",
-            models=_PBFT_consensus,
-            default="1 min",
+        _STATUS_INTERVAL,
+        _timer(
+            "request_age_limit", "how long an entry may wait while others are served, before the primary is replaced"
         ),
         Key(
             "rotate_after",
             Scalar("whole"),
             "the primary changes after so many blocks",
-            models=_PBFT_consensus,
             default="only when it fails",
+            above=_positive("rotate_after"),
         ),
-        Key(
-            "status_interval",
-            Scalar("duration"),
-            "how often status is exchanged",
-            models=(*_PBFT_consensus, *_HOTSTUFF_consensus, *_TENDERMINT_consensus, *_AUTHORITY_consensus),
-            default="5 s",
+        check=_capped(PbftSettings(), "view_change_timeout"),
+    ),
+    "hotstuff": _protocol(
+        HotStuffSettings,
+        _timer(
+            "pacemaker_timeout", "how long a leader without progress is waited for; grows by half with every failure"
         ),
-        Key(
-            "pacemaker_timeout",
-            Scalar("duration"),
-            "how long a leader without progress is waited for; grows by half with every failure",
-            models=_HOTSTUFF_consensus,
-            default="2 s",
-        ),
-        Key(
-            "pacemaker_timeout_cap",
-            Scalar("duration"),
-            "the longest such wait",
-            models=_HOTSTUFF_consensus,
-            default="30 s",
-        ),
+        _timer("pacemaker_timeout_cap", "the longest such wait"),
         Key(
             "variant",
             OneOf(
@@ -187,77 +200,57 @@ CONSENSUS: Final = Group(
                 },
             ),
             "how long the chain is that makes a block final",
-            models=_HOTSTUFF_consensus,
-            default="three-chain",
+            always=True,
         ),
-        Key(
-            "leader_window",
-            Scalar("whole"),
-            "how many views one office leads, at least 4",
-            models=_HOTSTUFF_consensus,
-            default="12",
-        ),
-        Key(
-            "propose_timeout",
-            Scalar("duration"),
-            "how long the first proposer of a block is waited for",
-            models=_TENDERMINT_consensus,
-            default="3 s",
-        ),
-        Key(
-            "vote_timeout",
-            Scalar("duration"),
-            "how long late votes are waited for, once two thirds have voted",
-            models=_TENDERMINT_consensus,
-            default="1 s",
-        ),
-        Key(
-            "timeout_step",
-            Scalar("duration"),
-            "by how much both grow with every round that fails",
-            models=_TENDERMINT_consensus,
-            default="500 ms",
-        ),
+        Key("leader_window", Scalar("whole"), "how many views one office leads, at least 4", always=True),
+        _STATUS_INTERVAL,
+        check=_check_hotstuff,
+    ),
+    "tendermint": _protocol(
+        TendermintSettings,
+        _timer("propose_timeout", "how long the first proposer of a block is waited for"),
+        _timer("vote_timeout", "how long late votes are waited for, once two thirds have voted"),
+        _timer("timeout_step", "by how much both grow with every round that fails"),
+        _STATUS_INTERVAL,
         Key(
             "voting_power",
             OneOf("voting power", {"equal": "one office, one vote", "weights": "the 'weight' of each office"}),
             "what a vote on a block counts",
-            models=_TENDERMINT_consensus,
-            default="equal",
+            always=True,
         ),
+    ),
+    "authority": _protocol(
+        AuthoritySettings,
         Key(
             "spacing",
             Scalar("share"),
             "the share of offices that sign before one signs again; over a half, fewer may be away",
-            models=_AUTHORITY_consensus,
-            default="30 %",
+            always=True,
         ),
-        Key(
-            "turn_timeout",
-            Scalar("duration"),
-            "how long a silent office is waited for; grows by half with every failure",
-            models=_AUTHORITY_consensus,
-            default="2 s",
-        ),
-        Key(
-            "turn_timeout_cap", Scalar("duration"), "the longest such wait", models=_AUTHORITY_consensus, default="15 s"
-        ),
-        Key(
-            "reminder",
-            Scalar("duration"),
-            "how long the hub waits for an answer before it asks again",
-            models=_HUB_consensus,
-            default="1 s",
-        ),
+        _timer("turn_timeout", "how long a silent office is waited for; grows by half with every failure"),
+        _timer("turn_timeout_cap", "the longest such wait"),
+        _STATUS_INTERVAL,
+        check=_capped(AuthoritySettings(), "turn_timeout"),
+    ),
+    "hub": _protocol(HubSettings, _timer("reminder", "how long the hub waits for an answer before it asks again")),
+}
+"""The settings of each protocol, in the order in which they are written."""
+
+
+def _all_settings() -> Iterator[Key]:
+    for name, key in {key.key: key for group in _PROTOCOLS.values() for key in group.fields}.items():
+        models = tuple(model for model, group in _PROTOCOLS.items() if group.field(name))
+        yield key if len(models) == len(_PROTOCOLS) else replace(key, models=models)
+
+
+CONSENSUS: Final = Group(
+    "consensus",
+    (
+        Key("model", MODEL_WORDS, "the protocol", default="raft"),
+        Key("members", OFFICES, "who orders the ledger; the others only read", default="all"),
+        *_all_settings(),
     ),
 )
-
-_RAFT: Final = RaftSettings()
-_PBFT: Final = PbftSettings()
-_HUB: Final = HubSettings()
-_AUTHORITY: Final = AuthoritySettings()
-_HOTSTUFF: Final = HotStuffSettings()
-_TENDERMINT: Final = TendermintSettings()
 
 
 def members_of(top: Block, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
@@ -278,7 +271,7 @@ def parse_consensus(
     chosen = value if isinstance(value, Leaf) else block.leaf("model")
     model = chosen.text if chosen else "raft"
     if model not in MODELS:
-        return Consensus("raft", _RAFT, members)
+        return Consensus("raft", RaftSettings(), members)
     smallest = MODELS[model].smallest
     if members and len(members) < smallest:
         count = "1 takes part" if len(members) == 1 else f"{len(members)} take part"
@@ -297,7 +290,9 @@ def parse_consensus(
     leads = block.leaf("first_leader")
     if leads is not None and members and "members" in block.heads and leads.text not in members:
         report.add("E401", leads.spot, f"{leads.text} is no member, and cannot lead", f"members: {listed(members)}")
-    return Consensus(model, _SETTINGS[model](block, report), members)
+    protocol = _PROTOCOLS[model]
+    settings: Any = build(protocol, block, Context(report)) or protocol.value()
+    return Consensus(model, settings, members)
 
 
 def check_keys(top: Block, model: str, report: ProblemReport) -> None:
@@ -321,150 +316,12 @@ def check_queries(top: Block, model: str, report: ProblemReport) -> None:
             report.add("E690", query.heads["latest"], said, "take 'latest' away, or write 'consensus: raft'")
 
 
-def _raft(block: Block, report: ProblemReport) -> RaftSettings:
-    heartbeat = _timer(block, "heartbeat", report) or _RAFT.heartbeat_us
-    timeout = block.values("election_timeout", int)
-    low, high = (timeout[0], timeout[1]) if len(timeout) == 2 else _RAFT.election_timeout_us
-    pre_vote, check = block.get("pre_vote", bool), block.get("check_quorum", bool)
-    returns, kept = block.get("leader_returns", bool) or False, block.get("kept_entries", int)
-    if returns and "first_leader" not in block.heads:
-        said = "nobody is named to whom the lead could return"
-        report.add("E603", block.spot_of("leader_returns"), said, "add 'first_leader', or take the key away")
-    if not 0 < heartbeat < low:
-        key = "election_timeout" if "election_timeout" in block.heads else "heartbeat"
-        said = "the heartbeat is not shorter than the election timeout, so every leader would be unseated"
-        report.add("E603", block.spot_of(key), said, "write 'heartbeat: 250 ms' and 'election_timeout: [1 s, 2 s]'")
-        heartbeat, (low, high) = _RAFT.heartbeat_us, _RAFT.election_timeout_us
-    return RaftSettings(
-        heartbeat_us=heartbeat,
-        election_timeout_us=(low, high),
-        pre_vote=_RAFT.pre_vote if pre_vote is None else pre_vote,
-        check_quorum=_RAFT.check_quorum if check is None else check,
-        block_interval_us=_interval(block),
-        block_size=_above_zero(block, "block_size", report) or _RAFT.block_size,
-        first_leader=_first_leader(block),
-        leader_returns=returns,
-        commit_notice=block.get("commit_notice", bool) is not False,
-        max_append_bytes=_above_zero(block, "append_size", report) or _RAFT.max_append_bytes,
-        max_in_flight_entries=_above_zero(block, "in_flight", report) or _RAFT.max_in_flight_entries,
-        kept_entries=_RAFT.kept_entries if kept is None else kept,
-    )
-
-
-def _pbft(block: Block, report: ProblemReport) -> PbftSettings:
-    timeout = _timer(block, "view_change_timeout", report) or _PBFT.view_change_timeout_us
-    cap = _cap(block, "view_change_timeout_cap", timeout, _PBFT.view_change_timeout_cap_us, report)
-    return PbftSettings(
-        view_change_timeout_us=timeout,
-        view_change_timeout_cap_us=cap,
-        block_interval_us=_interval(block),
-        block_size=_above_zero(block, "block_size", report) or _PBFT.block_size,
-        checkpoint_interval=_above_zero(block, "checkpoint_interval", report) or _PBFT.checkpoint_interval,
-        status_interval_us=_timer(block, "status_interval", report) or _PBFT.status_interval_us,
-        first_leader=_first_leader(block),
-        request_age_limit_us=_timer(block, "request_age_limit", report) or _PBFT.request_age_limit_us,
-        rotate_after=_above_zero(block, "rotate_after", report),
-    )
-
-
-def _hotstuff(block: Block, report: ProblemReport) -> HotStuffSettings:
-    timeout = _timer(block, "pacemaker_timeout", report) or _HOTSTUFF.pacemaker_timeout_us
-    window = block.get("leader_window", int)
-    if window is not None and window < LEAST_WINDOW:
-        said = "no leader would have time for a whole chain, and one silent office could stop the ledger"
-        report.add("E302", block.spot_of("leader_window"), said, f"write {LEAST_WINDOW} or more")
-        window = None
-    variant: Variant = "two-chain" if block.get("variant", str) == "two-chain" else "three-chain"
-    return HotStuffSettings(
-        variant=variant,
-        pacemaker_timeout_us=timeout,
-        pacemaker_timeout_cap_us=_cap(
-            block, "pacemaker_timeout_cap", timeout, _HOTSTUFF.pacemaker_timeout_cap_us, report
-        ),
-        leader_window=window or _HOTSTUFF.leader_window,
-        block_interval_us=_interval(block),
-        block_size=_above_zero(block, "block_size", report) or _HOTSTUFF.block_size,
-        status_interval_us=_timer(block, "status_interval", report) or _HOTSTUFF.status_interval_us,
-        first_leader=_first_leader(block),
-    )
-
-
-def _authority(block: Block, report: ProblemReport) -> AuthoritySettings:
-    timeout = _timer(block, "turn_timeout", report) or _AUTHORITY.turn_timeout_us
-    spacing = block.get("spacing", Fraction)
-    return AuthoritySettings(
-        spacing=_AUTHORITY.spacing if spacing is None else spacing,
-        turn_timeout_us=timeout,
-        turn_timeout_cap_us=_cap(block, "turn_timeout_cap", timeout, _AUTHORITY.turn_timeout_cap_us, report),
-        block_interval_us=_interval(block),
-        block_size=_above_zero(block, "block_size", report) or _AUTHORITY.block_size,
-        status_interval_us=_timer(block, "status_interval", report) or _AUTHORITY.status_interval_us,
-        first_leader=_first_leader(block),
-    )
-
-
-def _hub(block: Block, report: ProblemReport) -> HubSettings:
-    return HubSettings(
-        block_interval_us=_interval(block),
-        block_size=_above_zero(block, "block_size", report) or _HUB.block_size,
-        reminder_us=_timer(block, "reminder", report) or _HUB.reminder_us,
-        first_leader=_first_leader(block),
-    )
-
-
-def _tendermint(block: Block, report: ProblemReport) -> TendermintSettings:
-    return TendermintSettings(
-        propose_timeout_us=_timer(block, "propose_timeout", report) or _TENDERMINT.propose_timeout_us,
-        vote_timeout_us=_timer(block, "vote_timeout", report) or _TENDERMINT.vote_timeout_us,
-        timeout_step_us=_timer(block, "timeout_step", report) or _TENDERMINT.timeout_step_us,
-        block_interval_us=_interval(block),
-        block_size=_above_zero(block, "block_size", report) or _TENDERMINT.block_size,
-        status_interval_us=_timer(block, "status_interval", report) or _TENDERMINT.status_interval_us,
-        first_leader=_first_leader(block),
-        voting_power="weights" if block.get("voting_power", str) == "weights" else "equal",
-    )
-
-
-_SETTINGS: Final[Mapping[str, Callable[[Block, ProblemReport], Settings]]] = {
-    "raft": _raft,
-    "pbft": _pbft,
-    "hotstuff": _hotstuff,
-    "authority": _authority,
-    "hub": _hub,
-    "tendermint": _tendermint,
-}
-
-
-def _interval(block: Block) -> Micros:
-    stated = block.get("block_interval", int)
-    return _RAFT.block_interval_us if stated is None else stated
-
-
-def _first_leader(block: Block) -> OfficeId | None:
-    stated = block.get("first_leader", str)
-    return OfficeId(stated) if stated is not None else None
-
-
-def _timer(block: Block, key: str, report: ProblemReport) -> Micros | None:
-    """What an office does again and again; finer than a millisecond it would drown a run in its own clockwork."""
-    value = block.get(key, int)
-    if value is not None and value < MILLISECOND:
-        report.add("E302", block.fields[key].spot, f"'{key}' is at least 1 ms", "write '250 ms'")
-        return None
-    return value
-
-
-def _cap(block: Block, key: str, timeout_us: Micros, usual_us: Micros, report: ProblemReport) -> Micros:
-    """The longest wait of one that grows; without a word, the usual one, or the first wait where that is longer."""
-    cap_us = _timer(block, key, report) or max(usual_us, timeout_us)
-    if cap_us < timeout_us:
-        report.add("E603", block.spot_of(key), "the longest wait is shorter than the first one", "write a longer time")
-    return max(cap_us, timeout_us)
-
-
-def _above_zero(block: Block, key: str, report: ProblemReport) -> int | None:
-    value = block.get(key, int)
-    if value == 0:
-        report.add("E302", block.fields[key].spot, f"'{key}' is above 0", "write a larger value, or take the key away")
-        return None
-    return value
+def consensus_lines(consensus: Consensus, offices: int) -> Iterator[Line]:
+    """The model with all its settings, and the members if they are fewer than the `offices`."""
+    texts = {"model": consensus.model} | write_fields(_BLOCKS, consensus.settings)
+    if len(consensus.members) < offices:
+        texts["members"] = flow(consensus.members)
+    texts |= write_fields(_PROTOCOLS[consensus.model].fields, consensus.settings)
+    yield Line("consensus:")
+    for key, text in texts.items():
+        yield Line(f"  {key}: {text}", f"consensus.{key}")

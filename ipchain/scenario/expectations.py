@@ -6,12 +6,12 @@ Not here: checks on the law (`law_expectations`), and judging a run (`ipchain.ch
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from math import ceil
 from types import MappingProxyType
-from typing import Final, Literal, cast
+from typing import Final, Literal, assert_never, cast
 
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.reasons import REASONS as VOTING_REASONS
@@ -19,17 +19,37 @@ from ipchain.governance.tally import Outcome as Result
 from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.rights.lifecycle import State
 from ipchain.rights.reasons import REASONS
-from ipchain.scenario.binding import OFFICES, ByForm, Choice, Group, Items, Key, Keyed, OneOf, Pair, Scalar
+from ipchain.scenario.binding import (
+    OFFICES,
+    ByForm,
+    Choice,
+    Context,
+    Fields,
+    Group,
+    Items,
+    Key,
+    Keyed,
+    OneOf,
+    Pair,
+    Scalar,
+    read_fields,
+    read_offices,
+    read_word,
+    word,
+    write_fields,
+    write_value,
+)
 from ipchain.scenario.comparison import where_of
-from ipchain.scenario.governance import DECISIONS, OFFICES_OR_NONE, each_once
-from ipchain.scenario.law_expectations import LAW_CHECKS, LAW_WORDS, LawCheck, law_check
+from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text
+from ipchain.scenario.governance import DECISIONS, OFFICES_OR_NONE, distinct_offices
+from ipchain.scenario.law_expectations import LAW_CHECKS, LawCheck
 from ipchain.scenario.metric_words import METRICS, STATS, Unit
-from ipchain.scenario.reader import Block, Leaf, ProblemReport
-from ipchain.scenario.scalars import Moment
-from ipchain.scenario.steps import OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, Step, id_of, some_offices
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport
+from ipchain.scenario.steps import OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, with_ids
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.values import InvalidValue
+from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces, quoted
 
 AGREE_AFTER_FAULTS: Final = "registers-agree-after-faults"
 
@@ -220,6 +240,9 @@ NEVER: Final[Mapping[str, tuple[str, str]]] = MappingProxyType(
 )
 """Named events: the guarantee each one would break, and what it means."""
 
+_EVENTS: Final[Mapping[str, str]] = {guarantee: event for event, (guarantee, _) in NEVER.items()}
+
+
 BOUNDS: Final = ("below", "at_most", "above", "at_least", "exactly", "between")
 
 STATUSES: Final[Mapping[str, str]] = MappingProxyType(
@@ -228,174 +251,7 @@ STATUSES: Final[Mapping[str, str]] = MappingProxyType(
 
 OFFICE_STATES: Final[Mapping[str, str]] = MappingProxyType({"up": "it is running", "stopped": "it is not running"})
 
-_GUARANTEE: Final = OneOf("guarantee", GUARANTEES)
 
-CHECK: Final = Choice(
-    "expectation",
-    "check",
-    "An expectation has exactly one check, for example always, outcome, eventually, limit.",
-    common=(
-        Key("id", Scalar("name"), "the name of this expectation in reports", default="its number"),
-        Key("within", Scalar("duration"), "how long it may take, from the step or from 'after'"),
-        Key("during", Scalar("fault"), "only while this fault lasts or this step is under way"),
-        Key("after", Scalar("moment-name"), "only from the start or end of a fault or step on"),
-        Key("outside_faults", Scalar("yes-no"), "only while no fault lasts", default="no"),
-        Key(
-            "where",
-            Keyed(Scalar("name"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell")))),
-            "only in these cells of a comparison",
-        ),
-        Key("runs", Scalar("how-often"), "in how many runs of a comparison", default="all"),
-        Key(
-            "severity",
-            OneOf("severity", {"must": "the verdict depends on it", "should": "it is reported and does not fail"}),
-            "how much depends on it",
-            default="must",
-        ),
-        Key(
-            "workstream",
-            OneOf(
-                "workstream",
-                {
-                    "regulation": "what the law asks for",
-                    "governance": "who decides, and who can block",
-                    "technical-standards": "that the machines do what they should",
-                    "use-cases": "that people get what they came for",
-                },
-            ),
-            "the question it belongs to",
-        ),
-        Key("why", Scalar("text"), "why this must hold", default="none"),
-        Key("say", Scalar("text"), "the sentence in reports", default="a generated sentence"),
-    ),
-    words=(
-        Key("always", _GUARANTEE, "a guarantee holds at every moment, at every honest office"),
-        Key("never", OneOf("event", {word: said for word, (_, said) in NEVER.items()}), "an event does not happen"),
-        Key(
-            "outcome",
-            Group(
-                "outcome",
-                (
-                    Key("step", Scalar("step"), "the step", required=True),
-                    Key("is", OUTCOME_WORDS, "how it ends", required=True),
-                    Key(
-                        "because",
-                        OneOf("reason", {**VOTING_REASONS, **REASONS}),
-                        "the reason for a refusal",
-                        default="any",
-                    ),
-                ),
-            ),
-            "a step ends in a certain way",
-        ),
-        Key(
-            "eventually",
-            Group(
-                "eventually",
-                (
-                    Key("same_ledger", OFFICES, "these offices hold the same ledger"),
-                    Key("leader", Scalar("office-or-any"), "an office leads, this one or any"),
-                    Key("entry", Scalar("step"), "the entry of this step is final at the offices"),
-                    Key("at_offices", OFFICES, "the offices that must hold the entry", default="all"),
-                    Key(
-                        "evidence",
-                        OneOf(
-                            "kind of evidence",
-                            {"equivocation": "two different statements", "double-vote": "two votes in one ballot"},
-                        ),
-                        "a lie is on record",
-                    ),
-                    Key("against", Scalar("office"), "the office that lied, beside 'evidence'"),
-                    Key("held_by", Scalar("wanted-offices"), "how many others hold the evidence", default="all"),
-                    Key("member", Scalar("office"), "this office is a member", later=True),
-                ),
-                exclusive=(("same_ledger", "leader", "entry", "evidence", "member"),),
-            ),
-            "it becomes true sooner or later",
-        ),
-        Key(
-            "at_end",
-            Group(
-                "at_end",
-                (
-                    Key("right", Scalar("right"), "the right that is looked at"),
-                    Key("owner", Scalar("party"), "its owner of record"),
-                    Key("licensees", Items(Scalar("party"), least=0), "all its licensees"),
-                    Key("status", OneOf("status of a right", STATUSES), "its state in the register"),
-                    Key("office", Scalar("office"), "the office that is looked at"),
-                    Key("state", OneOf("state of an office", OFFICE_STATES), "its state"),
-                    Key("at_offices", OFFICES, "where one looks", default="all"),
-                ),
-                exclusive=(("right", "office"),),
-            ),
-            "it is true when the run is over",
-        ),
-        Key(
-            "limit",
-            Group(
-                "limit",
-                (
-                    Key(
-                        "metric",
-                        OneOf(
-                            "metric",
-                            {name: metric.meaning for name, metric in METRICS.items()},
-                            frozenset(name for name, metric in METRICS.items() if metric.later),
-                        ),
-                        "the figure",
-                        required=True,
-                    ),
-                    Key("stat", OneOf("statistic", STATS), "the statistic of it", default="the metric's own"),
-                    Key(
-                        "of",
-                        OneOf("verb", {word.key: word.meaning for word in STEP.words if word.key in OUTCOMES}),
-                        "only requests with this verb",
-                        default="all",
-                    ),
-                    Key("at_office", Scalar("office"), "only at this office", default="all"),
-                    Key("below", Scalar("bound"), "less than this"),
-                    Key("at_most", Scalar("bound"), "this or less"),
-                    Key("above", Scalar("bound"), "more than this"),
-                    Key("at_least", Scalar("bound"), "this or more"),
-                    Key("exactly", Scalar("bound"), "neither more nor less"),
-                    Key("between", Pair(Scalar("bound")), "from one to the other, both included"),
-                ),
-                exclusive=(BOUNDS,),
-            ),
-            "a figure stays within bounds",
-        ),
-        Key(
-            "decision",
-            Group(
-                "decision",
-                (
-                    Key("proposal", Scalar("step"), "the step that proposed it", required=True),
-                    Key("is", RESULTS, "its result", required=True),
-                ),
-            ),
-            "a proposal is adopted, rejected or lapses",
-        ),
-        Key(
-            "power",
-            Group(
-                "power",
-                (
-                    Key("decision", DECISIONS, "only for this kind of decision", default="every kind"),
-                    Key("veto_players", OFFICES_OR_NONE, "exactly these can block alone"),
-                    Key("max_share", Scalar("share"), "no office has more of the power (Shapley-Shubik)"),
-                    Key("min_to_block", Scalar("whole"), "fewer offices cannot block"),
-                    Key("min_to_decide", Scalar("whole"), "fewer offices cannot decide"),
-                ),
-            ),
-            "who can decide, and who can block, at the end",
-        ),
-        *LAW_CHECKS,
-        Key("violates", _GUARANTEE, "this breaks as theory says: an expected failure"),
-    ),
-)
-
-
-_Check = Always | Outcome | Eventually | AtEnd | Limit | Decision | Power
 _TIMED: Final = frozenset({"outcome", "eventually"})
 _FRAMES: Final = ("during", "after", "outside_faults")
 _NOT_BESIDE: Final[Mapping[str, tuple[str, ...]]] = {
@@ -407,59 +263,21 @@ _OF_BEFORE: Final = re.compile(r"(\d{1,6}(?:\.\d{1,3})?\s*%)\s+of\s+before", re.
 _DECIMAL: Final = re.compile(r"\d{1,15}(?:\.\d{1,6})?", re.ASCII)
 
 
-def parse_expectations(
-    top: Block, offices: tuple[OfficeId, ...], steps: tuple[Step, ...], report: ProblemReport
-) -> tuple[Expectation, ...]:
-    """The expectations in the order of the file."""
-    blocks = [item for item in top.items("expect") if isinstance(item, Block)]
-    taken = {written for block in blocks if (written := block.get("id", str)) is not None}
-    verbs = {step.id: step.verb for step in steps}
-    found = []
-    for number, block in enumerate(blocks, 1):
-        name = id_of(block, "check", number, taken)
-        _modifiers(block, report)
-        check = (
-            law_check(block.word, block.block(block.word) or Block(block.spot), steps, report)
-            if block.word in LAW_WORDS
-            else _check(block, offices, verbs, report)
-        )
-        if check is None:
-            continue
-        after = block.get("after", Moment)
-        severity: Literal["must", "should"] = "should" if block.get("severity", str) == "should" else "must"
-        found.append(
-            Expectation(
-                id=name,
-                kind=cast("CheckKind", block.word),
-                check=check,
-                severity=severity,
-                workstream=block.get("workstream", str) or "",
-                why=block.get("why", str) or "",
-                say=block.get("say", str) or "",
-                line=block.spot.line,
-                within_us=block.get("within", int),
-                during=block.get("during", str),
-                after=after.name if after else None,
-                after_edge="starts" if after and after.edge == "starts" else "ends",
-                outside_faults=block.get("outside_faults", bool) or False,
-                where=tuple(where_of(where).items()) if (where := block.block("where")) else (),
-                runs=_runs(block, report),
-            )
-        )
-    return tuple(found)
-
-
-def _runs(block: Block, report: ProblemReport) -> Runs:
+def _read_runs(leaf: Leaf, context: Context) -> Runs:
     """`all`, `at least 1` or `at least 95 %`."""
-    amount = (block.get("runs", str) or "all").removeprefix("at least").strip()
+    amount = leaf.text.strip().removeprefix("at least").strip()
     if amount == "all":
         return ALL_RUNS
     runs = Runs(share=Fraction(amount.removesuffix("%").strip()) / 100) if "%" in amount else Runs(int(amount))
     if runs.share > 1 or runs.needed(1) < 1:
         said = f"no check can hold in {amount} of the runs" if runs.share > 1 else "this asks for no run at all"
-        report.add("E306" if runs.share > 1 else "E302", block.fields["runs"].spot, said, "write 'at least 1' or 'all'")
+        context.report.add("E306" if runs.share > 1 else "E302", leaf.spot, said, "write 'at least 1' or 'all'")
         return ALL_RUNS
     return runs
+
+
+def _write_runs(runs: Runs) -> str:
+    return f"at least {share_text(runs.share) if runs.least is None else runs.least}"
 
 
 def bound_of(text: str, unit: Unit) -> Fraction | InvalidValue:
@@ -499,53 +317,24 @@ def _modifiers(block: Block, report: ProblemReport) -> None:
         report.add("E203", block.heads["within"], said, "write 'after: ... ends' beside it")
 
 
-def _check(
-    block: Block, offices: tuple[OfficeId, ...], verbs: Mapping[str, str], report: ProblemReport
-) -> _Check | None:
-    details = block.block(block.word) or Block(block.spot)
-    match block.word:
-        case "always" | "violates":
-            guarantee = block.get(block.word, str)
-            return Always(guarantee) if guarantee is not None else None
-        case "never":
-            event = block.get("never", str)
-            return Always(NEVER[event][0]) if event is not None else None
-        case "outcome":
-            return _outcome(details, verbs, report)
-        case "eventually":
-            return _eventually(details, offices, report)
-        case "at_end":
-            return _at_end(details, offices, report)
-        case "limit":
-            return _limit(details, report)
-        case "decision":
-            proposal, result = details.get("proposal", str), details.get("is", str)
-            if proposal is None or result is None:
-                return None
-            return Decision(proposal, cast("Result", result))
-        case "power":
-            return _power(details, offices, report)
-        case _:
-            return None  # a check that is not available yet, already reported
-
-
-def _outcome(details: Block, verbs: Mapping[str, str], report: ProblemReport) -> Outcome | None:
-    step, ending, because = details.get("step", str), details.get("is", str), details.get("because", str)
-    if step is None or ending is None:
-        return None
-    possible = OUTCOMES.get(verbs.get(step, ""))
-    if possible is not None and ending not in possible:
-        said = f"a step with '{verbs[step]}' never ends as '{ending}'"
+def _check_outcome(fields: Fields, details: Block, context: Context) -> None:
+    report, step, ending = context.report, context.steps.get(fields.get("step", "")), fields.get("outcome")
+    if ending is None:
+        return
+    if step is not None and ending not in (possible := OUTCOMES[step.verb]):
+        said = f"a step with '{step.verb}' never ends as '{ending}'"
         report.add("E205", details.fields["is"].spot, said, f"write one of {', '.join(possible)}")
-    if because is not None and ending not in {"refused", "invalid"}:
+    if "because" in fields and ending not in {"refused", "invalid"}:
         said = f"'because' says why something is refused; here it is '{ending}'"
         report.add("E209", details.heads["because"], said, "take it away, or write 'is: refused'")
-    return Outcome(step, ending, because or "")
 
 
-def _eventually(details: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> Eventually | None:
+def _read_eventually(details: Block, context: Context) -> Eventually | None:
+    offices, report = context.offices, context.report
+    named = details.fields.get("same_ledger") or details.fields.get("at_offices")
+    chosen = offices if named is None else read_offices(named, context)
     if "same_ledger" in details.heads:
-        return Eventually("same_ledger", some_offices(details, "same_ledger", offices))
+        return Eventually("same_ledger", chosen)
     if "leader" in details.heads:
         leader = details.get("leader", str)
         if leader is None:
@@ -553,7 +342,7 @@ def _eventually(details: Block, offices: tuple[OfficeId, ...], report: ProblemRe
         return Eventually("leader", offices if leader == "any" else (OfficeId(leader),))
     if "entry" in details.heads:
         entry = details.get("entry", str)
-        return Eventually("entry", some_offices(details, "at_offices", offices), entry) if entry is not None else None
+        return Eventually("entry", chosen, entry) if entry is not None else None
     if "evidence" in details.heads:
         return _evidence(details, offices, report)
     if "member" not in details.heads:
@@ -577,58 +366,55 @@ def _evidence(details: Block, offices: tuple[OfficeId, ...], report: ProblemRepo
     return Eventually("evidence", others, offence=offence, against=OfficeId(against), least=least)
 
 
-def _at_end(details: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> AtEnd | None:
-    right, office = details.get("right", str), details.get("office", str)
-    owner, status, state = details.get("owner", str), details.get("status", str), details.get("state", str)
+def _write_eventually(check: Eventually) -> str:
+    match check.what:
+        case "evidence":
+            held_by = f"at least {check.least} offices"
+            return f"{{evidence: {check.offence}, against: {check.against}, held_by: {held_by}}}"
+        case "same_ledger":
+            return f"{{same_ledger: {flow(check.offices)}}}"
+        case "leader":
+            return f"{{leader: {check.offices[0] if len(check.offices) == 1 else 'any'}}}"
+        case "entry":
+            return f"{{entry: {quoted(check.entry)}, at_offices: {flow(check.offices)}}}"
+        case _:
+            assert_never(check.what)
+
+
+def _check_at_end(fields: Fields, details: Block, context: Context) -> None:
+    fields.setdefault("at_offices", context.offices)
+    report = context.report
     heads = set(details.heads)
     if not {"right", "office"} & heads:
         report.add("E203", details.spot, "it does not say what is looked at", "write 'right: ...' or 'office: ...'")
-        return None
+        return
     if "right" in heads and not {"owner", "licensees", "status"} & heads:
         report.add("E203", details.heads["right"], "it does not say what is true of the right", "write 'owner: ...'")
-        return None
+        return
     if "office" in heads and "state" not in heads:
         report.add("E203", details.heads["office"], "it does not say what is true of the office", "write 'state: up'")
-        return None
+        return
     for key in ("owner", "licensees", "status") if "office" in heads else ("state",):
         if key in heads:
             said = f"'{key}' is not said of {'an office' if 'office' in heads else 'a right'}"
             report.add("E209", details.heads[key], said, "make it an expectation of its own")
-    licensees = tuple(PartyId(name) for name in details.values("licensees", str))
-    return AtEnd(
-        at_offices=some_offices(details, "at_offices", offices),
-        right=RightId(right) if right is not None else None,
-        owner=PartyId(owner) if owner is not None else None,
-        licensees=licensees if "licensees" in heads else None,
-        status=status,
-        office=OfficeId(office) if office is not None else None,
-        state=state,
-    )
 
 
-def _power(details: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> Power | None:
+def _check_power(_fields: Fields, details: Block, context: Context) -> None:
+    offices, report = context.offices, context.report
     if not {"veto_players", "max_share", "min_to_block", "min_to_decide"} & set(details.heads):
         said = "it does not say what is true of the power"
         report.add("E203", details.spot, said, "write 'veto_players: none' or 'min_to_block: 3'")
-        return None
+        return
     for key in ("min_to_block", "min_to_decide"):
         count = details.get(key, int)
         if count is not None and not 1 <= count <= len(offices):
             said = f"{count} offices are none" if count == 0 else f"{count} offices are more than take part"
             report.add("E302", details.fields[key].spot, said, f"write a number from 1 to {len(offices)}")
-    if not details.is_whole():
-        return None
-    kind = details.get("decision", str)
-    return Power(
-        veto_players=each_once(details, "veto_players", offices, report) if "veto_players" in details.heads else None,
-        max_share=details.get("max_share", Fraction),
-        min_to_block=details.get("min_to_block", int),
-        min_to_decide=details.get("min_to_decide", int),
-        decision=cast("DecisionKind", kind) if kind is not None else None,
-    )
 
 
-def _limit(details: Block, report: ProblemReport) -> Limit | None:
+def _read_limit(details: Block, context: Context) -> Limit | None:
+    report = context.report
     name = details.get("metric", str)
     written = [key for key in BOUNDS if key in details.heads]
     if not written:
@@ -686,3 +472,252 @@ def _bounded(limit: Limit, details: Block, key: str, unit: Unit, report: Problem
                 report.add("E309", details.fields[key].spot, "'between' runs backwards", note)
                 return None
             return replace(limit, low=bounds[0], high=bounds[1])
+
+
+def _write_limit(limit: Limit) -> str:
+    texts = {
+        "metric": limit.metric,
+        "stat": limit.stat,
+        "of": limit.of,
+        "at_office": limit.at_office,
+        **_bound_texts(limit),
+    }
+    return in_braces({key: text for key, text in texts.items() if text})
+
+
+def _bound_texts(check: Limit) -> Mapping[str, str]:
+    unit = METRICS[check.metric].unit
+    texts = []
+    for bound in (check.low, check.high):
+        if bound is None:
+            texts.append("")
+        elif check.of_before:
+            texts.append(f"{decimal_text(bound * 100)} % of before")
+        else:
+            texts.append(_bound_text(bound, unit))
+    low, high = texts
+    if check.low is not None and check.high is not None:
+        return {"exactly": low} if check.low == check.high else {"between": f"[{low}, {high}]"}
+    if check.low is not None:
+        return {"at_least" if check.low_included else "above": low}
+    return {"at_most" if check.high_included else "below": high}
+
+
+def _bound_text(bound: Fraction, unit: Unit) -> str:
+    """The inverse of `bound_of`."""
+    match unit:
+        case "time":
+            return span_text(int(bound))
+        case "share":
+            return share_text(bound)
+        case "per second":
+            return rate_text(bound) if bound else "0"
+        case "bytes":
+            return f"{decimal_text(bound)} B"
+        case "entries" | "count":
+            return decimal_text(bound)
+
+
+# ---- the table ----------------------------------------------------------------------------------
+
+_GUARANTEE: Final = OneOf("guarantee", GUARANTEES)
+CHECK: Final = Choice(
+    "expectation",
+    "check",
+    "An expectation has exactly one check, for example always, outcome, eventually, limit.",
+    common=(
+        Key("id", Scalar("name"), "the name of this expectation in reports", default="its number"),
+        Key("within", Scalar("duration"), "how long it may take, from the step or from 'after'"),
+        Key("during", Scalar("fault"), "only while this fault lasts or this step is under way"),
+        Key(
+            "after",
+            Scalar("moment-name"),
+            "only from the start or end of a fault or step on",
+            attribute=("after", "after_edge"),
+            write=" ".join,
+        ),
+        Key("outside_faults", Scalar("yes-no"), "only while no fault lasts", default="no"),
+        Key(
+            "severity",
+            OneOf("severity", {"must": "the verdict depends on it", "should": "it is reported and does not fail"}),
+            "how much depends on it",
+            default="must",
+        ),
+        Key(
+            "workstream",
+            OneOf(
+                "workstream",
+                {
+                    "regulation": "what the law asks for",
+                    "governance": "who decides, and who can block",
+                    "technical-standards": "that the machines do what they should",
+                    "use-cases": "that people get what they came for",
+                },
+            ),
+            "the question it belongs to",
+        ),
+        Key("why", Scalar("text"), "why this must hold", default="none"),
+        Key("say", Scalar("text"), "the sentence in reports", default="a generated sentence"),
+        Key(
+            "where",
+            Keyed(Scalar("name"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell")))),
+            "only in these cells of a comparison",
+            read=lambda block, _: tuple(where_of(block).items()),
+        ),
+        Key(
+            "runs",
+            Scalar("how-often"),
+            "in how many runs of a comparison",
+            default="all",
+            read=_read_runs,
+            write=_write_runs,
+        ),
+    ),
+    words=(
+        Key(
+            "always",
+            _GUARANTEE,
+            "a guarantee holds at every moment, at every honest office",
+            read=lambda leaf, _: Always(leaf.text),
+            write=lambda check: check.guarantee,
+        ),
+        Key(
+            "never",
+            OneOf("event", {word: said for word, (_, said) in NEVER.items()}),
+            "an event does not happen",
+            read=lambda leaf, _: Always(NEVER[leaf.text][0]),
+            write=lambda check: _EVENTS[check.guarantee],
+        ),
+        word(
+            "outcome",
+            Outcome,
+            "a step ends in a certain way",
+            Key("step", Scalar("step"), "the step", required=True),
+            Key("is", OUTCOME_WORDS, "how it ends", required=True, attribute="outcome"),
+            Key("because", OneOf("reason", {**VOTING_REASONS, **REASONS}), "the reason for a refusal", default="any"),
+            check=_check_outcome,
+        ),
+        Key(
+            "eventually",
+            Group(
+                "eventually",
+                (
+                    Key("same_ledger", OFFICES, "these offices hold the same ledger"),
+                    Key("leader", Scalar("office-or-any"), "an office leads, this one or any"),
+                    Key("entry", Scalar("step"), "the entry of this step is final at the offices"),
+                    Key("at_offices", OFFICES, "the offices that must hold the entry", default="all"),
+                    Key(
+                        "evidence",
+                        OneOf(
+                            "kind of evidence",
+                            {"equivocation": "two different statements", "double-vote": "two votes in one ballot"},
+                        ),
+                        "a lie is on record",
+                    ),
+                    Key("against", Scalar("office"), "the office that lied, beside 'evidence'"),
+                    Key("held_by", Scalar("wanted-offices"), "how many others hold the evidence", default="all"),
+                    Key("member", Scalar("office"), "this office is a member", later=True),
+                ),
+                exclusive=(("same_ledger", "leader", "entry", "evidence", "member"),),
+            ),
+            "it becomes true sooner or later",
+            read=_read_eventually,
+            write=_write_eventually,
+        ),
+        word(
+            "at_end",
+            AtEnd,
+            "it is true when the run is over",
+            Key("right", Scalar("right"), "the right that is looked at"),
+            Key("owner", Scalar("party"), "its owner of record"),
+            Key("licensees", Items(Scalar("party"), least=0), "all its licensees"),
+            Key("status", OneOf("status of a right", STATUSES), "its state in the register"),
+            Key("office", Scalar("office"), "the office that is looked at"),
+            Key("state", OneOf("state of an office", OFFICE_STATES), "its state"),
+            Key("at_offices", OFFICES, "where one looks", default="all", read=read_offices),
+            exclusive=(("right", "office"),),
+            check=_check_at_end,
+        ),
+        Key(
+            "limit",
+            Group(
+                "limit",
+                (
+                    Key(
+                        "metric",
+                        OneOf(
+                            "metric",
+                            {name: metric.meaning for name, metric in METRICS.items()},
+                            frozenset((name for name, metric in METRICS.items() if metric.later)),
+                        ),
+                        "the figure",
+                        required=True,
+                    ),
+                    Key("stat", OneOf("statistic", STATS), "the statistic of it", default="the metric's own"),
+                    Key(
+                        "of",
+                        OneOf("verb", {word.key: word.meaning for word in STEP.words if word.key in OUTCOMES}),
+                        "only requests with this verb",
+                        default="all",
+                    ),
+                    Key("at_office", Scalar("office"), "only at this office", default="all"),
+                    Key("below", Scalar("bound"), "less than this"),
+                    Key("at_most", Scalar("bound"), "this or less"),
+                    Key("above", Scalar("bound"), "more than this"),
+                    Key("at_least", Scalar("bound"), "this or more"),
+                    Key("exactly", Scalar("bound"), "neither more nor less"),
+                    Key("between", Pair(Scalar("bound")), "from one to the other, both included"),
+                ),
+                exclusive=(BOUNDS,),
+            ),
+            "a figure stays within bounds",
+            read=_read_limit,
+            write=_write_limit,
+        ),
+        word(
+            "decision",
+            Decision,
+            "a proposal is adopted, rejected or lapses",
+            Key("proposal", Scalar("step"), "the step that proposed it", required=True),
+            Key("is", RESULTS, "its result", required=True, attribute="outcome"),
+        ),
+        word(
+            "power",
+            Power,
+            "who can decide, and who can block, at the end",
+            Key("decision", DECISIONS, "only for this kind of decision", default="every kind"),
+            distinct_offices("veto_players", OFFICES_OR_NONE, "exactly these can block alone"),
+            Key("max_share", Scalar("share"), "no office has more of the power (Shapley-Shubik)"),
+            Key("min_to_block", Scalar("whole"), "fewer offices cannot block"),
+            Key("min_to_decide", Scalar("whole"), "fewer offices cannot decide"),
+            check=_check_power,
+        ),
+        *LAW_CHECKS,
+        Key(
+            "violates",
+            _GUARANTEE,
+            "this breaks as theory says: an expected failure",
+            read=lambda leaf, _: Always(leaf.text),
+            write=lambda check: check.guarantee,
+        ),
+    ),
+)
+
+
+def parse_expectations(top: Block, context: Context) -> tuple[Expectation, ...]:
+    """The valid expectations in file order."""
+    found = []
+    for name, block in with_ids(top.blocks("expect"), "check"):
+        _modifiers(block, context.report)
+        fields: Fields = {"id": name, "severity": "must", "workstream": "", "why": "", "say": ""}
+        fields |= read_fields(CHECK.common, block, context)
+        if check := read_word(CHECK, block, context):
+            found.append(Expectation(kind=cast("CheckKind", block.word), check=check, line=block.spot.line, **fields))
+    return tuple(found)
+
+
+def expectation_lines(one: Expectation) -> Iterator[Line]:
+    """One expectation as lines of a scenario file, with its sentence as a remark."""
+    texts = write_fields(CHECK.common, one)
+    check = write_value(CHECK.word(one.kind), one.check)
+    return entry_lines({"id": texts["id"], one.kind: check, **texts}, one.line, id=one.required)

@@ -9,7 +9,7 @@ Not here: what a constitution means (`ipchain.governance`).
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
-from typing import Final, TypeVar, assert_never, cast
+from typing import Final, assert_never, cast
 
 from ipchain.governance.constitution import (
     KINDS,
@@ -37,10 +37,23 @@ from ipchain.governance.motions import (
     Upgrade,
 )
 from ipchain.names import MINUTE, Micros, OfficeId
-from ipchain.scenario.binding import ByForm, Group, Items, Key, Keyed, OneOf, Scalar
+from ipchain.scenario.binding import (
+    Above,
+    ByForm,
+    Context,
+    Group,
+    Items,
+    Key,
+    Keyed,
+    OneOf,
+    Scalar,
+    read_fields,
+    with_defaults,
+    write_fields,
+)
 from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.offices import OfficeProfile
-from ipchain.scenario.reader import Block, Leaf, ProblemReport, Value
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Value, leaves
 from ipchain.scenario.yaml.problems import Position
 from ipchain.scenario.yaml.writing import Line, flow, in_braces, quoted, yes_no
 
@@ -76,43 +89,110 @@ OFFICES_OR_NONE: Final = ByForm(single=OneOf("answer", {NOBODY: "nobody"}), item
 
 _WEIGHING: Final = ("weighted", "two-chamber")
 _WEIGHTS: Final = Keyed(Scalar("office"), Scalar("whole"))
-_MORE_THAN: Final = Key("more_than", Scalar("yes-no"), "strictly more than the quota is needed", default="no")
+_MORE_THAN: Final = Key(
+    "more_than", Scalar("yes-no"), "strictly more than the quota is needed", default="no", always=True
+)
 
 _QUOTA_OF: Final = OneOf(
     "quota base", {"all": "of all entitled votes", "cast": "of the votes cast; abstentions do not count"}
 )
 
 
-def _rule(quota: str, base: str, more_than: str, veto: str, open_for: str) -> tuple[Key, ...]:
-    """The keys of a rule. The arguments describe their defaults, which depend on where the rule is written."""
-    return (
-        Key("quota", Scalar("share"), "the share needed to adopt", default=quota),
-        Key("quota_of", _QUOTA_OF, "of what the share is taken", default=base),
-        Key("more_than", Scalar("yes-no"), "strictly more than the quota is needed", default=more_than),
-        Key("veto", OFFICES_OR_NONE, "offices whose no is enough to refuse", default=veto),
-        Key("open_for", Scalar("duration"), "how long votes can be cast", default=open_for),
+def distinct_offices(key: str, shape: Items | ByForm, meaning: str, default: str = "") -> Key:
+    """A key whose value is a list of offices without repeats. Skips unknown offices, which `references` reports."""
+
+    def read(parsed: Value, context: Context) -> tuple[OfficeId, ...]:
+        found: list[OfficeId] = []
+        for leaf in leaves(parsed):
+            if leaf.text in found:
+                context.report.add(
+                    "E408", leaf.spot, f"{leaf.text} stands twice in '{key}'", "take one of the two away"
+                )
+            elif leaf.text in context.offices:
+                found.append(OfficeId(leaf.text))
+        return tuple(found)
+
+    return Key(
+        key,
+        shape,
+        meaning,
+        default=default,
+        always=True,
+        read=read,
+        write=lambda offices: flow(offices) if offices else NOBODY,
     )
+
+
+_QUOTA: Final = Key(
+    "quota",
+    Scalar("share"),
+    "the share needed to adopt",
+    always=True,
+    above=Above(0, "a quota of nothing decides nothing", "write '2/3'"),
+)
+OPEN_FOR: Final = Key(
+    "open_for",
+    Scalar("duration"),
+    "how long votes can be cast",
+    above=Above(0, "nobody can vote in no time", "write '2 min'"),
+)
+_RULE: Final = with_defaults(
+    Rule,
+    _QUOTA,
+    _MORE_THAN,
+    Key("quota_of", _QUOTA_OF, "of what the share is taken", always=True),
+    distinct_offices("veto", OFFICES_OR_NONE, "offices whose no is enough to refuse", NOBODY),
+    replace(OPEN_FOR, attribute="period_us", always=True),
+)
+
+
+def _inherited_rule(default: str) -> tuple[Key, ...]:
+    return tuple(replace(key, default=default) for key in _RULE)
 
 
 _CHAMBER: Final = Group(
     "chamber",
     (
-        Key("quota", Scalar("share"), "the share of this chamber's votes needed to adopt", default="the rule's"),
+        replace(_QUOTA, meaning="the share of this chamber's votes needed to adopt", default="the rule's"),
         _MORE_THAN,
         Key("weights", _WEIGHTS, "votes of each office in this chamber; who is not named has none"),
-        Key("offices", Items(Scalar("office")), "who has one vote here, where no weights are given", default="all"),
+        distinct_offices(
+            "offices", Items(Scalar("office")), "who has one vote here, where no weights are given", "all"
+        ),
     ),
     exclusive=(("weights", "offices"),),
 )
 
-_AS_ABOVE: Final = ("as above",) * 5
-_AS_BEFORE: Final = ("as before",) * 5
+
+TURN_US: Final[Micros] = MINUTE
+
+_LEAD_OFFICE: Final = with_defaults(
+    LeadOffice,
+    Key("lead", Scalar("office"), "the office that decides"),
+    Key(
+        "alone", Scalar("yes-no"), "the lead decides alone; 'no': all vote, and the lead must be in favour", always=True
+    ),
+)
+_ROTATING_CHAIR: Final = (
+    distinct_offices(
+        "order", Items(Scalar("office")), "who has the chair after whom", "the offices in the order of the file"
+    ),
+    Key(
+        "turn",
+        Scalar("duration"),
+        "how long each has the chair",
+        default=span_text(TURN_US),
+        always=True,
+        above=Above(0, "a turn lasts longer than nothing", "write '1 min'"),
+    ),
+)
+
 
 GOVERNANCE: Final = Group(
     "governance",
     (
         Key("model", GOVERNANCE_WORDS, "how the offices decide", default="one-office-one-vote"),
-        *_rule("2/3", "all", "no", NOBODY, "2 min"),
+        *_RULE,
         Key(
             "weights",
             _WEIGHTS,
@@ -127,25 +207,11 @@ GOVERNANCE: Final = Group(
             models=("two-chamber",),
             default="one vote for every office, and 'weights'",
         ),
-        Key("lead", Scalar("office"), "the office that decides", models=("lead-office",)),
-        Key(
-            "alone",
-            Scalar("yes-no"),
-            "the lead decides alone; 'no': all vote, and the lead must be in favour",
-            models=("lead-office",),
-            default="yes",
-        ),
-        Key(
-            "order",
-            Items(Scalar("office")),
-            "who has the chair after whom",
-            models=("rotating-chair",),
-            default="the offices in the order of the file",
-        ),
-        Key("turn", Scalar("duration"), "how long each has the chair", models=("rotating-chair",), default="1 min"),
+        *(replace(key, models=("lead-office",)) for key in _LEAD_OFFICE),
+        *(replace(key, models=("rotating-chair",)) for key in _ROTATING_CHAIR),
         Key(
             "decisions",
-            Keyed(DECISIONS, Group("rule of a decision", _rule(*_AS_ABOVE))),
+            Keyed(DECISIONS, Group("rule of a decision", _inherited_rule("as above"))),
             "other rules for some decisions",
             default="the same rule for all",
         ),
@@ -167,47 +233,17 @@ PROPOSE: Final = Group(
             "for change-rules: the decisions whose rule changes",
             default=ALL_DECISIONS,
         ),
-        Key("becomes", Group("becomes", _rule(*_AS_BEFORE)), "for change-rules: what the rule becomes"),
+        Key("becomes", Group("becomes", _inherited_rule("as before")), "for change-rules: what the rule becomes"),
         Key("version", Scalar("text"), "for upgrade: the version"),
         Key("entry", Scalar("step"), "for revoke-entry: the step that made the entry"),
-        Key("open_for", Scalar("duration"), "how long votes can be cast", default="as the rule says"),
+        replace(OPEN_FOR, default="as the rule says"),
     ),
 )
-
-VOTE: Final = Group(
-    "vote",
-    (
-        Key("proposal", Scalar("step"), "the step that proposed it", required=True),
-        Key(
-            "ballots",
-            Keyed(Scalar("office"), OneOf("ballot", {"yes": "in favour", "no": "against", "abstain": "neither"})),
-            "who votes how",
-            required=True,
-        ),
-    ),
-)
-
-
-Figure = TypeVar("Figure", Fraction, int)
-
-_NOTHING = {
-    "quota": ("a quota of nothing decides nothing", "write '2/3'"),
-    "open_for": ("nobody can vote in no time", "write '2 min'"),
-    "turn": ("a turn lasts longer than nothing", "write '1 min'"),
-}
 
 
 def rule_from(block: Block, base: Rule, offices: tuple[OfficeId, ...], report: ProblemReport) -> Rule:
     """The rule that a block states. Missing and invalid keys keep the value of `base`."""
-    quota_of = block.get("quota_of", str)
-    more_than = block.get("more_than", bool)
-    return Rule(
-        quota=as_stated(block, "quota", Fraction, report) or base.quota,
-        quota_of=cast("QuotaBase", quota_of) if quota_of is not None else base.quota_of,
-        more_than=base.more_than if more_than is None else more_than,
-        veto=each_once(block, "veto", offices, report) if "veto" in block.heads else base.veto,
-        period_us=as_stated(block, "open_for", int, report) or base.period_us,
-    )
+    return replace(base, **read_fields(_RULE, block, Context(report, offices)))
 
 
 def unused_quota(model: Model) -> str:
@@ -223,33 +259,9 @@ def unused_quota(model: Model) -> str:
             return ""
 
 
-def as_stated(block: Block, key: str, kind: type[Figure], report: ProblemReport) -> Figure | None:
-    """A figure above 0; None where it is not written or could not be read. 0 is reported."""
-    value = block.get(key, kind)
-    if value == 0:
-        said, note = _NOTHING[key]
-        report.add("E302", block.fields[key].spot, said, note)
-        return None
-    return value
-
-
-def each_once(block: Block, key: str, offices: tuple[OfficeId, ...], report: ProblemReport) -> tuple[OfficeId, ...]:
-    """The offices of a list that take part in the scenario. Reports duplicates."""
-    found: list[OfficeId] = []
-    for leaf in block.items(key):
-        if not isinstance(leaf, Leaf) or leaf.text == NOBODY or leaf.text not in offices:
-            continue
-        if leaf.text in found:
-            report.add("E408", leaf.spot, f"{leaf.text} stands twice in '{key}'", "take one of the two away")
-        else:
-            found.append(OfficeId(leaf.text))
-    return tuple(found)
-
-
 MODEL: Final = "one-office-one-vote"
 """The default governance model."""
 
-TURN_US: Final[Micros] = MINUTE
 
 _PLACEHOLDER: Final = (OfficeId("QM"),)
 
@@ -310,6 +322,7 @@ class _ModelBuilder:
         self._offices = offices
         self._own = own
         self._report = report
+        self._context = Context(report, offices)
 
     def model(self, name: str) -> Model | None:
         """The model of this name; None where something that it needs is missing or wrong, and was reported."""
@@ -384,7 +397,8 @@ class _ModelBuilder:
         return TwoChamber(both[0], both[1]) if len(both) == 2 else None
 
     def _chamber(self, name: str, part: Block) -> Chamber | None:
-        quota = as_stated(part, "quota", Fraction, self._report)
+        fields = read_fields(_CHAMBER.fields, part, self._context)
+        quota = fields.get("quota")
         if "more_than" in part.heads and "quota" not in part.heads:
             said = "'more_than' here belongs to a 'quota' of this chamber"
             self._report.add("E209", part.heads["more_than"], said, "write the 'quota' beside it, or take it away")
@@ -392,7 +406,7 @@ class _ModelBuilder:
         if stated is not None:
             weights = self._votes(stated)
         elif "offices" in part.heads:
-            weights = one_each(each_once(part, "offices", self._offices, self._report)) or None
+            weights = one_each(fields.get("offices", ())) or None
         else:
             weights = one_each(self._offices) if "weights" not in part.heads else None
         if weights is None:
@@ -407,15 +421,13 @@ class _ModelBuilder:
             self._report.add("E203", self._spot, said, f"write 'lead: {self._offices[0]}'")
         if leaf is None or leaf.text not in self._offices:
             return None
-        alone = self._block.get("alone", bool)
-        return LeadOffice(OfficeId(leaf.text), True if alone is None else alone)
+        return LeadOffice(**read_fields(_LEAD_OFFICE, self._block, self._context))
 
     def _rotating_chair(self) -> Model | None:
-        order = each_once(self._block, "order", self._offices, self._report)
-        if "order" in self._block.heads and not order:
+        fields = read_fields(_ROTATING_CHAIR, self._block, self._context)
+        if "order" in self._block.heads and not fields.get("order"):
             return None
-        turn = as_stated(self._block, "turn", int, self._report)
-        return RotatingChair(order or self._offices, turn or TURN_US)
+        return RotatingChair(fields.get("order", self._offices), fields.get("turn_us", TURN_US))
 
     def _impossible(self, impossible: GovernanceError, block: Block) -> None:
         """Say at the key that would have to change why the rule of this block cannot be met."""
@@ -491,23 +503,20 @@ def _model(model: Model) -> Mapping[str, str]:
             return {}
         case Weighted(weights):
             return {"weights": _weights(weights)}
-        case LeadOffice(lead, alone):
-            return {"lead": lead, "alone": yes_no(value=alone)}
-        case RotatingChair(order, turn_us):
-            return {"order": flow(order), "turn": span_text(turn_us)}
+        case LeadOffice():
+            return write_fields(_LEAD_OFFICE, model)
+        case RotatingChair():
+            return write_fields(_ROTATING_CHAIR, model)
         case _:
             assert_never(model)
 
 
 def _rule_texts(rule: Rule, model: Model | None = None) -> Mapping[str, str]:
     """The keys of a rule; a quota that no chamber of the model uses may not be written."""
-    quota = {"quota": share_text(rule.quota), "more_than": yes_no(value=rule.more_than)}
-    return {
-        **({} if model is not None and unused_quota(model) else quota),
-        "quota_of": rule.quota_of,
-        "veto": flow(rule.veto) if rule.veto else NOBODY,
-        "open_for": span_text(rule.period_us),
-    }
+    texts = write_fields(_RULE, rule)
+    if model is not None and unused_quota(model):
+        del texts["quota"], texts["more_than"]
+    return texts
 
 
 def _chamber(chamber: Chamber) -> str:

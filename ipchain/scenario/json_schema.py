@@ -68,7 +68,7 @@ def _scalar(shape: Scalar) -> Schema:
     kind = SCALARS[shape.kind]
     fits = re.compile(kind.pattern)
     unquoted = [name for name, example in _UNQUOTED.items() if fits.search(example)]
-    made: Schema = {"type": ["string", *unquoted], "description": kind.write}
+    made: Schema = {"type": ["string", *unquoted], "description": kind.description}
     if kind.pattern:
         made["pattern"] = kind.pattern
     return made

@@ -44,7 +44,7 @@ def written_as(shape: Shape) -> str:
     """A short description of a shape; empty for groups, whose keys are listed instead."""
     match shape:
         case Scalar():
-            return SCALARS[shape.kind].write
+            return SCALARS[shape.kind].description
         case OneOf():
             words = (f"{word} (not available yet)" if word in shape.later else word for word in shape.words)
             return f"one of: {', '.join(words)}" if len(shape.words) <= MOST_LISTED else f"a {shape.noun}"

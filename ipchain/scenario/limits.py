@@ -18,7 +18,7 @@ from ipchain.scenario.consensus import Consensus
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import delays_between
 from ipchain.scenario.offices import MOST_OFFICES
-from ipchain.scenario.reader import Block, ProblemReport
+from ipchain.scenario.parsed import Block, ProblemReport
 from ipchain.scenario.steps import Load
 
 

@@ -8,10 +8,10 @@ It never evaluates anything that a file says.
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 
 from ipchain.scenario.advice import advise, advise_comparison
+from ipchain.scenario.binding import Context, read_fields
 from ipchain.scenario.captions import fault_caption, step_caption
 from ipchain.scenario.comparison import (
     MOST_CELLS,
@@ -27,7 +27,7 @@ from ipchain.scenario.comparison import (
 from ipchain.scenario.consensus import check_keys, check_queries, members_of, parse_consensus
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import parse_expectations
-from ipchain.scenario.faults import chaos_of, check_behaviours, parse_faults
+from ipchain.scenario.faults import check_behaviours, parse_chaos, parse_faults
 from ipchain.scenario.files import Found, NotReadable, ScenarioText, find, from_text, no_neighbour, recording
 from ipchain.scenario.governance import parse_governance, with_observers
 from ipchain.scenario.limits import check_caps
@@ -35,17 +35,16 @@ from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import parse_network_settings
 from ipchain.scenario.offices import parse_offices, parties_of
 from ipchain.scenario.overrides import extended, overridden
-from ipchain.scenario.reader import Block, Leaf, ProblemReport, Row, read
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
+from ipchain.scenario.reader import read
 from ipchain.scenario.references import check_comparison, check_references
 from ipchain.scenario.requirements import requirement
-from ipchain.scenario.steps import load_of, parse_steps
+from ipchain.scenario.steps import parse_load, parse_steps
 from ipchain.scenario.times import check_times, duration_of
-from ipchain.scenario.top_level import TOP
+from ipchain.scenario.top_level import HEADER, TOP
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source, has_errors, in_order
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, tree_and_problems
-
-DEFAULT_CALENDAR = date(2026, 1, 1)
 
 
 def load(
@@ -245,7 +244,8 @@ def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: b
     governance = parse_governance(top, tuple(one for one in profiles if one.code in members), report)
     if len(members) < len(offices):
         governance = with_observers(governance, tuple(office for office in offices if office not in members))
-    steps = parse_steps(top, governance.constitution, report)
+    context = Context(report, offices, governance.constitution)
+    steps = parse_steps(top, context)
     budget = top.block("budget") or Block(top.spot)
     measure = top.block("measure") or Block(top.spot)
     wall_time = budget.get("wall_time", int)
@@ -253,24 +253,18 @@ def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: b
         name=found.name,
         path=found.path,
         source=found.raw,
-        title=top.get("title", str) or "",
-        description=top.get("description", str) or "",
-        authors=_authors(top),
-        tags=top.values("tags", str),
-        language=top.get("language", str) or "en",
-        calendar=top.get("calendar", date) or DEFAULT_CALENDAR,
-        seed=_seed(top),
+        **read_fields(HEADER, top, context),
         duration_us=duration_us,
         offices=profiles,
         parties=parties,
         consensus=parse_consensus(top.fields.get("consensus"), top.spot_of("consensus"), members, report),
         governance=governance,
-        network=parse_network_settings(top, offices, lambda leaf: _fetched(leaf, found, report), report),
+        network=parse_network_settings(top, lambda leaf: _fetched(leaf, found, report), context),
         steps=steps,
-        load=load_of(top, offices, duration_us),
-        faults=parse_faults(top, offices, duration_us, report),
-        chaos=chaos_of(top, report),
-        expect=parse_expectations(top, offices, steps, report),
+        load=parse_load(top, duration_us, context),
+        faults=parse_faults(top, duration_us, context),
+        chaos=parse_chaos(top, context),
+        expect=parse_expectations(top, replace(context, steps={step.id: step for step in steps})),
         built_in=top.get("built_in", str) != "off",
         warm_up_us=measure.get("warm_up", int) or 0,
         budget=Budget(
@@ -315,17 +309,3 @@ def _written(top: Block) -> int:
         if isinstance(found, Block)
         else 0
     )
-
-
-def _authors(top: Block) -> tuple[str, ...]:
-    names = []
-    for item in top.items("authors"):
-        name = item.get("name", str) if isinstance(item, Block) else item.value if isinstance(item, Leaf) else None
-        if isinstance(name, str):
-            names.append(name)
-    return tuple(names)
-
-
-def _seed(top: Block) -> int:
-    stated = top.get("seed", int)
-    return 1 if stated is None else stated

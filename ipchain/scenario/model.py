@@ -34,20 +34,20 @@ class Budget:
     events: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Scenario:
     """One scenario, validated: every reference resolves, every time lies inside the run."""
 
     name: str
     path: str
     source: bytes
-    title: str
-    description: str
-    authors: tuple[str, ...]
-    tags: tuple[str, ...]
-    language: str
-    calendar: date
-    seed: int
+    title: str = ""
+    description: str = ""
+    authors: tuple[str, ...] = ()
+    tags: tuple[str, ...] = ()
+    language: str = "en"
+    calendar: date = date(2026, 1, 1)
+    seed: int = 1
     duration_us: Micros
     offices: tuple[OfficeProfile, ...]
     parties: tuple[Party, ...]

@@ -6,24 +6,38 @@ profile's fixed delay, the distance between the cities.
 
 import csv
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import cache
 from itertools import permutations
-from typing import Final, Literal
+from typing import Final, Literal, cast
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId
+from ipchain.scenario.binding import (
+    Context,
+    Group,
+    Items,
+    Key,
+    OneOf,
+    Scalar,
+    build,
+    read_fields,
+    with_defaults,
+    write_fields,
+)
 from ipchain.scenario.distances import one_way_delay_us
+from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.files import shipped
 from ipchain.scenario.offices import OfficeProfile
-from ipchain.scenario.reader import Block, Leaf, ProblemReport, Row
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
 from ipchain.scenario.yaml.forms import Form, Parse, Value, form, not_listed
 from ipchain.scenario.yaml.guard import Refused, checked_text
 from ipchain.scenario.yaml.plain_lines import fast_tree
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.values import InvalidValue, duration, free_text, share, speed
+from ipchain.scenario.yaml.writing import Line, in_braces
 
 
 @dataclass(frozen=True, slots=True)
@@ -311,43 +325,14 @@ def _row(parts: list[str], marks: set[str]) -> tuple[Pair, Micros] | InvalidValu
     return (OfficeId(sender), OfficeId(receiver)), delay_us
 
 
-Fetch = Callable[[Leaf], bytes | None]
-"""Reads a file that a scenario names, below the scenario's own folder; or reports why it cannot."""
-
-
-def parse_network_settings(top: Block, offices: tuple[OfficeId, ...], fetch: Fetch, report: ProblemReport) -> Network:
-    """The network of the file. Where delays are measured, `fetch` gets the table."""
-    block = top.block("network") or Block(top.spot_of("network"))
-    profile = block.get("profile", str) or "geographic"
-    base = load_network(profile)
-    jitter = _jitter_lines(block)
-    shape = block.get("shape", str)
-    loss, duplicate = block.get("loss", Fraction), block.get("duplicate", Fraction)
-    delay, disk = block.get("delay", int), block.get("disk", int)
-    topology: Literal["mesh", "links"] = base.topology
-    if written := block.get("topology", str):
-        topology = "links" if written == "links" else "mesh"
-    if topology == "links" and "links" not in block.heads:
-        report.add("E209", block.spot_of("topology"), "this network has no line at all", "write 'links: [...]'")
-    return replace(
-        base,
-        topology=topology,
-        delay_us=base.delay_us if delay is None else delay,
-        jitter=base.jitter if jitter is None else jitter,
-        shape=_SHAPES[shape] if shape else base.shape,
-        loss=base.loss if loss is None else loss,
-        duplicate=base.duplicate if duplicate is None else duplicate,
-        bandwidth_bps=block.get("bandwidth", int) or base.bandwidth_bps,
-        disk_us=base.disk_us if disk is None else disk,
-        handling_us=block.get("handling", int) or 0,
-        uplink_bps=block.get("uplink", int),
-        processing_us=block.get("processing", int) or 0,
-        links=_links(block, report),
-        delays_us=_measured(block, profile, offices, fetch, report),
+def link_key(key: str, meaning: str) -> Key:
+    """A key whose value is the two ends of a link."""
+    return Key(
+        key, Items(Scalar("office"), least=2), meaning, read=lambda row, context: _two_offices(row, key, context.report)
     )
 
 
-def two_offices(items: Row, what: str, report: ProblemReport) -> tuple[OfficeId, OfficeId] | None:
+def _two_offices(items: Row, what: str, report: ProblemReport) -> tuple[OfficeId, OfficeId] | None:
     """The two ends of a line, which differ."""
     ends = [item for item in items.items if isinstance(item, Leaf)]
     if len(items.items) != 2 or len(ends) != 2:
@@ -359,41 +344,130 @@ def two_offices(items: Row, what: str, report: ProblemReport) -> tuple[OfficeId,
     return OfficeId(ends[0].text), OfficeId(ends[1].text)
 
 
-def _links(block: Block, report: ProblemReport) -> tuple[Link, ...]:
-    links: dict[tuple[OfficeId, OfficeId], Link] = {}
-    for item in block.items("links"):
-        between = item.fields.get("between") if isinstance(item, Block) else None
-        pair = two_offices(between, "between", report) if isinstance(between, Row) else None
-        if not isinstance(item, Block) or pair is None:
-            continue
-        one_way = item.get("one_way", bool) or False
-        for ends in (pair,) if one_way else (pair, pair[::-1]):
-            if ends in links:
-                said = f"the line from {ends[0]} to {ends[1]} stands twice"
-                report.add("E408", item.spot_of("between"), said, "take one of the two away")
-                break
-        link = Link(
-            first=pair[0],
-            second=pair[1],
-            delay_us=item.get("delay", int),
-            jitter=_jitter_lines(item),
-            loss=item.get("loss", Fraction),
-            bandwidth_bps=item.get("bandwidth", int),
-            one_way=one_way,
-        )
-        links[pair] = link
-        if not one_way:
-            links[pair[1], pair[0]] = link
+def _read_jitter(leaf: Leaf, _context: Context) -> Jitter:
+    return Jitter(absolute_us=leaf.value) if isinstance(leaf.value, int) else Jitter(cast("Fraction", leaf.value))
+
+
+def _write_jitter(jitter: Jitter) -> str:
+    return span_text(jitter.absolute_us) if jitter.absolute_us else share_text(jitter.share)
+
+
+_DELAY: Final = Key("delay", Scalar("duration"), "how long a message takes, one way")
+_JITTER: Final = Key("jitter", Scalar("spread"), "how much delays vary", read=_read_jitter, write=_write_jitter)
+_LOSS: Final = Key("loss", Scalar("share"), "the share of messages that is lost")
+_BANDWIDTH: Final = Key(
+    "bandwidth", Scalar("speed"), "how much a line carries", default="no limit", attribute="bandwidth_bps"
+)
+_LINK: Final = Group(
+    "link",
+    with_defaults(
+        Link,
+        replace(link_key("between", "the two offices"), required=True, attribute=("first", "second")),
+        _DELAY,
+        _JITTER,
+        _LOSS,
+        _BANDWIDTH,
+        Key("one_way", Scalar("yes-no"), "only from the first to the second", always=True),
+    ),
+    value=Link,
+)
+
+NETWORK: Final = Group(
+    "network",
+    (
+        Key(
+            "profile",
+            OneOf(
+                "network profile",
+                {
+                    "geographic": "delays from the distances between the offices' cities",
+                    "lan": "all offices in one building",
+                    "ideal": "fixed short delays, no loss",
+                    "measured": "delays from a table, see 'delays'",
+                },
+            ),
+            "where delays come from",
+            default="geographic",
+        ),
+        Key("delays", Scalar("path"), "for 'measured': a CSV file beside this one: from,to,one_way_ms", attribute=()),
+        Key(
+            "topology",
+            OneOf("topology", {"mesh": "every pair has a line", "links": "only the pairs in 'links' have a line"}),
+            "which lines exist",
+            default="mesh",
+        ),
+        _DELAY,
+        _JITTER,
+        Key(
+            "shape",
+            OneOf(
+                "shape",
+                {
+                    "normal": "a bell curve",
+                    "uniform": "all equally likely",
+                    "exponential": "mostly short, sometimes long",
+                },
+            ),
+            "how the variation is spread",
+            default="the profile's",
+        ),
+        _LOSS,
+        Key("duplicate", Scalar("share"), "the share of messages that arrives twice"),
+        _BANDWIDTH,
+        Key("disk", Scalar("duration"), "how long a record takes to become durable"),
+        Key(
+            "handling",
+            Scalar("duration"),
+            "what each message costs beside its way, see 'ipchain calibrate'",
+            default="0 s",
+        ),
+        Key(
+            "uplink",
+            Scalar("speed"),
+            "how much an office can send over all its lines together",
+            default="no limit",
+            attribute="uplink_bps",
+        ),
+        Key(
+            "processing",
+            Scalar("duration"),
+            "how long each message keeps the office that gets it from the next one",
+            default="0 s",
+        ),
+        Key("links", Items(_LINK), "pairs that differ from the profile", default="none", attribute=()),
+    ),
+)
+
+
+Fetch = Callable[[Leaf], bytes | None]
+"""Reads a file that a scenario names, below the scenario's own folder; or reports why it cannot."""
+
+
+def parse_network_settings(top: Block, fetch: Fetch, context: Context) -> Network:
+    """The profile with the file's changes. `fetch` reads the table of measured delays."""
+    block = top.block("network") or Block(top.spot_of("network"))
+    profile = block.get("profile", str) or "geographic"
+    network = replace(
+        load_network(profile),
+        **read_fields(NETWORK.fields, block, context),
+        links=_links(block, context),
+        delays_us=_measured(block, profile, context.offices, fetch, context.report),
+    )
+    if network.topology == "links" and "links" not in block.heads:
+        context.report.add("E209", block.spot_of("topology"), "this network has no line at all", "write 'links: [...]'")
+    return network
+
+
+def _links(block: Block, context: Context) -> tuple[Link, ...]:
+    links: dict[Pair, Link] = {}
+    for item in block.blocks("links"):
+        if link := build(_LINK, item, context):
+            pairs = [(link.first, link.second), (link.second, link.first)][: 1 if link.one_way else 2]
+            if twice := next((pair for pair in pairs if pair in links), None):
+                said = f"the line from {twice[0]} to {twice[1]} stands twice"
+                context.report.add("E408", item.spot_of("between"), said, "take one of the two away")
+            links |= dict.fromkeys(pairs, link)
     return tuple(dict.fromkeys(links.values()))
-
-
-def _jitter_lines(block: Block) -> Jitter | None:
-    leaf = block.leaf("jitter")
-    if leaf is None:
-        return None
-    if isinstance(leaf.value, Fraction):
-        return Jitter(share=leaf.value)
-    return Jitter(absolute_us=leaf.value if isinstance(leaf.value, int) else 0)
 
 
 def _measured(
@@ -424,3 +498,17 @@ def _measured(
                 report.add("E409", leaf.spot, f"'{leaf.text}' has no line for {first} and {second}", "add the line")
                 return delays
     return delays
+
+
+def network_lines(network: Network, table: str | None, origin_of: Callable[[str], str]) -> Iterator[Line]:
+    """The network with all its defaults. `table` names the file of delays; `origin_of` gives the remark for a path."""
+    texts = ({"delays": table} if table else {}) | write_fields(NETWORK.fields, network)
+    yield Line("network:")
+    yield Line(f"  profile: {texts.pop('profile')}", "network.profile")
+    for key, text in texts.items():
+        origin = origin_of(f"network.{key}")
+        yield Line(f"  {key}: {text}", remark=f"profile {network.profile}" if origin.startswith("default") else origin)
+    if network.links:
+        yield Line("  links:", "network.links")
+    for link in network.links:
+        yield Line(f"    - {in_braces(write_fields(_LINK.fields, link))}")

@@ -33,7 +33,7 @@ from ipchain.rights.legal_profile import (
     UnrecordableLicence,
 )
 from ipchain.scenario.files import shipped
-from ipchain.scenario.reader import Block, Leaf, ProblemReport, Row
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
 from ipchain.scenario.yaml.forms import Form, Parse, form, listed, one_of
 from ipchain.scenario.yaml.plain_lines import fast_tree, plain_tree
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, shortened

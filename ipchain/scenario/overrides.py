@@ -12,7 +12,7 @@ from typing import Final
 from ipchain.scenario.binding import Group
 from ipchain.scenario.consensus import CONSENSUS
 from ipchain.scenario.governance import GOVERNANCE
-from ipchain.scenario.reader import ProblemReport
+from ipchain.scenario.parsed import ProblemReport
 from ipchain.scenario.yaml.problems import Position, Source, shortened
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, tree_and_problems
 

@@ -6,9 +6,8 @@ missing values silently.
 Not here: checking that names exist (`references`).
 """
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
-from typing import Final, TypeVar, assert_never
+from collections.abc import Mapping
+from typing import Final, assert_never
 
 from ipchain.scenario.binding import (
     MOST_LISTED,
@@ -24,115 +23,12 @@ from ipchain.scenario.binding import (
     Shape,
     Variants,
 )
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value
 from ipchain.scenario.scalars import SCALARS
-from ipchain.scenario.yaml.problems import Position, Problem, shortened
+from ipchain.scenario.yaml.problems import Position, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.values import InvalidValue, damaged
-
-Wanted = TypeVar("Wanted")
-
-
-@dataclass(frozen=True, slots=True)
-class Leaf:
-    """One value with its place. `kind` is the scalar kind, or `word` for a word of a closed list."""
-
-    spot: Position
-    text: str
-    kind: str
-    value: object
-
-
-@dataclass(frozen=True, slots=True)
-class Row:
-    """A list with its place. `unread` is how many items are wrong, and left out."""
-
-    spot: Position
-    items: tuple["Value", ...]
-    unread: int = 0
-
-
-@dataclass(frozen=True, slots=True)
-class Block:
-    """A group of keys.
-
-    `heads` has the position of every written key, and `fields` the valid values. `word` is the verb of a step, fault or
-    check, and empty otherwise. Messages about the whole group point at `spot`.
-    """
-
-    spot: Position
-    heads: Mapping[str, Position] = field(default_factory=dict)
-    fields: Mapping[str, "Value"] = field(default_factory=dict)
-    word: str = ""
-
-    def get(self, key: str, kind: type[Wanted]) -> Wanted | None:
-        """The single value under a key, if it is there and of this Python type."""
-        found = self.fields.get(key)
-        return found.value if isinstance(found, Leaf) and isinstance(found.value, kind) else None
-
-    def leaf(self, key: str) -> Leaf | None:
-        """The single value under a key, with its place."""
-        found = self.fields.get(key)
-        return found if isinstance(found, Leaf) else None
-
-    def block(self, key: str) -> "Block | None":
-        """The group under a key."""
-        found = self.fields.get(key)
-        return found if isinstance(found, Block) else None
-
-    def items(self, key: str) -> tuple["Value", ...]:
-        """The entries of the list under a key; a single value counts as a list of one."""
-        found = self.fields.get(key)
-        return found.items if isinstance(found, Row) else (found,) if isinstance(found, Leaf) else ()
-
-    def values(self, key: str, kind: type[Wanted]) -> tuple[Wanted, ...]:
-        """The single values of this Python type in the list under a key."""
-        return tuple(one.value for one in self.items(key) if isinstance(one, Leaf) and isinstance(one.value, kind))
-
-    def is_whole(self) -> bool:
-        """True when every key that is written could be read."""
-        return set(self.heads) <= set(self.fields)
-
-    def spot_of(self, key: str) -> Position:
-        """Where the key stands, or the group if it is not written."""
-        return self.heads.get(key, self.spot)
-
-
-Value = Leaf | Row | Block
-
-
-def leaves(value: Value) -> Iterator[Leaf]:
-    """All single values below, in the order of the file."""
-    match value:
-        case Leaf():
-            yield value
-        case Row():
-            for item in value.items:
-                yield from leaves(item)
-        case Block():
-            for one in value.fields.values():
-                yield from leaves(one)
-        case _:
-            assert_never(value)
-
-
-@dataclass(slots=True)
-class ProblemReport:
-    """The problems found so far."""
-
-    problems: list[Problem] = field(default_factory=list)
-
-    def add(self, code: str, spot: Position, message: str, note: str = "", *advice: str) -> None:
-        """Note one problem; words (E1 and E2) are shown with the lines around them."""
-        self.problems.append(Problem(code, spot, message, note, advice, wide=code.startswith(("E1", "E2"))))
-
-    def add_invalid(self, invalid: InvalidValue, spot: Position) -> None:
-        """Report an invalid value, or the part of it that the error marks."""
-        if invalid.length:
-            spot = Position(spot.source, spot.line, spot.column + invalid.start, invalid.length)
-        wide = invalid.code.startswith("E2")
-        self.problems.append(Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice, wide=wide))
-
 
 NOTE_PREFIX: Final = "x-"
 """The prefix of keys that hold the author's own notes. They are allowed anywhere."""
@@ -470,7 +366,7 @@ def _wanted(shape: Shape) -> str:
     """What may stand here, in a few words."""
     match shape:
         case Scalar():
-            return SCALARS[shape.kind].write
+            return SCALARS[shape.kind].description
         case OneOf():
             return f"one of {listed(shape.words, 6)}"
         case Items(of=Items() as inner):

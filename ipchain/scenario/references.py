@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from ipchain.names import OfficeId
 from ipchain.rights.actions import VERBS
 from ipchain.scenario.offices import known_codes, names_of, unknown_office
-from ipchain.scenario.reader import Block, Leaf, ProblemReport, Row, Value, leaves
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Moment
 from ipchain.scenario.yaml.problems import Position, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed

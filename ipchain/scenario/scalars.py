@@ -8,15 +8,27 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from fractions import Fraction
 from types import MappingProxyType
-from typing import Final
+from typing import Any, Final, Literal, NamedTuple
 
 from ipchain.names import DAY, Micros
-from ipchain.scenario.binding import ScalarName
+from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text, term_text
 from ipchain.scenario.metric_words import METRICS, STATS
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean
 from ipchain.scenario.yaml.values import InvalidValue
+from ipchain.scenario.yaml.writing import quoted, yes_no
+
+ScalarName = Literal[
+    "text", "name", "duration", "legal-term", "rate", "share", "size", "speed", "yes-no", "whole", "date",
+    "format-version", "nice-class", "office", "office-or-all", "office-or-any", "home-office",
+    "concerned-office",
+    "party", "right", "new-right", "step", "fault", "moment-name",
+    "spread", "slowing", "bound", "how-often", "axis-cell", "metric-name", "path", "seeds", "selection",
+    "drift", "shift", "wanted-offices",
+]  # fmt: skip
+"""The kinds of single value."""
+
 
 FORMAT_VERSION: Final = 1
 
@@ -26,24 +38,23 @@ class ScalarKind:
     """One kind of single value. `prose` values are for people and may contain any character."""
 
     read: Callable[[str], object]
-    write: str
+    description: str
     pattern: str = ""
     prose: bool = False
+    write: Callable[[Any], str] = str
 
 
 FASTEST_CLOCK_PPM: Final = 9_999_990_000
 
 
-@dataclass(frozen=True, slots=True)
-class Slowing:
+class Slowing(NamedTuple):
     """How much slower: delay x `times` + `plus_us`."""
 
     plus_us: Micros = 0
     times: Fraction = Fraction(1)
 
 
-@dataclass(frozen=True, slots=True)
-class Moment:
+class Moment(NamedTuple):
     """The start or the end of a fault or step, by its name."""
 
     name: str
@@ -104,6 +115,11 @@ def slowing(text: str) -> Slowing | InvalidValue:
         note = value.note.replace("'", "'+", 1) if value.code == "E303" else "write '+200 ms' or 'x 5'"
         return InvalidValue(value.code, value.message, note)
     return Slowing(plus_us=value)
+
+
+def _slowing_text(delay: tuple[Micros, Fraction]) -> str:
+    plus_us, times = delay
+    return f"x {decimal_text(times)}" if times != 1 else f"+{span_text(plus_us)}"
 
 
 def moment_name(text: str) -> Moment | InvalidValue:
@@ -167,6 +183,10 @@ def shift(text: str) -> Micros | InvalidValue:
     return -value if plain.startswith("-") else value
 
 
+def _shift_text(by_us: Micros) -> str:
+    return f"{'+' if by_us > 0 else '-'}{span_text(abs(by_us))}"
+
+
 def drift(text: str) -> int | InvalidValue:
     """How wrong a clock runs: `100 ppm`, or `-10 %`."""
     found = re.fullmatch(r"([+-]?\d{1,18}) ?(ppm|%)", text.strip(), re.ASCII)
@@ -198,15 +218,29 @@ _CODE: Final = r"^[A-Z]{2}$"
 
 SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
     {
-        "text": ScalarKind(values.free_text, "some words", prose=True),
-        "name": ScalarKind(values.name, "letters, digits and hyphens, such as cable-cut", _NAME),
-        "duration": ScalarKind(values.duration, "a length of time, such as 250 ms or 2 min 30 s", _TIME),
-        "legal-term": ScalarKind(values.legal_term, "a legal term, such as 5 years or 18 months", _TERM),
-        "rate": ScalarKind(values.rate, "a rate, such as 20 / min", r"^\s*\d+(\.\d+)?\s*/\s*[a-z]+\s*$"),
-        "share": ScalarKind(values.share, "a share, such as 75 % or 2/3", r"^\s*(\d+(\.\d+)?\s*%|\d+\s*/\s*\d+)\s*$"),
-        "size": ScalarKind(values.size, "an amount of data, such as 2 KB", r"^\s*\d+(\.\d+)?\s*[KMG]?i?B\s*$"),
-        "speed": ScalarKind(values.speed, "a bandwidth, such as 10 Mbit/s", r"^\s*\d+(\.\d+)?\s*\w+/s\s*$"),
-        "yes-no": ScalarKind(values.yes_no, "yes or no", r"^(yes|no|true|false)$"),
+        "text": ScalarKind(values.free_text, "some words", prose=True, write=quoted),
+        "name": ScalarKind(values.name, "letters, digits and hyphens, such as cable-cut", _NAME, write=quoted),
+        "duration": ScalarKind(
+            values.duration, "a length of time, such as 250 ms or 2 min 30 s", _TIME, write=span_text
+        ),
+        "legal-term": ScalarKind(
+            values.legal_term, "a legal term, such as 5 years or 18 months", _TERM, write=term_text
+        ),
+        "rate": ScalarKind(
+            values.rate, "a rate, such as 20 / min", r"^\s*\d+(\.\d+)?\s*/\s*[a-z]+\s*$", write=rate_text
+        ),
+        "share": ScalarKind(
+            values.share, "a share, such as 75 % or 2/3", r"^\s*(\d+(\.\d+)?\s*%|\d+\s*/\s*\d+)\s*$", write=share_text
+        ),
+        "size": ScalarKind(
+            values.size, "an amount of data, such as 2 KB", r"^\s*\d+(\.\d+)?\s*[KMG]?i?B\s*$", write="{} B".format
+        ),
+        "speed": ScalarKind(
+            values.speed, "a bandwidth, such as 10 Mbit/s", r"^\s*\d+(\.\d+)?\s*\w+/s\s*$", write="{} bit/s".format
+        ),
+        "yes-no": ScalarKind(
+            values.yes_no, "yes or no", r"^(yes|no|true|false)$", write=lambda value: yes_no(value=value)
+        ),
         "whole": ScalarKind(values.whole, "a whole number, such as 42", r"^(0|[1-9]\d{0,17})$"),
         "date": ScalarKind(values.calendar_date, "a date, such as 2026-01-31", r"^\d{4}-\d{2}-\d{2}$"),
         "format-version": ScalarKind(format_version, "1", r"^1$"),
@@ -219,11 +253,11 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "party": ScalarKind(as_written, "the name of a party of this file", _NAME),
         "right": ScalarKind(as_written, "the name of a right of this file", _NAME),
         "new-right": ScalarKind(values.name, "a new name for the right, such as aurora-mark", _NAME),
-        "step": ScalarKind(as_written, "the id of a step", _NAME),
-        "fault": ScalarKind(as_written, "the id of a fault", _NAME),
+        "step": ScalarKind(as_written, "the id of a step", _NAME, write=quoted),
+        "fault": ScalarKind(as_written, "the id of a fault", _NAME, write=quoted),
         "moment-name": ScalarKind(moment_name, "a moment, such as cable-cut ends", r"^\S+ (starts|ends)$"),
         "spread": ScalarKind(spread, "a share or a length of time, such as 10 % or 20 ms"),
-        "slowing": ScalarKind(slowing, "how much slower: +200 ms or x 5"),
+        "slowing": ScalarKind(slowing, "how much slower: +200 ms or x 5", write=_slowing_text),
         "bound": ScalarKind(as_written, "a figure with the unit of the metric, such as 3 s"),
         "how-often": ScalarKind(how_often, "all, at least 1, or at least 95 %", r"^(all|at least .+)$"),
         "axis-cell": ScalarKind(as_written, "the name of a variant", _NAME),
@@ -231,8 +265,8 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "path": ScalarKind(as_written, "a file beside this one"),
         "seeds": ScalarKind(seeds, "seeds, such as 1-30", r"^\d+(\s*-\s*\d+)?$"),
         "selection": ScalarKind(selection, "an office code, leader, minority, all, or random 2"),
-        "drift": ScalarKind(drift, "parts per million or per cent, such as 100 ppm"),
-        "shift": ScalarKind(shift, "a length of time with its sign, such as +3 s"),
+        "drift": ScalarKind(drift, "parts per million or per cent, such as 100 ppm", write="{} ppm".format),
+        "shift": ScalarKind(shift, "a length of time with its sign, such as +3 s", write=_shift_text),
         "wanted-offices": ScalarKind(wanted_offices, "at least 5 offices"),
     }
 )

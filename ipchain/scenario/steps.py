@@ -3,12 +3,12 @@
 Not here: checking times (`times`) and names (`references`), and submitting requests (`ipchain.scenario_driver`).
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from fractions import Fraction
 from types import MappingProxyType
-from typing import Final, Literal, cast
+from typing import Any, Final, Literal, NamedTuple, cast
 
 from ipchain.governance.constitution import Constitution, DecisionKind
 from ipchain.governance.motions import (
@@ -17,20 +17,43 @@ from ipchain.governance.motions import (
     ChangeWeight,
     Content,
     ExpelOffice,
+    Motion,
     ReadmitOffice,
     SuspendOffice,
     Upgrade,
 )
-from ipchain.governance.tally import CHOICES
-from ipchain.governance.tally import Choice as Choice_acts
+from ipchain.governance.tally import Choice as BallotChoice
 from ipchain.identity.confidential import MOST_TEXT_BYTES, buckets_of, stand_in
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import Micros, OfficeId, PartyId, RightId
+from ipchain.office.confidential_request import ConfidentialRequest, confidential_request
+from ipchain.office.state import Request
+from ipchain.rights import actions
 from ipchain.rights.legal_profile import Kind, Term
-from ipchain.scenario.binding import Choice, Group, Items, Key, OneOf, Scalar
-from ipchain.scenario.governance import ALL_DECISIONS, PROPOSE, VOTE, as_stated, rule_from
-from ipchain.scenario.reader import Block, Leaf, ProblemReport
-from ipchain.scenario.yaml.writing import flow, in_braces
+from ipchain.scenario.binding import (
+    OFFICES,
+    Choice,
+    Context,
+    Fields,
+    Group,
+    Items,
+    Key,
+    Keyed,
+    OneOf,
+    Scalar,
+    build,
+    read_fields,
+    read_offices,
+    read_value,
+    read_word,
+    word,
+    write_fields,
+    write_value,
+)
+from ipchain.scenario.figures import term_text
+from ipchain.scenario.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, motion, rule_from
+from ipchain.scenario.parsed import Block, ProblemReport
+from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,7 +197,7 @@ class Vote:
     """Offices cast their ballots on the motion of the step `proposal`, each at its own office, in this order."""
 
     proposal: str
-    ballots: tuple[tuple[OfficeId, Choice_acts], ...]
+    ballots: tuple[tuple[OfficeId, BallotChoice], ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -241,6 +264,11 @@ class Step:
         """Who may read the confidential text that comes with it; empty where there is none."""
         return () if self.confidential is None else self.confidential.readers
 
+    @property
+    def deal(self) -> str:
+        """The deal it belongs to; empty if there is none."""
+        return self.act.deal if isinstance(self.act, Assign | License) else ""
+
 
 @dataclass(frozen=True, slots=True)
 class Load:
@@ -259,9 +287,6 @@ class Load:
     line: int
 
 
-_WITHOUT: Final = frozenset({"certify", "verify", "disclose", "query", "jump", "propose", "vote", "rotate-key"})
-"""Verbs that enter nothing on a right."""
-
 _MOST_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
 
 
@@ -270,7 +295,7 @@ def confidential_of(step: Block, report: ProblemReport) -> Confidential | None:
     block = step.block("confidential")
     if block is None:
         return None
-    if step.word in _WITHOUT:
+    if _VERBS[step.word].action is None:
         said = f"a step with '{step.word}' enters nothing that could be confidential"
         report.add("E209", step.heads["confidential"], said, "put it beside register, assign or license")
         return None
@@ -310,8 +335,8 @@ def deals_of(steps: Iterable[Step]) -> Mapping[str, tuple[str, ...]]:
     """
     found: dict[str, list[str]] = {}
     for step in steps:
-        if isinstance(step.act, Assign | License) and step.act.deal:
-            found.setdefault(step.act.deal, []).append(step.id)
+        if step.deal:
+            found.setdefault(step.deal, []).append(step.id)
     return {deal: tuple(ids) for deal, ids in found.items()}
 
 
@@ -337,30 +362,25 @@ _ALSO: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
 _OF_ANY: Final = ("at_office", "decision", "open_for")
 
 
-def propose_of(details: Block, office: OfficeId, constitution: Constitution, report: ProblemReport) -> Propose | None:
-    """The proposal, or None where something it needs is missing or wrong."""
-    kind = details.get("decision", str)
-    if kind is None:
+def _read_propose(details: Block, context: Context) -> Propose | None:
+    office, kind = details.get("at_office", str), details.get("decision", str)
+    if office is None or kind is None:
         return None
-    _keys(details, kind, report)
-    open_for_us = as_stated(details, "open_for", int, report)
-    content = _content(details, cast("DecisionKind", kind), constitution, report)
-    return Propose(office, content, open_for_us or 0) if content is not None else None
+    assert context.constitution is not None
+    _keys(details, kind, context.report)
+    open_for_us = read_value(OPEN_FOR, details, context) or 0
+    content = _content(details, cast("DecisionKind", kind), context.constitution, context.report)
+    return Propose(OfficeId(office), content, open_for_us) if content is not None else None
 
 
-def vote_of(details: Block, report: ProblemReport) -> Vote | None:
-    """The ballots in the order of the file, or None where they could not be read."""
-    proposal, stated = details.get("proposal", str), details.block("ballots")
-    if stated is not None and not stated.heads:
-        report.add("E206", details.heads["ballots"], "'ballots' names nobody", "write 'ballots: {EM: yes, RU: no}'")
-    if proposal is None or stated is None:
-        return None
-    ballots = tuple(
-        (OfficeId(office), leaf.text)
-        for office, leaf in stated.fields.items()
-        if isinstance(leaf, Leaf) and leaf.text in CHOICES
-    )
-    return Vote(proposal, ballots) if ballots else None
+def _check_vote(fields: Fields, details: Block, context: Context) -> None:
+    ballots = details.block("ballots")
+    if ballots is not None and not ballots.heads:
+        context.report.add(
+            "E206", details.heads["ballots"], "'ballots' names nobody", "write 'ballots: {EM: yes, RU: no}'"
+        )
+    if not fields.get("ballots"):
+        fields.pop("ballots", None)
 
 
 def _keys(details: Block, kind: str, report: ProblemReport) -> None:
@@ -422,201 +442,59 @@ def _change_of_rules(details: Block, constitution: Constitution, report: Problem
     )
 
 
-_SIMPLE_story: Final = frozenset({"record", "renew", "surrender", "correct", "oppose", "freeze"})
+# ---- ledger actions -----------------------------------------------------------------------------
 
 
-def id_of(block: Block, prefix: str, number: int, taken: set[str]) -> str:
-    """The written id, or a generated one such as `step-3`."""
-    written = block.get("id", str)
-    if written is not None:
-        return written
-    return generated_id(prefix, number, taken)
-
-
-def generated_id(prefix: str, number: int, taken: set[str]) -> str:
-    """Generate an id that is not in `taken`, and add it there."""
-    made = f"{prefix}-{number}"
-    while made in taken:
-        made += "-x"
-    taken.add(made)
-    return made
-
-
-def parse_steps(top: Block, constitution: Constitution, report: ProblemReport) -> tuple[Step, ...]:
-    """The valid steps in file order. A motion that changes a rule takes its omitted keys from `constitution`."""
-    blocks = [item for item in top.items("steps") if isinstance(item, Block)]
-    taken = {written for block in blocks if (written := block.get("id", str)) is not None}
-    steps: list[Step] = []
-    for number, block in enumerate(blocks, 1):
-        name = id_of(block, "step", number, taken)
-        act = _act(block, constitution, report)
-        if act is None:
-            continue
-        at_us, after = block.get("at", int), block.get("after", str)
-        if at_us is None and after is None and steps:
-            after = steps[-1].id
-        steps.append(
-            Step(
-                id=name,
-                verb=cast("Verb", block.word),
-                act=act,
-                at_us=at_us,
-                after=after,
-                reaches=cast("Reaches", block.get("reaches", str) or "final"),
-                say=block.get("say", str) or "",
-                why=block.get("why", str) or "",
-                line=block.spot.line,
-                confidential=confidential_of(block, report),
-                by_thief=block.get("signed_by", str) == "thief",
-            )
-        )
-    return tuple(steps)
-
-
-def load_of(top: Block, offices: tuple[OfficeId, ...], duration_us: Micros) -> tuple[Load, ...]:
-    """The background load, between moments inside the run."""
-    blocks = [item for item in top.items("load") if isinstance(item, Block)]
-    taken = {written for block in blocks if (written := block.get("id", str)) is not None}
-    loads = []
-    for number, block in enumerate(blocks, 1):
-        name = id_of(block, "load", number, taken)
-        filing, rate = block.block("register"), block.get("rate", Fraction)
-        kind = filing.get("kind", str) if filing else None
-        if kind is None or rate is None:
-            continue
-        until = block.get("until", int)
-        loads.append(
-            Load(
-                id=name,
-                kind=Kind(kind),
-                rate=rate,
-                at_offices=some_offices(block, "at_offices", offices),
-                shared="share" in block.heads,
-                from_us=block.get("from", int) or 0,
-                until_us=duration_us if until is None else until,
-                line=block.spot_of("register").line,
-            )
-        )
-    return tuple(loads)
-
-
-def some_offices(block: Block, key: str, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
-    """The offices under a key: `all`, one, or a list, without repeats; all if the key is not written."""
-    named = block.values(key, str)
-    if not named or "all" in named:
-        return offices
-    return tuple(OfficeId(code) for code in dict.fromkeys(named))
-
-
-def _act(block: Block, constitution: Constitution, report: ProblemReport) -> Act | None:
-    """The act of a step, or None where something it needs was wrong."""
-    if block.word == "jump":
-        term = block.get("jump", Term)
-        return Jump(term) if term is not None else None
-    details = block.block(block.word)
-    if block.word == "vote":
-        return vote_of(details, report) if details else None
-    at_office = details.get("at_office", str) if details else None
-    if details is None or at_office is None:
-        return None
-    office = OfficeId(at_office)
-    if block.word == "verify":
-        issued = details.get("certificate_of", str)
-        return Verify(issued, office) if issued is not None else None
-    if block.word == "disclose":
-        shown, to = details.get("contents_of", str), tuple(OfficeId(code) for code in details.values("to", str))
-        return Disclose(shown, office, tuple(dict.fromkeys(to))) if shown is not None and to else None
-    if block.word == "propose":
-        return propose_of(details, office, constitution, report)
-    if block.word == "rotate-key":
-        return RotateKey(office, KeyRole(details.get("role", str) or KeyRole.EVENT.value))
-    named = details.get("right", str)
-    if named is None:
-        return None
-    right = RightId(named)
-    match block.word:
-        case "register":
-            return _register(details, right, office)
-        case "extend":
-            to = tuple(OfficeId(code) for code in details.values("to", str))
-            return Extend(right, office, to) if to else None
-        case "assign":
-            return _assign(details, right, office)
-        case "license":
-            return _license(details, right, office)
-        case "decide":
-            upheld = details.get("upheld", bool)
-            return None if upheld is None else Decide(right, office, upheld, details.get("grounds", str) or "")
-        case "certify":
-            return Certify(right, office)
-        case "query":
-            return Query(right, office, details.get("latest", bool) or False)
-        case word if word in _SIMPLE_story:
-            by = details.get("by", str)
-            return Simple(right, office, details.get("grounds", str) or "", PartyId(by) if by is not None else None)
-        case _:
-            return None  # a verb that is not available yet, already reported
-
-
-def _register(details: Block, right: RightId, office: OfficeId) -> Register | None:
-    kind, owner, priority = details.get("kind", str), details.get("owner", str), details.get("priority_of", str)
-    if kind is None or owner is None:
-        return None
-    return Register(
-        right=right,
-        kind=Kind(kind),
-        at_office=office,
-        owner=PartyId(owner),
-        words=details.get("words", str) or "",
-        nice_classes=details.values("nice_classes", int),
-        ipc=details.values("ipc", str),
-        number=details.get("number", str) or "",
-        documents=details.values("documents", str),
-        priority_of=RightId(priority) if priority is not None else None,
+def _register(act: Register) -> actions.Action:
+    return actions.Register(
+        right=act.right,
+        kind=act.kind.value,
+        owner=act.owner,
+        words=act.words,
+        nice_classes=act.nice_classes,
+        ipc=act.ipc,
+        number=act.number,
+        documents=act.documents,
+        priority_of=act.priority_of or RightId(""),
     )
 
 
-def _assign(details: Block, right: RightId, office: OfficeId) -> Assign | None:
-    sides = _sides(details)
-    if sides is None:
-        return None
-    share = details.get("share", Fraction)
-    return Assign(
-        right=right,
-        at_office=office,
-        assignor=sides[0],
-        assignee=sides[1],
-        share=Fraction(1) if share is None else share,
-        part_of=details.values("part_of", int),
-        documents=details.values("documents", str),
-        signed=details.get("signed", date),
-        deal=details.get("deal", str) or "",
+def _assign(act: Assign) -> actions.Action:
+    return actions.Assign(
+        right=act.right,
+        assignor=act.assignor,
+        assignee=act.assignee,
+        share_numerator=act.share.numerator,
+        share_denominator=act.share.denominator,
+        part_of=act.part_of,
+        documents=act.documents,
+        signed_on=_ordinal(act.signed),
     )
 
 
-def _license(details: Block, right: RightId, office: OfficeId) -> License | None:
-    sides = _sides(details)
-    territory = tuple(OfficeId(code) for code in details.values("territory", str))
-    if sides is None or not territory:
-        return None
-    return License(
-        right=right,
-        at_office=office,
-        licensor=sides[0],
-        licensee=sides[1],
-        territory=territory,
-        exclusive=details.get("exclusive", bool) or False,
-        term=details.get("term", Term),
-        sublicence=details.get("sublicence", bool) or False,
-        part_of=details.values("part_of", int),
-        signed=details.get("signed", date),
-        deal=details.get("deal", str) or "",
+def _license(act: License) -> actions.Action:
+    term = act.term
+    return actions.License(
+        right=act.right,
+        licensor=act.licensor,
+        licensee=act.licensee,
+        territory=act.territory,
+        exclusive=act.exclusive,
+        term_years=term.years if term else 0,
+        term_months=term.months if term else 0,
+        term_days=term.days if term else 0,
+        sublicence=act.sublicence,
+        part_of=act.part_of,
+        signed_on=_ordinal(act.signed),
     )
 
 
-def _sides(details: Block) -> tuple[PartyId, PartyId] | None:
-    giver, taker = details.get("from", str), details.get("to", str)
-    return (PartyId(giver), PartyId(taker)) if giver is not None and taker is not None else None
+def _ordinal(day: date | None) -> int:
+    """As the ledger writes the day of a contract; 0 for none."""
+    return 0 if day is None else day.toordinal()
+
+
+# ---- the table ----------------------------------------------------------------------------------
 
 
 KINDS: Final = OneOf(
@@ -629,27 +507,29 @@ KINDS: Final = OneOf(
         Kind.GEOGRAPHICAL_INDICATION.value: "a geographical indication; no office that comes with ipchain keeps it yet",
         Kind.PLANT_VARIETY.value: "a plant variety; no office that comes with ipchain keeps it yet",
     },
+    value=Kind,
 )
+_KIND: Final = Key("kind", KINDS, "the kind of right", required=True)
 _RIGHT: Final = Key("right", Scalar("right"), "the right this is about", required=True)
 _AT_OFFICE: Final = Key("at_office", Scalar("office"), "the office that is asked", required=True)
 _SIGNING: Final = {
     "event": "signs entries, and holds from the next block on",
     "consensus": "signs votes, and holds from the next epoch on; under 'hub' it cannot change",
 }
-KEY_ROLE: Final = Key("role", OneOf("key of an office", _SIGNING), "which of its keys", default="event")
+KEY_ROLE: Final = Key("role", OneOf("key of an office", _SIGNING, value=KeyRole), "which of its keys")
 _CHANGED_ROLE: Final = Key(
     "role",
     OneOf(
-        "key that changes", {**_SIGNING, "recovery": "replaces and revokes the others, once they are lost or stolen"}
+        "key that changes",
+        {**_SIGNING, "recovery": "replaces and revokes the others, once they are lost or stolen"},
+        value=KeyRole,
     ),
     "which of its keys",
-    default="event",
 )
 _LATEST: Final = Key(
     "latest",
     Scalar("yes-no"),
     "the office makes sure first that its copy has everything final; cut off, it waits",
-    default="no",
 )
 _DOCUMENTS: Final = Key("documents", Items(Scalar("text")), "documents handed in with it", default="none")
 _SIGNED: Final = Key("signed", Scalar("date"), "the day of the contract", default="the day it is handed in")
@@ -660,6 +540,220 @@ _FORMAT: Final = Key("format", Scalar("text"), "the format of the certificate", 
 _MEMBER: Final = (Key("office", Scalar("office"), "the office this is about", required=True),)
 
 _SIMPLE: Final = (_RIGHT, _AT_OFFICE, _GROUNDS, _BY)
+
+RESULTS: Final = OneOf(
+    "result of a vote",
+    {"adopted": "enough votes", "rejected": "too few votes, or a veto", "lapsed": "no result in time"},
+)
+
+
+class _Verb(NamedTuple):
+    """A verb's word, the action that it enters on a right (if any), and the ways its step can end."""
+
+    word: Key
+    action: Callable[[Any], actions.Action] | None = None
+    outcomes: tuple[str, ...] = ("final", "refused", "pending")
+
+
+_TABLE: Final = (
+    _Verb(
+        word(
+            "register",
+            Register,
+            "a right is filed at an office",
+            Key("right", Scalar("new-right"), "a new name for the right", required=True),
+            _KIND,
+            _AT_OFFICE,
+            Key("owner", Scalar("party"), "the first owner", required=True),
+            Key("words", Scalar("text"), "the words of a mark, or a title", default="none"),
+            Key("nice_classes", Items(Scalar("nice-class")), "classes of goods, 1 to 45", default="none"),
+            Key("ipc", Items(Scalar("text")), "symbols of the patent classification", default="none"),
+            Key("number", Scalar("text"), "the application number (WIPO ST.13)", default="drawn"),
+            _DOCUMENTS,
+            Key("priority_of", Scalar("right"), "the earlier right whose priority is claimed"),
+        ),
+        action=_register,
+    ),
+    _Verb(
+        word(
+            "extend",
+            Extend,
+            "a right is extended to further offices",
+            _RIGHT,
+            _AT_OFFICE,
+            Key("to", Items(Scalar("office")), "the further offices, each of which answers", required=True),
+        ),
+        action=lambda act: actions.Extend(act.right, act.to),
+        outcomes=("accepted", "refused", "partly", "pending"),
+    ),
+    _Verb(
+        word(
+            "assign",
+            Assign,
+            "a right, or a part of it, gets a new owner",
+            _RIGHT,
+            _AT_OFFICE,
+            Key("from", Scalar("party"), "who gives the right away", required=True, attribute="assignor"),
+            Key("to", Scalar("party"), "the new owner", required=True, attribute="assignee"),
+            Key("share", Scalar("share"), "the part that changes hands", always=True),
+            Key("part_of", Items(Scalar("nice-class")), "only these Nice classes", default="all goods"),
+            _DOCUMENTS,
+            _SIGNED,
+            _DEAL,
+        ),
+        action=_assign,
+    ),
+    _Verb(
+        word(
+            "license",
+            License,
+            "the owner allows somebody to use the right",
+            _RIGHT,
+            _AT_OFFICE,
+            Key("from", Scalar("party"), "who allows the use", required=True, attribute="licensor"),
+            Key("to", Scalar("party"), "who may use it", required=True, attribute="licensee"),
+            Key("territory", Items(Scalar("office")), "where, as office codes", required=True),
+            Key("exclusive", Scalar("yes-no"), "nobody else may get one there", always=True),
+            Key("term", Scalar("legal-term"), "how long", default="as long as the right"),
+            Key("sublicence", Scalar("yes-no"), "the licensee may license further", always=True),
+            Key("part_of", Items(Scalar("nice-class")), "only these Nice classes", default="all goods"),
+            _SIGNED,
+            _DEAL,
+        ),
+        action=_license,
+    ),
+    _Verb(
+        word(
+            "record",
+            Simple,
+            "an office notes in its own register who bought a right at another office",
+            _RIGHT,
+            _AT_OFFICE,
+        ),
+        action=lambda act: actions.Record(act.right),
+    ),
+    _Verb(
+        word("renew", Simple, "a right is kept up for a further term", *_SIMPLE),
+        action=lambda act: actions.Renew(act.right),
+    ),
+    _Verb(
+        word("surrender", Simple, "a right is given up", *_SIMPLE),
+        action=lambda act: actions.Surrender(act.right, PartyId(act.by or "")),
+    ),
+    _Verb(
+        word("correct", Simple, "an entry is corrected", *_SIMPLE),
+        action=lambda act: actions.Correct(act.right, "", "", "", act.grounds),
+    ),
+    _Verb(
+        word("oppose", Simple, "somebody objects to a right", *_SIMPLE),
+        action=lambda act: actions.Oppose(act.right, PartyId(act.by or ""), act.grounds),
+    ),
+    _Verb(
+        word("freeze", Simple, "dealings with a right are stopped, such as by a court", *_SIMPLE),
+        action=lambda act: actions.Freeze(act.right, PartyId(act.by or ""), act.grounds),
+    ),
+    _Verb(
+        word(
+            "decide",
+            Decide,
+            "an office decides an opposition or an application",
+            _RIGHT,
+            _AT_OFFICE,
+            Key("upheld", Scalar("yes-no"), "yes ends the right there, no lets it go on", required=True),
+            _GROUNDS,
+        ),
+        action=lambda act: actions.Decide(act.right, act.upheld, act.grounds),
+    ),
+    _Verb(
+        word("certify", Certify, "an office issues a certificate of the entry", _RIGHT, _AT_OFFICE, _FORMAT),
+        outcomes=("issued", "refused"),
+    ),
+    _Verb(
+        word(
+            "verify",
+            Verify,
+            "an office checks a certificate by itself",
+            Key("certificate_of", Scalar("step"), "the step that issued the certificate", required=True),
+            _AT_OFFICE,
+            _FORMAT,
+        ),
+        outcomes=("valid", "invalid", "refused"),
+    ),
+    _Verb(
+        word(
+            "disclose",
+            Disclose,
+            "an office shows a confidential text to others, who check that it is the right one",
+            Key("contents_of", Scalar("step"), "the step with the confidential text", required=True),
+            Key("at_office", Scalar("office"), "the office that shows it", required=True),
+            Key(
+                "to", Items(Scalar("office"), unique=True), "the offices that are shown it, and check it", required=True
+            ),
+        ),
+        outcomes=("valid", "invalid", "refused"),
+    ),
+    _Verb(
+        word("query", Query, "an office is asked what its copy of the ledger says", _RIGHT, _AT_OFFICE, _LATEST),
+        outcomes=("answered", "refused"),
+    ),
+    _Verb(
+        Key(
+            "jump",
+            Scalar("legal-term"),
+            "the legal calendar moves on while the network is idle",
+            read=lambda leaf, _: Jump(leaf.value),
+            write=lambda jump: term_text(jump.by),
+        ),
+        outcomes=("jumped",),
+    ),
+    _Verb(
+        Key("propose", PROPOSE, "an office proposes a decision of the consortium", read=_read_propose),
+        outcomes=("final", "refused"),
+    ),
+    _Verb(
+        word(
+            "vote",
+            Vote,
+            "the offices vote on a proposal",
+            Key("proposal", Scalar("step"), "the step that proposed it", required=True),
+            Key(
+                "ballots",
+                Keyed(Scalar("office"), OneOf("ballot", {"yes": "in favour", "no": "against", "abstain": "neither"})),
+                "who votes how",
+                required=True,
+            ),
+            check=_check_vote,
+        ),
+        outcomes=(*RESULTS.words, "refused"),
+    ),
+    _Verb(
+        Key(
+            "join",
+            Group("join", _MEMBER),
+            "an office becomes a member; by a vote: 'propose' with 'admit-office'",
+            later=True,
+        )
+    ),
+    _Verb(
+        Key(
+            "leave",
+            Group("leave", _MEMBER),
+            "an office leaves the consortium; by a vote: 'propose' with 'expel-office'",
+            later=True,
+        )
+    ),
+    _Verb(
+        word("rotate-key", RotateKey, "an office gets a new key; the old one agrees", _AT_OFFICE, _CHANGED_ROLE),
+        outcomes=("final", "refused"),
+    ),
+    _Verb(Key("upgrade", Group("upgrade", _MEMBER), "an office gets a new version", later=True)),
+)
+_VERBS: Final = {verb.word.key: verb for verb in _TABLE}
+
+OUTCOMES: Final[Mapping[str, tuple[str, ...]]] = {
+    name: verb.outcomes for name, verb in _VERBS.items() if not verb.word.later
+}
+"""How a step with this verb can end."""
 
 STEP: Final = Choice(
     "step",
@@ -682,6 +776,7 @@ STEP: Final = Choice(
             "what the earlier step must have reached",
             default="final",
         ),
+        Key("say", Scalar("text"), "the caption in the report", default="a generated sentence"),
         Key(
             "signed_by",
             OneOf(
@@ -690,8 +785,10 @@ STEP: Final = Choice(
             ),
             "who hands it in for the office",
             default="office",
+            attribute="by_thief",
+            read=lambda leaf, _: leaf.text == "thief",
+            write=lambda _: "thief",
         ),
-        Key("say", Scalar("text"), "the caption in the report", default="a generated sentence"),
         Key("why", Scalar("text"), "the legal basis", default="none"),
         Key(
             "confidential",
@@ -706,187 +803,13 @@ STEP: Final = Choice(
             ),
             "a text entered with it that only some offices may read",
             default="none",
+            attribute=(),
         ),
     ),
-    words=(
-        Key(
-            "register",
-            Group(
-                "register",
-                (
-                    Key("right", Scalar("new-right"), "a new name for the right", required=True),
-                    Key("kind", KINDS, "the kind of right", required=True),
-                    _AT_OFFICE,
-                    Key("owner", Scalar("party"), "the first owner", required=True),
-                    Key("words", Scalar("text"), "the words of a mark, or a title", default="none"),
-                    Key("nice_classes", Items(Scalar("nice-class")), "classes of goods, 1 to 45", default="none"),
-                    Key("ipc", Items(Scalar("text")), "symbols of the patent classification", default="none"),
-                    Key("number", Scalar("text"), "the application number (WIPO ST.13)", default="drawn"),
-                    _DOCUMENTS,
-                    Key("priority_of", Scalar("right"), "the earlier right whose priority is claimed"),
-                ),
-            ),
-            "a right is filed at an office",
-        ),
-        Key(
-            "extend",
-            Group(
-                "extend",
-                (
-                    _RIGHT,
-                    _AT_OFFICE,
-                    Key("to", Items(Scalar("office")), "the further offices, each of which answers", required=True),
-                ),
-            ),
-            "a right is extended to further offices",
-        ),
-        Key(
-            "assign",
-            Group(
-                "assign",
-                (
-                    _RIGHT,
-                    _AT_OFFICE,
-                    Key("from", Scalar("party"), "who gives the right away", required=True),
-                    Key("to", Scalar("party"), "the new owner", required=True),
-                    Key("share", Scalar("share"), "the part that changes hands", default="100 %"),
-                    Key("part_of", Items(Scalar("nice-class")), "only these Nice classes", default="all goods"),
-                    _DOCUMENTS,
-                    _SIGNED,
-                    _DEAL,
-                ),
-            ),
-            "a right, or a part of it, gets a new owner",
-        ),
-        Key(
-            "license",
-            Group(
-                "license",
-                (
-                    _RIGHT,
-                    _AT_OFFICE,
-                    Key("from", Scalar("party"), "who allows the use", required=True),
-                    Key("to", Scalar("party"), "who may use it", required=True),
-                    Key("territory", Items(Scalar("office")), "where, as office codes", required=True),
-                    Key("exclusive", Scalar("yes-no"), "nobody else may get one there", default="no"),
-                    Key("term", Scalar("legal-term"), "how long", default="as long as the right"),
-                    Key("sublicence", Scalar("yes-no"), "the licensee may license further", default="no"),
-                    Key("part_of", Items(Scalar("nice-class")), "only these Nice classes", default="all goods"),
-                    _SIGNED,
-                    _DEAL,
-                ),
-            ),
-            "the owner allows somebody to use the right",
-        ),
-        Key(
-            "record",
-            Group("record", (_RIGHT, _AT_OFFICE)),
-            "an office notes in its own register who bought a right at another office",
-        ),
-        Key("renew", Group("renew", _SIMPLE), "a right is kept up for a further term"),
-        Key("surrender", Group("surrender", _SIMPLE), "a right is given up"),
-        Key("correct", Group("correct", _SIMPLE), "an entry is corrected"),
-        Key("oppose", Group("oppose", _SIMPLE), "somebody objects to a right"),
-        Key("freeze", Group("freeze", _SIMPLE), "dealings with a right are stopped, such as by a court"),
-        Key(
-            "decide",
-            Group(
-                "decide",
-                (
-                    _RIGHT,
-                    _AT_OFFICE,
-                    Key("upheld", Scalar("yes-no"), "yes ends the right there, no lets it go on", required=True),
-                    _GROUNDS,
-                ),
-            ),
-            "an office decides an opposition or an application",
-        ),
-        Key("certify", Group("certify", (_RIGHT, _AT_OFFICE, _FORMAT)), "an office issues a certificate of the entry"),
-        Key(
-            "verify",
-            Group(
-                "verify",
-                (
-                    Key("certificate_of", Scalar("step"), "the step that issued the certificate", required=True),
-                    _AT_OFFICE,
-                    _FORMAT,
-                ),
-            ),
-            "an office checks a certificate by itself",
-        ),
-        Key(
-            "disclose",
-            Group(
-                "disclose",
-                (
-                    Key("contents_of", Scalar("step"), "the step with the confidential text", required=True),
-                    Key("at_office", Scalar("office"), "the office that shows it", required=True),
-                    Key("to", Items(Scalar("office")), "the offices that are shown it, and check it", required=True),
-                ),
-            ),
-            "an office shows a confidential text to others, who check that it is the right one",
-        ),
-        Key(
-            "query",
-            Group("query", (_RIGHT, _AT_OFFICE, _LATEST)),
-            "an office is asked what its copy of the ledger says",
-        ),
-        Key("jump", Scalar("legal-term"), "the legal calendar moves on while the network is idle"),
-        Key("propose", PROPOSE, "an office proposes a decision of the consortium"),
-        Key("vote", VOTE, "the offices vote on a proposal"),
-        Key(
-            "join",
-            Group("join", _MEMBER),
-            "an office becomes a member; by a vote: 'propose' with 'admit-office'",
-            later=True,
-        ),
-        Key(
-            "leave",
-            Group("leave", _MEMBER),
-            "an office leaves the consortium; by a vote: 'propose' with 'expel-office'",
-            later=True,
-        ),
-        Key(
-            "rotate-key",
-            Group("rotate-key", (_AT_OFFICE, _CHANGED_ROLE)),
-            "an office gets a new key; the old one agrees",
-        ),
-        Key("upgrade", Group("upgrade", _MEMBER), "an office gets a new version", later=True),
-    ),
+    words=tuple(verb.word for verb in _TABLE),
     exclusive=(("at", "after"),),
 )
 
-RESULTS: Final = OneOf(
-    "result of a vote",
-    {"adopted": "enough votes", "rejected": "too few votes, or a veto", "lapsed": "no result in time"},
-)
-
-_ENTRY_ENDS: Final = ("final", "refused", "pending")
-
-OUTCOMES: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
-    {
-        "register": _ENTRY_ENDS,
-        "extend": ("accepted", "refused", "partly", "pending"),
-        "assign": _ENTRY_ENDS,
-        "record": _ENTRY_ENDS,
-        "license": _ENTRY_ENDS,
-        "renew": _ENTRY_ENDS,
-        "surrender": _ENTRY_ENDS,
-        "correct": _ENTRY_ENDS,
-        "oppose": _ENTRY_ENDS,
-        "freeze": _ENTRY_ENDS,
-        "decide": _ENTRY_ENDS,
-        "certify": ("issued", "refused"),
-        "verify": ("valid", "invalid", "refused"),
-        "disclose": ("valid", "invalid", "refused"),
-        "query": ("answered", "refused"),
-        "jump": ("jumped",),
-        "propose": ("final", "refused"),
-        "vote": (*RESULTS.words, "refused"),
-        "rotate-key": ("final", "refused"),
-    }
-)
-"""How a step with this verb can end."""
 
 OUTCOME_WORDS: Final = OneOf(
     "way for a step to end",
@@ -904,3 +827,115 @@ OUTCOME_WORDS: Final = OneOf(
         **RESULTS.words,
     },
 )
+
+
+LOAD: Final = Group(
+    "load",
+    (
+        Key("id", Scalar("name"), "its name", default="its number"),
+        Key(
+            "register",
+            Group("register", (_KIND,)),
+            "filings arrive",
+            required=True,
+            attribute="kind",
+            read=lambda block, context: read_value(_KIND, block, context),
+            write=lambda kind: in_braces({"kind": kind.value}),
+        ),
+        Key("rate", Scalar("rate"), "how often: per office, or over all with 'share: equal'", required=True),
+        Key("at_offices", OFFICES, "where", default="all", read=read_offices),
+        Key(
+            "share",
+            OneOf("way to share", {"equal": "the offices share the rate"}),
+            "the rate is over all offices",
+            attribute="shared",
+            read=lambda *_: True,
+            write=lambda _: "equal",
+        ),
+        Key("from", Scalar("duration"), "when it begins", default="0 s"),
+        Key("until", Scalar("duration"), "when it ends", default="the end"),
+    ),
+    value=Load,
+)
+
+# ---- reading, writing, and requests -------------------------------------------------------------
+
+
+def with_ids(blocks: Sequence[Block], prefix: str) -> Iterator[tuple[str, Block]]:
+    """Each block with its written id, or a generated one such as `step-3`."""
+    taken = {written for block in blocks if (written := block.get("id", str)) is not None}
+    for number, block in enumerate(blocks, 1):
+        yield block.get("id", str) or generated_id(prefix, number, taken), block
+
+
+def generated_id(prefix: str, number: int, taken: set[str]) -> str:
+    """Generate an id that is not in `taken`, and add it there."""
+    made = f"{prefix}-{number}"
+    while made in taken:
+        made += "-x"
+    taken.add(made)
+    return made
+
+
+def parse_steps(top: Block, context: Context) -> tuple[Step, ...]:
+    """The valid steps in file order. A step without `at` and `after` waits for the one before it."""
+    steps: list[Step] = []
+    for name, block in with_ids(top.blocks("steps"), "step"):
+        act = read_word(STEP, block, context)
+        if act is None:
+            continue
+        previous = steps[-1].id if steps and "at" not in block.fields else None
+        fields: Fields = {"id": name, "at_us": None, "after": previous, "reaches": "final", "say": "", "why": ""}
+        fields |= read_fields(STEP.common, block, context)
+        verb, confidential = cast("Verb", block.word), confidential_of(block, context.report)
+        steps.append(Step(verb=verb, act=act, line=block.spot.line, confidential=confidential, **fields))
+    return tuple(steps)
+
+
+def parse_load(top: Block, duration_us: Micros, context: Context) -> tuple[Load, ...]:
+    """The valid entries of background load in file order."""
+    defaults = {"at_offices": context.offices, "shared": False, "from_us": 0, "until_us": duration_us}
+    loads = (
+        build(LOAD, block, context, id=name, line=block.spot_of("register").line, **defaults)
+        for name, block in with_ids(top.blocks("load"), "load")
+    )
+    return tuple(filter(None, loads))
+
+
+def request_of(step: Step, act: Act) -> Request | ConfidentialRequest:
+    """The request that a step submits to its office: an action on a right, or a motion named after the step."""
+    if isinstance(act, Propose):
+        return Motion(step.id, act.content, act.open_for_us)
+    action_of = _VERBS[step.verb].action
+    assert action_of is not None, step.verb
+    action, secret = action_of(act), step.confidential
+    return action if secret is None else confidential_request(action, secret.readers, secret.text)
+
+
+def step_lines(step: Step, before: Step | None) -> Iterator[Line]:
+    """One step as lines of a scenario file; `before` is the previous step."""
+    texts = write_fields(STEP.common, step)
+    if step.after is None:
+        del texts["reaches"]
+    if step.confidential is not None:
+        texts["confidential"] = withheld_text(step.confidential)
+    follows = "the step before" if before is not None and step.after == before.id else ""
+    yield from entry_lines(texts, step.line, after=follows, confidential="the text is in no file of a run")
+    row, act = STEP.word(step.verb), step.act
+    if not isinstance(row.shape, Group):
+        yield Line(f"    {step.verb}: {write_value(row, act)}")
+        return
+    if isinstance(act, Propose):
+        texts = {"at_office": act.at_office, **motion(act.content), **write_fields((OPEN_FOR,), act)}
+    else:
+        texts = write_fields(row.shape.fields, act)
+    yield Line(f"    {step.verb}:")
+    yield from (Line(f"      {key}: {text}") for key, text in texts.items())
+
+
+def load_lines(load: Load) -> Iterator[Line]:
+    """One entry of background load as lines of a scenario file."""
+    texts = write_fields(LOAD.fields, load)
+    if not load.shared:
+        del texts["share"]
+    return entry_lines(texts, load.line)

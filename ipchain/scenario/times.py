@@ -14,7 +14,7 @@ from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.figures import span_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reader import Block, Leaf, ProblemReport, Row
+from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
 from ipchain.scenario.scalars import Moment
 from ipchain.scenario.steps import Jump, Step
 

@@ -35,9 +35,9 @@ from ipchain.scenario.steps import (
     Verify,
     Vote,
     deals_of,
+    request_of,
 )
 from ipchain.scenario_driver.client_retries import ClientRetries
-from ipchain.scenario_driver.filing import request_of
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load import plan_load
 from ipchain.scenario_driver.office_keys import OfficeKeys

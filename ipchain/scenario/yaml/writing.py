@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -37,3 +37,13 @@ def in_braces(values: Mapping[str, str]) -> str:
 def yes_no(*, value: bool) -> str:
     """The word for a switch."""
     return "yes" if value else "no"
+
+
+def entry_lines(texts: Mapping[str, str], line: int, **remarks: str) -> Iterator[Line]:
+    """One entry of a top-level list, a key per line. `line` is its line in the original file, or 0."""
+    for key, text in texts.items():
+        remark = remarks.get(key, "")
+        if key == "id":
+            yield Line(f"  - id: {text}", remark=": ".join(filter(None, (f"line {line}" if line else "", remark))))
+        else:
+            yield Line(f"    {key}: {text}", remark=remark)
