@@ -34,8 +34,8 @@ from ipchain.scenario.offices import OfficeProfile
 from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
 from ipchain.scenario.yaml.forms import Form, Parse, Value, form, not_listed
 from ipchain.scenario.yaml.guard import Refused, checked_text
-from ipchain.scenario.yaml.plain_lines import fast_tree
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, shortened
+from ipchain.scenario.yaml.tree import read_tree
 from ipchain.scenario.yaml.values import InvalidValue, duration, free_text, share, speed
 from ipchain.scenario.yaml.writing import Line, in_braces
 
@@ -166,7 +166,7 @@ def _file(profile: str) -> tuple[Network, str]:
 def read_network(raw: bytes, name: str) -> tuple[Network, str]:
     """The profile that a file describes, and its line `about`. Raises ScenarioError with all mistakes."""
     problems: list[Problem] = []
-    file = form(fast_tree(raw, name), "a network file", _KEYS, problems)
+    file = form(read_tree(raw, name), "a network file", _KEYS, problems)
     read = _network(file) if file else None
     if problems or read is None:
         raise ScenarioError(problems)

@@ -35,11 +35,10 @@ from ipchain.rights.legal_profile import (
 from ipchain.scenario.files import shipped
 from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
 from ipchain.scenario.yaml.forms import Form, Parse, form, listed, one_of
-from ipchain.scenario.yaml.plain_lines import fast_tree, plain_tree
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.suggestions import listed as listed_who
 from ipchain.scenario.yaml.suggestions import nearest
-from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree, tree_and_problems
 from ipchain.scenario.yaml.values import InvalidValue, free_text, legal_term, whole, yes_no
 
 # ---- who ----------------------------------------------------------------------------------------
@@ -245,7 +244,7 @@ def load_profile(code: str) -> OfficeProfile:
 def read_profile(raw: bytes, name: str) -> OfficeProfile:
     """The office that a file describes; `name` is what messages call the file. Raises ScenarioError."""
     problems: list[Problem] = []
-    file = form(fast_tree(raw, name), "an office file", (*_HEAD_KEYS, *LAW_KEYS), problems)
+    file = form(read_tree(raw, name), "an office file", (*_HEAD_KEYS, *LAW_KEYS), problems)
     profile = _profile(file) if file else None
     if problems or profile is None:
         raise ScenarioError(problems)
@@ -290,7 +289,7 @@ def invented_profile(
 def _invented_law() -> LegalProfile:
     problems: list[Problem] = []
     raw = (shipped("nodes") / "invented.yaml").read_bytes()
-    file = form(fast_tree(raw, "nodes/invented.yaml"), "the law of invented offices", LAW_KEYS, problems)
+    file = form(read_tree(raw, "nodes/invented.yaml"), "the law of invented offices", LAW_KEYS, problems)
     law = legal_profile(INVENTED_CODES[0], file) if file else None
     if problems or law is None:
         raise ScenarioError(problems)
@@ -356,7 +355,7 @@ def _heads() -> tuple[tuple[OfficeId, tuple[str, ...]], ...]:
 
 def _names_in(raw: bytes, code: str) -> tuple[str, ...]:
     name = f"nodes/offices/{code}.yaml"
-    head = plain_tree(raw.decode(errors="replace").partition("\n\n")[0], name) or fast_tree(raw, name)
+    head = tree_and_problems(raw.partition(b"\n\n")[0], name)[0] or read_tree(raw, name)
     if not isinstance(head, MapNode):
         return (code,)
     named = (head.get("names"), head.get("name"), head.get("known_as"))

@@ -17,9 +17,8 @@ from ipchain.rights.legal_profile import Confidence, Fact
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.files import shipped
 from ipchain.scenario.yaml.forms import FACT_KEYS, Form, form, one_of
-from ipchain.scenario.yaml.plain_lines import fast_tree
 from ipchain.scenario.yaml.problems import Problem, ScenarioError, shortened
-from ipchain.scenario.yaml.tree import MapNode
+from ipchain.scenario.yaml.tree import MapNode, read_tree
 from ipchain.scenario.yaml.values import InvalidValue, calendar_date, free_text, whole, yes_no
 
 LANGUAGES: Final = ("en", "zh")
@@ -58,7 +57,7 @@ def _raw(name: str) -> bytes:
 def read_common_model(raw: bytes, name: str) -> CommonModel:
     """The fields that a file describes, in its order. Raises ScenarioError with all mistakes."""
     problems: list[Problem] = []
-    file = form(fast_tree(raw, name), "the common model", ("fields",), problems)
+    file = form(read_tree(raw, name), "the common model", ("fields",), problems)
     fields = file.part("fields", tuple(RULES)) if file else None
     found = {key: _field(part, key) for key, part in _parts(fields, (*LANGUAGES, *_REFERENCES, "held_by"))}
     if problems:
@@ -82,7 +81,7 @@ def _field(part: Form, name: str) -> CommonField:
 def read_status_table(raw: bytes, name: str) -> StatusTable:
     """The table that a file describes. Raises ScenarioError with all mistakes."""
     problems: list[Problem] = []
-    file = form(fast_tree(raw, name), "the table of status labels", _STATUS_KEYS, problems)
+    file = form(read_tree(raw, name), "the table of status labels", _STATUS_KEYS, problems)
     if file is None:
         raise ScenarioError(problems)
     words = {fact.value: fact for fact in _rows(file, "words").values()}

@@ -13,6 +13,7 @@ HEAVY = (
     "rich",
     "networkx",
     "ruamel",
+    "yaml",
     "nacl",
     "ipchain.simulation.world",
     "asyncio",

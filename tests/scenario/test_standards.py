@@ -11,7 +11,6 @@ from ipchain.rights.lifecycle import State
 from ipchain.scenario.files import shipped
 from ipchain.scenario.offices import known_codes
 from ipchain.scenario.standards import load_standards, read_common_model, read_status_table
-from ipchain.scenario.yaml.plain_lines import plain_tree
 from ipchain.scenario.yaml.problems import ScenarioError
 
 FOLDER = shipped("nodes") / "standards"
@@ -61,11 +60,6 @@ def test_every_listed_source_is_used_by_the_offices_or_here():
     named = "".join([MODEL, TABLE, invented, *offices])
 
     assert [source for source in sorted(listed_sources()) if source not in named] == []
-
-
-@pytest.mark.parametrize("text", [MODEL, TABLE])
-def test_the_files_are_of_the_plain_shape_that_is_read_fast(text):
-    assert plain_tree(text, "file") is not None
 
 
 def test_every_field_says_what_it_is_in_both_languages():

@@ -8,20 +8,10 @@ letters, so they are allowed only in free text.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
-from ruamel.yaml.events import (
-    AliasEvent,
-    CollectionEndEvent,
-    CollectionStartEvent,
-    DocumentStartEvent,
-    Event,
-    NodeEvent,
-    ScalarEvent,
-)
-from ruamel.yaml.main import YAML
-
+from ipchain.scenario.yaml.parser import Event
 from ipchain.scenario.yaml.problems import Position, Problem, Source
 
 
@@ -153,45 +143,32 @@ def checked_text(raw: str | bytes, name: str, *, table: bool = False) -> tuple[S
     return source, text
 
 
-def guarded_events(source: Source, text: str, problems: list[Problem]) -> Iterator[Event]:
-    """The parser's events of a checked text, within the bounds.
+def guarded_events(source: Source, events: Iterable[Event], problems: list[Problem]) -> Iterator[Event]:
+    """The parser's events, within the limits. Raises Refused when one is exceeded.
 
-    Anchors, aliases, tags and merge keys are added to `problems` and reading goes on: events do not multiply.
-    Raises Refused where a bound is passed, and the parser's own errors (ruamel `MarkedYAMLError`).
+    Anchors, aliases, tags and merge keys are added to `problems`. Reading goes on, because they are never expanded.
     """
     depth = 0
     documents = 0
-    # Pure Python, events only: no composer, no constructor, nothing is ever resolved or built.
-    for count, event in enumerate(YAML(typ="safe", pure=True).parse(text)):
+    for count, event in enumerate(events):
         if count > MOST_EVENTS:
-            raise Refused(_too_many(spot_of(source, event)))
-        if isinstance(event, DocumentStartEvent):
-            if event.version or event.tags:
-                said = "a directive ('%') is not used here"
-                raise Refused(Problem("E101", Position(source, 1, 1), said, "delete the line that begins with '%'"))
+            raise Refused(_too_many(event.spot))
+        if event.kind == "directive":
+            said = "a directive ('%') is not used here"
+            raise Refused(Problem("E101", Position(source, 1, 1), said, "delete the line that begins with '%'"))
+        if event.kind == "document":
             documents += 1
             if documents > 1:
-                raise Refused(
-                    Problem("E111", spot_of(source, event), "a second document begins here", "one file is one scenario")
-                )
-        elif isinstance(event, CollectionStartEvent):
+                raise Refused(Problem("E111", event.spot, "a second document begins here", "one file is one scenario"))
+        elif event.kind in {"list", "map"}:
             depth += 1
             if depth > MOST_DEPTH:
-                raise Refused(_too_deep(spot_of(source, event)))
-        elif isinstance(event, CollectionEndEvent):
+                raise Refused(_too_deep(event.spot))
+        elif event.kind == "end":
             depth -= 1
-        if isinstance(event, NodeEvent) and (problem := _not_used_here(source, event)):
+        if problem := _not_used_here(event):
             problems.append(problem)
         yield event
-
-
-def spot_of(source: Source, event: Event) -> Position:
-    """Where an event stands; a value over several lines is marked to the end of its first line."""
-    start, end = event.start_mark, event.end_mark
-    length = end.column - start.column if end.line == start.line else 0
-    if length <= 0 and start.line < len(source.lines) and isinstance(event, ScalarEvent) and event.style in {"'", '"'}:
-        length = len(source.lines[start.line]) - start.column
-    return Position(source, start.line + 1, start.column + 1, max(1, length))
 
 
 def _decoded(raw: bytes, name: str) -> str:
@@ -226,7 +203,7 @@ def _spot_at(source: Source, text: str, index: int) -> Position:
 
 
 def _surely_too_many(source: Source, text: str) -> Position | None:
-    """A cheap bound before the slow parser: where the text must have passed the limit.
+    """A cheap bound before parsing: where the text must have passed the limit.
 
     A bracket makes two events, a comma or a colon at least one, and a colon with its key and value two. Signs in
     prose count too, but no file of this size has so many of them.
@@ -261,16 +238,16 @@ def _too_many(spot: Position) -> Problem:
     return Problem("E107", spot, f"the file has more than {MOST_EVENTS:,} parts")
 
 
-def _not_used_here(source: Source, event: NodeEvent) -> Problem | None:
-    spot = spot_of(source, event)
-    if isinstance(event, AliasEvent):
+def _not_used_here(event: Event) -> Problem | None:
+    spot = event.spot
+    if event.kind == "alias":
         said = f"'*{event.anchor}' refers to an anchor; anchors are not used here"
         return Problem("E105", spot, said, "write the value itself", wide=True)
     if event.anchor is not None:
         said = f"'&{event.anchor}' is an anchor; anchors are not used here"
         return Problem("E105", spot, said, "to reuse a scenario, write 'extends: base.ipchain.yaml'", wide=True)
-    if isinstance(event, ScalarEvent | CollectionStartEvent) and event.tag is not None:
+    if event.tag is not None:
         return Problem("E106", spot, f"the tag '{event.tag}' is not used here", "write the plain value", wide=True)
-    if isinstance(event, ScalarEvent) and event.value == "<<" and event.style is None:
+    if event.text == "<<" and not event.quoted:
         return Problem("E105", spot, "merge keys ('<<') are not used here", "write the keys themselves", wide=True)
     return None

@@ -14,17 +14,8 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final
 
-from ruamel.yaml.error import MarkedYAMLError, YAMLError
-from ruamel.yaml.events import (
-    Event,
-    MappingEndEvent,
-    MappingStartEvent,
-    ScalarEvent,
-    SequenceEndEvent,
-    SequenceStartEvent,
-)
-
-from ipchain.scenario.yaml.guard import DAMAGE, Refused, checked_text, damage_in, guarded_events, name_of, spot_of
+from ipchain.scenario.yaml.guard import DAMAGE, Refused, checked_text, damage_in, guarded_events, name_of
+from ipchain.scenario.yaml.parser import Event, NeedsFullParser, NotYaml, fast_events, full_events
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source, has_errors, in_order, shortened
 
 # (part of the parser's message, our message, suggestion)
@@ -61,13 +52,15 @@ _ALONE: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*)\s*$")
 _NO_SPACE: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*):(?=[^\s:/])")
 
 
-def translated(error: MarkedYAMLError, source: Source) -> Problem:
+def translated(error: NotYaml, source: Source) -> Problem:
     """A parser error as E101, or as E110 if a typographic character caused it."""
-    invalid = f"{error.context or ''} {error.problem or ''}"
-    early = error.context_mark is not None and invalid.startswith(_AT_THE_START)
+    message = f"{error.context} {error.problem}"
+    early = error.context_mark is not None and message.startswith(_AT_THE_START)
     mark = error.context_mark if early else error.problem_mark or error.context_mark
-    line = min(mark.line, max(0, len(source.lines) - 1)) if mark else 0
-    column = mark.column if mark and mark.line == line else 0
+    if mark is None:
+        return unplaced(source)
+    line = min(mark[0], max(0, len(source.lines) - 1))
+    column = mark[1] if mark[0] == line else 0
     if source.lines and source.lines[line].startswith("```"):
         said = "three backticks mark a quotation in a chat or a web page, and are no part of the scenario"
         return Problem(
@@ -82,7 +75,7 @@ def translated(error: MarkedYAMLError, source: Source) -> Problem:
     if problem := _missing_colon(source, line):
         return problem
     for part, said, note in _PLAIN_WORDS:
-        if part in invalid:
+        if part in message:
             return Problem("E101", Position(source, line + 1, column + 1), said, note, wide=True)
     said = f"this is not YAML: {shortened(str(error.problem or error.context or 'unreadable'))}"
     return Problem("E101", Position(source, line + 1, column + 1), said, wide=True)
@@ -222,14 +215,16 @@ def tree_and_problems(raw: str | bytes, name: str) -> tuple[Node | None, tuple[P
     tree: Node | None = None
     try:
         source, text = checked_text(raw, name)
-        tree = _Builder(source, guarded_events(source, text, problems), problems).document()
+        found = len(problems)
+        try:
+            tree = _Builder(source, guarded_events(source, fast_events(source, text), problems), problems).document()
+        except NeedsFullParser:
+            del problems[found:]
+            tree = _Builder(source, guarded_events(source, full_events(source, text), problems), problems).document()
     except Refused as refused:
         problems.append(refused.problem)
-    except MarkedYAMLError as error:
+    except NotYaml as error:
         problems.append(translated(error, source))
-    except (YAMLError, ValueError, OverflowError, AssertionError):
-        # The parser gives no position for an escape beyond the last character of Unicode.
-        problems.append(unplaced(source))
     return tree, in_order(problems)
 
 
@@ -244,34 +239,32 @@ class _Builder:
     def document(self) -> Node | None:
         tree: Node | None = None
         for event in self._events:
-            if isinstance(event, ScalarEvent | SequenceStartEvent | MappingStartEvent):
+            if event.kind in {"scalar", "list", "map"}:
                 tree = self._node(event)
         if tree is None and not self._problems:
             self._problems.append(Problem("E101", Position(self._source, 1, 1), "the file is empty"))
         return tree
 
     def _node(self, event: Event) -> Node:
-        if isinstance(event, SequenceStartEvent):
+        if event.kind == "list":
             return self._list(event)
-        if isinstance(event, MappingStartEvent):
+        if event.kind == "map":
             return self._map(event)
-        spot = spot_of(self._source, event)
-        if isinstance(event, ScalarEvent):
-            return ScalarNode(spot, self._text(event, spot), quoted=event.style is not None)
-        return ScalarNode(spot, "")  # an alias, already reported
+        # An alias has been reported, and counts as an empty value.
+        return ScalarNode(event.spot, self._text(event.text, event.spot), event.quoted)
 
     def _list(self, start: Event) -> ListNode:
         items = []
         for event in self._events:
-            if isinstance(event, SequenceEndEvent):
+            if event.kind == "end":
                 break
             items.append(self._node(event))
-        return ListNode(spot_of(self._source, start), tuple(items))
+        return ListNode(start.spot, tuple(items))
 
     def _map(self, start: Event) -> MapNode:
         entries: dict[str, Entry] = {}
         for event in self._events:
-            if isinstance(event, MappingEndEvent):
+            if event.kind == "end":
                 break
             key = self._node(event)
             value = self._node(next(self._events))
@@ -285,10 +278,9 @@ class _Builder:
                 self._problems.append(_duplicate(key, first.key))
             else:
                 entries[key.text] = Entry(key, value)
-        return MapNode(spot_of(self._source, start), tuple(entries.values()))
+        return MapNode(start.spot, tuple(entries.values()))
 
-    def _text(self, event: ScalarEvent, spot: Position) -> str:
-        text: str = event.value
+    def _text(self, text: str, spot: Position) -> str:
         try:
             text.encode()
         except UnicodeEncodeError:

@@ -1,0 +1,101 @@
+"""YAML events with positions. No library ever resolves a tag or builds an object.
+
+PyYAML's C parser (libyaml) reads ordinary files. It implements YAML 1.1, and the format is YAML 1.2. So ruamel.yaml
+reads the texts that libyaml refuses or would read differently, such as JSON with surrogate pairs, and has the last word
+on syntax errors. It is several times slower, and is imported only then.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any, Final, Literal, NamedTuple
+
+import yaml
+
+from ipchain.scenario.yaml.problems import Position, Source
+
+Kind = Literal["document", "directive", "scalar", "alias", "list", "map", "end"]
+
+# Both libraries use these class names.
+_KINDS: Final[Mapping[str, Kind]] = {
+    "DocumentStartEvent": "document",
+    "ScalarEvent": "scalar",
+    "AliasEvent": "alias",
+    "SequenceStartEvent": "list",
+    "MappingStartEvent": "map",
+    "SequenceEndEvent": "end",
+    "MappingEndEvent": "end",
+}
+# A colon that begins a value in brackets, an explicit key, and block text as the whole document.
+_READ_DIFFERENTLY: Final = re.compile(r"[\s\[{,]:\S|[\[{,]\s*\?|^[ -]*[?|>]", re.MULTILINE)
+
+
+class Event(NamedTuple):
+    """One event of either parser. `quoted` is also True for block text."""
+
+    kind: Kind
+    spot: Position
+    text: str
+    quoted: bool
+    anchor: str | None
+    tag: str | None
+
+
+class NeedsFullParser(Exception):
+    """libyaml cannot be relied on for this text."""
+
+
+@dataclass
+class NotYaml(Exception):
+    """A syntax error in the parser's words. Marks are (line, column) from 0, or None where it gives none."""
+
+    context: str = ""
+    problem: str = ""
+    context_mark: tuple[int, int] | None = None
+    problem_mark: tuple[int, int] | None = None
+
+
+def fast_events(source: Source, text: str) -> Iterator[Event]:
+    """The events from libyaml. Raises NeedsFullParser."""
+    if not yaml.__with_libyaml__ or _READ_DIFFERENTLY.search(text):
+        raise NeedsFullParser
+    try:
+        for event in _events(source, yaml.parse(text, yaml.CBaseLoader)):
+            # The parsers disagree on where an empty value stands, and on which characters an anchor or tag may have.
+            if event.anchor or event.tag or (event.kind == "scalar" and not (event.text or event.quoted)):
+                raise NeedsFullParser
+            yield event
+    except (yaml.YAMLError, ValueError) as error:
+        raise NeedsFullParser from error
+
+
+def full_events(source: Source, text: str) -> Iterator[Event]:
+    """The events from ruamel.yaml. Raises NotYaml."""
+    from ruamel.yaml.error import MarkedYAMLError, YAMLError  # noqa: PLC0415
+    from ruamel.yaml.main import YAML  # noqa: PLC0415
+
+    try:
+        yield from _events(source, YAML(typ="safe", pure=True).parse(text))
+    except MarkedYAMLError as error:
+        marks = [mark and (mark.line, mark.column) for mark in (error.context_mark, error.problem_mark)]
+        raise NotYaml(error.context or "", error.problem or "", *marks) from error
+    except (YAMLError, ValueError, OverflowError, AssertionError) as error:
+        # There is no position for an escape beyond the last character of Unicode.
+        raise NotYaml from error
+
+
+def _events(source: Source, events: Iterable[Any]) -> Iterator[Event]:
+    for event in events:
+        kind = _KINDS.get(type(event).__name__)
+        if kind is None:
+            continue
+        if kind == "document" and (event.version or event.tags):
+            kind = "directive"
+        text, style = (event.value, event.style) if kind == "scalar" else ("", None)
+        start, end = event.start_mark, event.end_mark
+        length = end.column - start.column if end.line == start.line else 0
+        if length <= 0 and style in {"'", '"'}:
+            # A quoted value over several lines is marked to the end of its first line.
+            length = len(source.lines[start.line]) - start.column
+        spot = Position(source, start.line + 1, start.column + 1, max(1, length))
+        yield Event(kind, spot, text, bool(style), getattr(event, "anchor", None), getattr(event, "tag", None))
