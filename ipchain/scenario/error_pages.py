@@ -385,7 +385,8 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
     ),
     "E107": Page(
         "the file is too large",
-        "At most 256 KiB, 20,000 keys and values, and 24 levels of nesting are read.",
+        "A scenario has at most 4 MiB, 250,000 parts (keys, values, brackets) and 24 levels of nesting.\n"
+        "With '--allow-large' it has at most 64 MiB and 4 million parts. Other files: 256 KiB and 20,000 parts.",
         "x-note: [[[[[[[[[[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]]]]]]]]]]]",
         "x-note: [1]",
     ),

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Final, Literal
 
 from ipchain.errors import ComputerError, UsageError
-from ipchain.scenario.yaml.guard import MOST_BYTES
+from ipchain.scenario.yaml.guard import LARGE_SCENARIO
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import listed, nearest
 
@@ -165,8 +165,8 @@ def _beside(folder: Path) -> Neighbour:
             raise NotReadable(f"'{shortened(name)}' leads out of this scenario's folder")
         if not _is_file(path):
             raise NotReadable(f"there is no file '{shortened(name)}' in this scenario's folder")
-        if path.stat().st_size > MOST_BYTES:
-            raise NotReadable(f"'{shortened(name)}' is larger than {MOST_BYTES // 1024} KiB")
+        if path.stat().st_size > LARGE_SCENARIO.size_bytes:
+            raise NotReadable(f"'{shortened(name)}' is larger than {LARGE_SCENARIO.size_bytes >> 20} MiB")
         return _read(path)
 
     return read
@@ -201,6 +201,6 @@ def _read(path: Path) -> bytes:
     """At most one byte more than the guard allows: it refuses the rest without reading it."""
     try:
         with path.open("rb") as file:
-            return file.read(MOST_BYTES + 1)
+            return file.read(LARGE_SCENARIO.size_bytes + 1)
     except OSError as error:
         raise ComputerError(f"{path}: {error.strerror or 'cannot be read'}") from error

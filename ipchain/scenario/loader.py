@@ -44,7 +44,7 @@ from ipchain.scenario.times import check_times, duration_of
 from ipchain.scenario.top_level import HEADER, TOP
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source, has_errors, in_order
 from ipchain.scenario.yaml.suggestions import listed
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, tree_and_problems
+from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, scenario_tree
 
 
 def load(
@@ -102,7 +102,7 @@ def cell_of(text: ScenarioText, choice: Choice) -> Scenario:
     """The scenario of one cell of a comparison. Raises ScenarioError."""
     found = from_text(text)
     report = ProblemReport()
-    tree = _tree(found, text.overrides, report)
+    tree = _tree(found, text.overrides, report, allow_large=text.allow_large)
     cell = _cell(tree, choice, found, report, allow_large=text.allow_large) if isinstance(tree, MapNode) else None
     if cell is None or has_errors(report.problems):
         raise ScenarioError(report.problems)
@@ -115,7 +115,7 @@ def _examined(
     report = ProblemReport()
     beside: dict[str, bytes] = {}
     found = replace(found, neighbour=recording(found.neighbour, beside))
-    tree = _tree(found, overrides, report)
+    tree = _tree(found, overrides, report, allow_large=allow_large)
     top = read(tree, TOP, report) if tree is not None else None
     scenario: Scenario | None = None
     if isinstance(tree, MapNode) and top is not None and "compare" in top.heads:
@@ -131,12 +131,12 @@ def _examined(
     return replace(scenario, overrides=overrides, beside=tuple(sorted(beside.items()))), problems
 
 
-def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport) -> Node | None:
+def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport, *, allow_large: bool) -> Node | None:
     """The file's tree, merged with its base and the overrides; None if it cannot be parsed."""
-    tree, problems = tree_and_problems(found.raw, found.path)
+    tree, problems = scenario_tree(found.raw, found.path, allow_large=allow_large)
     report.problems.extend(problems)
     if tree is not None:
-        tree = _with_base(tree, found, report)
+        tree = _with_base(tree, found, report, allow_large=allow_large)
     # Without its base, a file would only get misleading errors about missing keys.
     return overridden(tree, overrides, report) if tree is not None else None
 
@@ -204,7 +204,7 @@ def _not_overridden(plan: ComparisonPlan, overrides: tuple[str, ...], report: Pr
             report.add("E209", Position(Source("--set", (text,)), 1, 1, max(1, len(path))), said, note)
 
 
-def _with_base(tree: Node, found: Found, report: ProblemReport) -> Node | None:
+def _with_base(tree: Node, found: Found, report: ProblemReport, *, allow_large: bool) -> Node | None:
     """Merge the tree over the scenario it extends; None if that one cannot be read."""
     named = tree.get("extends") if isinstance(tree, MapNode) else None
     if not isinstance(tree, MapNode) or not isinstance(named, ScalarNode):
@@ -213,7 +213,7 @@ def _with_base(tree: Node, found: Found, report: ProblemReport) -> Node | None:
     raw = _fetched(leaf, found, report)
     if raw is None:
         return None
-    base, problems = tree_and_problems(raw, leaf.text)
+    base, problems = scenario_tree(raw, leaf.text, allow_large=allow_large)
     report.problems.extend(problems)
     if not isinstance(base, MapNode):
         if not problems:

@@ -29,7 +29,7 @@ from ipchain.scenario.steps import (
     step_lines,
 )
 from ipchain.scenario.top_level import HEADER
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, tree_and_problems
+from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, scenario_tree
 from ipchain.scenario.yaml.writing import Line, quoted
 
 Sections = Mapping[str, Sequence[Line]]
@@ -169,7 +169,7 @@ class _Origin:
     """Where values came from: the file's own lines, overrides, an extended file, or defaults."""
 
     def __init__(self, scenario: Scenario) -> None:
-        tree, _ = tree_and_problems(scenario.source, scenario.path)
+        tree, _ = scenario_tree(scenario.source, scenario.path, allow_large=True)
         self._tree = tree
         self._sets = {text.partition("=")[0].strip(): text for text in scenario.overrides}
         self._extends = isinstance(tree, MapNode) and tree.get("extends") is not None

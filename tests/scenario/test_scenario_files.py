@@ -128,9 +128,10 @@ def test_only_regular_files_are_read(folder):
 
 
 def test_a_large_neighbour_is_not_read(folder):
-    (folder / "large.yaml").write_bytes(b"#" * 300_000)
+    with (folder / "large.yaml").open("wb") as file:
+        file.truncate(65 << 20)
     _, problems = examine(extending(folder, "large.yaml"))
-    assert "is larger than 256 KiB" in problems[0].message
+    assert "is larger than 64 MiB" in problems[0].message
 
 
 def test_a_text_without_a_folder_names_no_files():

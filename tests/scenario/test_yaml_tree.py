@@ -151,8 +151,9 @@ def test_a_text_is_parsed_once_however_many_cells_are_made_of_it(monkeypatch):
 
 
 def _counted(events_of, parsed):
-    def counted(source, events, problems):
-        parsed.append(len(source.lines))
-        return events_of(source, events, problems)
+    def counted(source, *arguments):
+        if not source.name.startswith("nodes/"):
+            parsed.append(len(source.lines))
+        return events_of(source, *arguments)
 
     return counted

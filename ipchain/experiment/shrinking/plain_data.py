@@ -7,6 +7,7 @@ import json
 from collections.abc import Iterator
 from typing import TypeAlias, cast
 
+from ipchain.scenario.yaml.guard import LARGE_SCENARIO
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree
 
 Plain: TypeAlias = str | list["Plain"] | dict[str, "Plain"]
@@ -17,7 +18,7 @@ _WIDTH = 110
 
 def file_of(text: str) -> File:
     """Parse a scenario file. Raises ScenarioError."""
-    return cast("File", _plain(read_tree(text, "the scenario")))
+    return cast("File", _plain(read_tree(text, "the scenario", LARGE_SCENARIO)))
 
 
 def bare(value: Plain) -> str:

@@ -77,6 +77,23 @@ MOST_BYTES: Final = 256 * 1024
 MOST_EVENTS: Final = 20_000
 MOST_DEPTH: Final = 24
 
+
+class TextLimits(NamedTuple):
+    """The most bytes and parser events of a text, and the advice for a text that has more."""
+
+    size_bytes: int
+    events: int
+    advice: tuple[str, ...] = ()
+
+
+DATA_FILE: Final = TextLimits(MOST_BYTES, MOST_EVENTS)
+"""For the files of offices, networks and keys."""
+SCENARIO: Final = TextLimits(
+    4 << 20, 250_000, ("Repeat things with 'load' instead of writing each one down, or run it with '--allow-large'.",)
+)
+"""Enough for the most steps and faults that `limits` allows, with an expectation per step and all defaults written."""
+LARGE_SCENARIO: Final = TextLimits(64 << 20, 4_000_000)
+
 # Byte order marks. UTF-32 comes first, because its mark begins with that of UTF-16.
 _MARKS: Final = (
     (b"\xff\xfe\0\0", "UTF-32"),
@@ -104,20 +121,22 @@ class Refused(Exception):
         self.problem = problem
 
 
-def checked_text(raw: str | bytes, name: str, *, table: bool = False) -> tuple[Source, str]:
+def checked_text(
+    raw: str | bytes, name: str, limits: TextLimits = DATA_FILE, *, table: bool = False
+) -> tuple[Source, str]:
     """The text of a scenario, fit for the parser. Raises Refused for what no scenario may contain.
 
     Tabs are refused, except in a `table`, where they divide values, and in text written as JSON, where they are white
     space like any other.
     """
     size = len(raw) if isinstance(raw, bytes) else len(raw.encode("utf-8", "surrogatepass"))
-    if size > MOST_BYTES:
+    if size > limits.size_bytes:
         raise Refused(
             Problem(
                 "E107",
                 Position(Source(name, ()), 1, 1),
-                f"the file is too large: {size:,} bytes; {MOST_BYTES // 1024} KiB are allowed",
-                advice=("Repeat things with 'load' instead of writing each one down.",),
+                f"the file is too large: {size:,} bytes; {limits.size_bytes // 1024:,} KiB are allowed",
+                advice=limits.advice,
             )
         )
     text = _decoded(raw, name) if isinstance(raw, bytes) else raw
@@ -136,14 +155,16 @@ def checked_text(raw: str | bytes, name: str, *, table: bool = False) -> tuple[S
                 )
             )
         text = text.replace("\t", " ")
-    if found_many := _surely_too_many(source, text):
-        raise Refused(_too_many(found_many))
+    if found_many := _surely_too_many(source, text, limits):
+        raise Refused(_too_many(found_many, limits))
     if deep := _deep_line(source):
         raise Refused(_too_deep(deep))
     return source, text
 
 
-def guarded_events(source: Source, events: Iterable[Event], problems: list[Problem]) -> Iterator[Event]:
+def guarded_events(
+    source: Source, events: Iterable[Event], problems: list[Problem], limits: TextLimits
+) -> Iterator[Event]:
     """The parser's events, within the limits. Raises Refused when one is exceeded.
 
     Anchors, aliases, tags and merge keys are added to `problems`. Reading goes on, because they are never expanded.
@@ -151,8 +172,8 @@ def guarded_events(source: Source, events: Iterable[Event], problems: list[Probl
     depth = 0
     documents = 0
     for count, event in enumerate(events):
-        if count > MOST_EVENTS:
-            raise Refused(_too_many(event.spot))
+        if count > limits.events:
+            raise Refused(_too_many(event.spot, limits))
         if event.kind == "directive":
             said = "a directive ('%') is not used here"
             raise Refused(Problem("E101", Position(source, 1, 1), said, "delete the line that begins with '%'"))
@@ -202,19 +223,19 @@ def _spot_at(source: Source, text: str, index: int) -> Position:
     return Position(source, line, index - (text.rfind("\n", 0, index) + 1) + 1)
 
 
-def _surely_too_many(source: Source, text: str) -> Position | None:
+def _surely_too_many(source: Source, text: str, limits: TextLimits) -> Position | None:
     """A cheap bound before parsing: where the text must have passed the limit.
 
     A bracket makes two events, a comma or a colon at least one, and a colon with its key and value two. Signs in
     prose count too, but no file of this size has so many of them.
     """
-    if len(source.lines) > MOST_EVENTS:
-        return Position(source, MOST_EVENTS + 1, 1)
+    if len(source.lines) > limits.events:
+        return Position(source, limits.events + 1, 1)
     parts = pairs = 0
     for sign in _STRUCTURE.finditer(text):
         parts += 2 if sign[0] in "[{" else 1
         pairs += 2 if sign[0] == ": " else 0
-        if parts > MOST_EVENTS or pairs > MOST_EVENTS:
+        if parts > limits.events or pairs > limits.events:
             return _spot_at(source, text, sign.start())
     return None
 
@@ -234,8 +255,8 @@ def _too_deep(spot: Position) -> Problem:
     return Problem("E107", spot, f"this is nested more than {MOST_DEPTH} levels deep")
 
 
-def _too_many(spot: Position) -> Problem:
-    return Problem("E107", spot, f"the file has more than {MOST_EVENTS:,} parts")
+def _too_many(spot: Position, limits: TextLimits) -> Problem:
+    return Problem("E107", spot, f"the file has more than {limits.events:,} parts", advice=limits.advice)
 
 
 def _not_used_here(event: Event) -> Problem | None:

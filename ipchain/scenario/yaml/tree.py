@@ -14,7 +14,18 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final
 
-from ipchain.scenario.yaml.guard import DAMAGE, Refused, checked_text, damage_in, guarded_events, name_of
+from ipchain.scenario.yaml.guard import (
+    DAMAGE,
+    DATA_FILE,
+    LARGE_SCENARIO,
+    SCENARIO,
+    Refused,
+    TextLimits,
+    checked_text,
+    damage_in,
+    guarded_events,
+    name_of,
+)
 from ipchain.scenario.yaml.parser import Event, NeedsFullParser, NotYaml, fast_events, full_events
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source, has_errors, in_order, shortened
 
@@ -196,36 +207,52 @@ class MapNode:
 Node = ScalarNode | ListNode | MapNode
 
 
-def read_tree(raw: str | bytes, name: str) -> Node:
+def read_tree(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE) -> Node:
     """The tree of one file. `name` is what messages call the file.
 
     Raises ScenarioError with every problem found (codes E101 and E104 to E113), and nothing else.
     """
-    tree, problems = tree_and_problems(raw, name)
+    tree, problems = tree_and_problems(raw, name, limits)
     if tree is None or has_errors(problems):
         raise ScenarioError(problems)
     return tree
 
 
-@lru_cache(maxsize=KNOWN_FILES)
-def tree_and_problems(raw: str | bytes, name: str) -> tuple[Node | None, tuple[Problem, ...]]:
+def scenario_tree(raw: bytes, name: str, *, allow_large: bool) -> tuple[Node | None, tuple[Problem, ...]]:
+    """`tree_and_problems` with the limits of a scenario, and cached."""
+    tree, problems = _cached(raw, name, SCENARIO)
+    if allow_large and any(problem.code == "E107" for problem in problems):
+        return _cached(raw, name, LARGE_SCENARIO)
+    return tree, problems
+
+
+def tree_and_problems(
+    raw: str | bytes, name: str, limits: TextLimits = DATA_FILE
+) -> tuple[Node | None, tuple[Problem, ...]]:
     """The tree as far as it could be read, and what is wrong with the file; both may be there."""
     problems: list[Problem] = []
     source = Source(name, ())
     tree: Node | None = None
     try:
-        source, text = checked_text(raw, name)
+        source, text = checked_text(raw, name, limits)
         found = len(problems)
         try:
-            tree = _Builder(source, guarded_events(source, fast_events(source, text), problems), problems).document()
+            tree = _Builder(
+                source, guarded_events(source, fast_events(source, text), problems, limits), problems
+            ).document()
         except NeedsFullParser:
             del problems[found:]
-            tree = _Builder(source, guarded_events(source, full_events(source, text), problems), problems).document()
+            tree = _Builder(
+                source, guarded_events(source, full_events(source, text), problems, limits), problems
+            ).document()
     except Refused as refused:
         problems.append(refused.problem)
     except NotYaml as error:
         problems.append(translated(error, source))
     return tree, in_order(problems)
+
+
+_cached: Final = lru_cache(maxsize=KNOWN_FILES)(tree_and_problems)
 
 
 class _Builder:
