@@ -1,12 +1,16 @@
-# The same as systemd/, for those who keep programs in containers: one service is the broker, the other is one office.
-# Both use the network of the machine itself, and write as the user whose folders they are given.
+# The same as systemd/, with containers. Both services use the host's network and run as the owner of their folders.
 #
-#   make wheel                                             once, in the checkout this file comes from
+#   make wheel                                             once, in the clone
 #   export IPCHAIN_USER=$(id -u):$(id -g)
-#   docker compose -f nodes/compose.yaml up broker         beside the folder `network` (ipchain network up --no-start)
-#   OFFICE=EM IPCHAIN_BROKER=broker.example:8883 docker compose -f nodes/compose.yaml up office      beside `EM`
+#   docker compose -f nodes/compose.yaml up -d broker      beside the folder `network` (ipchain network up --no-start)
 #
-# An office starts for the first time with IPCHAIN_NEW=yes, and never again: not after a lost disk either.
+# Beside the folder `EM`, with OFFICE=EM and IPCHAIN_BROKER=broker.example:8883 exported:
+#
+#   docker compose -f nodes/compose.yaml run --rm -e IPCHAIN_NEW=yes office     first start; then Ctrl-C
+#   docker compose -f nodes/compose.yaml up -d office
+
+# One project per office, so that a second office does not replace the first.
+name: ipchain-${OFFICE:-broker}
 
 services:
   broker:
@@ -36,3 +40,4 @@ services:
     volumes:
       - ${PWD}/${OFFICE:-EM}:/office
     stop_grace_period: 60s
+    restart: unless-stopped

@@ -13,9 +13,10 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
+from ipchain.cli.running_office import connect_when_ready
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
-from ipchain.node.control_client import OfficeGone, RequestRefused, connect
+from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.first_store import new_key_words
 from ipchain.node.keys import read_consortium
 from ipchain.node.storage.opening import copy_store, restore_store
@@ -39,7 +40,7 @@ def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = N
         raise UsageError(f"there is no folder {to.absolute().parent}; make it first, or name another one")
 
     async def ask() -> None:
-        async with connect(place) as client:
+        async with connect_when_ready(place) as client:
             runs = (await client.standing()).office
             if runs != office:
                 raise UsageError(f"in {place} runs {runs}, not {office}")

@@ -10,9 +10,10 @@ from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
+from ipchain.cli.running_office import connect_when_ready
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
-from ipchain.node.control_client import OfficeGone, RequestRefused, connect
+from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.disclosure_file import Judgement, file_of, judged, shown_in
 from ipchain.node.keys import read_consortium
 from ipchain.office.disclosure import Disclosure
@@ -115,7 +116,7 @@ def _asked(office: str, folder: Path | None, question: Question) -> Answer:
     data = (folder or Path("network") / "offices" / office) / "data"
 
     async def ask() -> Answer:
-        async with connect(data) as window:
+        async with connect_when_ready(data) as window:
             return await window.ask(question)
 
     try:

@@ -1,29 +1,48 @@
 """`ipchain node file`: submits an action to a running office and reports the outcome.
 
 An action is typed with the ledger's names (`rights.actions`): `register right=mark-1 kind=trade-mark owner=ann`.
+Words are checked first, as in a scenario file, because even a refused entry stays on the ledger.
 
 Not here: whether the law allows it (`rights`); votes, keys and confidential texts.
 """
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from datetime import UTC, date, datetime
 from fractions import Fraction
+from functools import partial
 from typing import Annotated, Any, Final, get_type_hints
 
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
-from ipchain.cli.running_office import TIMEOUT_S, Data, Folder, Running, answered, check_office, data_of
+from ipchain.cli.running_office import (
+    TIMEOUT_S,
+    Data,
+    Folder,
+    Running,
+    answered,
+    check_office,
+    connect_when_ready,
+    data_of,
+    mistyped,
+    office_code,
+)
 from ipchain.cli.showing import share
+from ipchain.encoding import DIGEST_BYTES
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
-from ipchain.node.control_client import ControlClient, OfficeGone, connect
+from ipchain.node.control_client import ControlClient, OfficeGone
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
 from ipchain.report.visible_text import visible_text
-from ipchain.rights.actions import VERBS, Action
+from ipchain.rights.actions import VERBS, Action, Extend, License
+from ipchain.rights.legal_profile import Kind
 from ipchain.rights.reasons import REASONS
+from ipchain.scenario.scalars import nice_class
+from ipchain.scenario.yaml.problems import shortened
+from ipchain.scenario.yaml.suggestions import nearest
+from ipchain.scenario.yaml.values import InvalidValue
 from ipchain.trace import AdmissionRefused, EntryExecuted
 
 _NEEDED: Final[Mapping[str, tuple[str, ...]]] = {
@@ -40,22 +59,26 @@ _NEEDED: Final[Mapping[str, tuple[str, ...]]] = {
 
 def action_of(act: str, details: tuple[str, ...]) -> Action:
     """Parse an action. Raises UsageError with what to write."""
-    kind = VERBS.get(act)
-    if kind is None:
-        raise UsageError(f"there is no act '{act}'; write one of {', '.join(VERBS)}")
+    kind = VERBS[_one_of("act", VERBS, act)]
     types = get_type_hints(kind)
     known = dict.fromkeys(_SHARE if name in _OF_SHARE else name for name in types)
     said: dict[str, Any] = {}
     for detail in details:
         key, is_one, text = detail.partition("=")
         if not is_one or key not in known:
-            raise UsageError(f"'{detail}' says nothing about '{act}'; write KEY=VALUE with one of {', '.join(known)}")
+            raise UsageError(f"'{detail}' is no field of '{act}'; write KEY=VALUE with one of {', '.join(known)}")
         if key in said:
             raise UsageError(f"'{key}' is given twice; write it once")
         said[key] = _value(key, types.get(key), text)
     for key in ("right", *_NEEDED.get(act, ())):
         if said.get(key) in {None, "", ()}:
             raise UsageError(f"'{act}' needs '{key}'; write {key}=...")
+    if said.get("accept") is False:
+        if not said.get("reason"):
+            raise UsageError("a refusal needs 'reason'; write for example reason=kind-not-kept")
+        _one_of("reason", REASONS, said["reason"])
+    if said.get("field") and not said.get("value"):
+        raise UsageError("a correction of a field needs 'value'; write value=...")
     if _SHARE in known:
         said |= zip(_OF_SHARE, said.pop(_SHARE, Fraction(1)).as_integer_ratio(), strict=True)
     return kind(**{name: said.get(name, _empty(types[name])) for name in types})
@@ -89,7 +112,41 @@ def _number(text: str) -> int:
 
 def _share(text: str) -> Fraction:
     numerator, _, denominator = text.partition("/")
-    return Fraction(_number(numerator), _number(denominator or "1"))
+    part = Fraction(_number(numerator), _number(denominator or "1"))
+    if not 0 < part <= 1:
+        raise ValueError("no part of the whole")
+    return part
+
+
+def _one_of(noun: str, known: Collection[str], text: str) -> str:
+    if text not in known:
+        hint = f"did you mean '{meant}'? If not, " if (meant := nearest(text, known)) else ""
+        raise UsageError(f"there is no {noun} '{shortened(text)}'; {hint}write one of {', '.join(known)}")
+    return text
+
+
+def _nice_classes(text: str) -> tuple[int, ...]:
+    classes = tuple(map(_number, _parts(text)))
+    if len(set(classes)) < len(classes):
+        raise ValueError("a class is repeated")
+    for number in classes:
+        if isinstance(checked := nice_class(str(number)), InvalidValue):
+            raise mistyped(checked)
+    return classes
+
+
+def _digest(text: str) -> str:
+    if len(bytes.fromhex(text)) not in {0, DIGEST_BYTES}:
+        raise ValueError("no digest")
+    return text.lower()
+
+
+def _check_registers(action: Action, registers: Collection[OfficeId]) -> None:
+    """Refuse a valid code of an office that is not in this network. An older node does not name its registers."""
+    named = action.to if isinstance(action, Extend) else action.territory if isinstance(action, License) else ()
+    for office in named:
+        if registers and office not in registers:
+            raise UsageError(f"{office} is not in this network; write one of {', '.join(sorted(registers))}")
 
 
 _MOST_DIGITS: Final = 15
@@ -98,6 +155,9 @@ _SHARE: Final = "share"
 _OF_SHARE: Final = ("share_numerator", "share_denominator")
 _BY_NAME: Final[Mapping[str, tuple[Callable[[str], Any], str]]] = {
     _SHARE: (_share, "a part of the whole: 1/2"),
+    "kind": (partial(_one_of, "kind of right", [kind.value for kind in Kind]), "a kind of right"),
+    "field": (lambda text: text and _one_of("correctable field", ["words"], text), "words"),
+    "entry": (_digest, "the 64 hexadecimal digits of an entry's digest"),
     "signed_on": (lambda text: date.fromisoformat(text).toordinal(), "a day: 2026-03-02"),
 }
 _READ: Final[Mapping[Any, tuple[Callable[[str], Any], str]]] = {
@@ -106,9 +166,12 @@ _READ: Final[Mapping[Any, tuple[Callable[[str], Any], str]]] = {
     PartyId: _TEXT,
     int: (_number, "a whole number"),
     bool: ({"yes": True, "no": False}.__getitem__, "yes or no"),
-    tuple[int, ...]: (lambda text: tuple(map(_number, _parts(text))), "whole numbers with commas, each once: 9,35"),
+    tuple[int, ...]: (_nice_classes, "whole numbers with commas, each once: 9,35"),
     tuple[str, ...]: (_parts, "words with commas, each once"),
-    tuple[OfficeId, ...]: (_parts, "codes of offices with commas, each once: EM,AU"),
+    tuple[OfficeId, ...]: (
+        lambda text: tuple(map(office_code, _parts(text))),
+        "codes of offices with commas, each once: EM,AU",
+    ),
 }
 
 _AGAIN: Final = "Nothing is entered twice if you give the same command again with"
@@ -140,8 +203,8 @@ def file(
 
     async def enter() -> Exit:
         outcome = _Outcome(name)
-        async with connect(place, outcome) as client:
-            await check_office(client, office, place)
+        async with connect_when_ready(place, outcome) as client:
+            _check_registers(action, (await check_office(client, office, place)).registers)
             return await _entered(client, office, action, on or datetime.now(UTC).date(), outcome)
 
     try:

@@ -17,6 +17,7 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
 from ipchain.cli.passphrases import ASKED, Passphrase
+from ipchain.cli.running_office import connect_when_ready
 from ipchain.cli.scenarios import write_files
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import digest_of
@@ -26,7 +27,7 @@ from ipchain.identity.key_history import REASONS
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.names import OfficeId
-from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
+from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.keys.changes import change_text, read_change
@@ -173,7 +174,7 @@ def _words(reason: str) -> str:
 def _at(window: Path, exchange: Callable[[ControlClient, Outcome], Awaitable[Reply]]) -> Reply:
     async def do() -> Reply:
         told = Outcome()
-        async with connect(window, told) as client:
+        async with connect_when_ready(window, told) as client:
             return await exchange(client, told)
 
     try:

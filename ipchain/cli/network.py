@@ -17,9 +17,11 @@ from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.did import NETWORK_NAME
 from ipchain.names import OfficeId
-from ipchain.node.broker import process
-from ipchain.node.broker.errors import BrokerProblem, BrokerUnreachable, ConnectFailed
-from ipchain.node.broker.probe import SLOW_US
+from ipchain.node.broker.address import AUTHORITY, CERTIFICATE
+from ipchain.node.broker.errors import BrokerProblem, ConnectFailed
+from ipchain.node.broker.expiry import Expiry, expiry_of
+from ipchain.node.broker.plan import OPERATOR
+from ipchain.node.broker.probe import NOT_LISTENING, SLOW_US
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import credentials_of
 from ipchain.node.control_messages import NodeStatus
@@ -27,9 +29,11 @@ from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.brokers import bring_up, prepare, round_us, runs, take_down, take_down_unlisted
 from ipchain.node.local_network.brokers import revoke as end_certificate
 from ipchain.node.local_network.folder import CONSORTIUM, Site, has_test_keys, set_up, with_test_keys
-from ipchain.node.local_network.health import TIMEOUT_S, check_health
-from ipchain.node.local_network.offices import command_of, office_statuses, start_offices, started_elsewhere
+from ipchain.node.local_network.health import TIMEOUT_S, Statuses, check_health, statuses_of
+from ipchain.node.local_network.offices import command_of, data_of, start_offices, started_elsewhere
+from ipchain.node.local_network.renewal import reload_broker, renew_certificates, served_expiry
 from ipchain.node.local_network.state import NetworkState, Region, locked, require_state
+from ipchain.node.presence import is_present
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.loader import load
 
@@ -112,20 +116,19 @@ def up(
 
 @network.command
 def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
-    """Check brokers, certificates and this folder's offices. Exit code 1 if one of them has a problem."""
+    """Check brokers, certificates and offices. Exit code 1 if one of them has a problem."""
     state = require_state(folder)
-    lives = {name: process.is_running(started) for name, started in state.processes.items()}
-    # An office that answers although our process has exited was started another way.
-    answering = [office for office, status in office_statuses(folder, state).items() if status is not None]
-    lives = {name: is_up for name, is_up in lives.items() if is_up or name not in answering}
     answers = {region: _answer(folder, state, region) for region in state.regions}
-    # If a process is missing, waiting for the others cannot change the result.
-    is_whole = all(lives.values()) and all(took_us is not None for took_us, _ in answers.values())
-    statuses, problems = check_health(lambda: office_statuses(folder, state), TIMEOUT_S if is_whole else 0)
-    mute = [office for office, status in statuses.items() if status is None and lives.get(office)]
-    is_well = is_whole and not any(problems.values()) and not mute
+    brokers_answer = all(took_us is not None for took_us, _ in answers.values())
+    statuses, problems = check_health(lambda: statuses_of(folder, state), TIMEOUT_S if brokers_answer else 0)
+    # What answers although our process has exited was started another way.
+    answering = {*problems, *(region.name for region, (took_us, _) in answers.items() if took_us is not None)}
+    running = {name: runs(state, name) for name in state.processes if runs(state, name) or name not in answering}
+    problems |= {office: _why_silent(folder, office) for office, status in statuses.items() if status is None}
+    warnings = list(_certificate_warnings(folder, state, statuses))
+    is_healthy = brokers_answer and not any(problems.values())
     if output.json:
-        told = {
+        report = {
             "network": state.network,
             "brokers": [
                 {
@@ -137,22 +140,45 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
                 }
                 for region, (took_us, reason) in answers.items()
             ],
-            "processes": {name: {"pid": state.processes[name].pid, "lives": lives[name]} for name in lives},
+            "processes": {name: {"pid": state.processes[name].pid, "lives": running[name]} for name in running},
             "offices": {
-                office: told and {**msgspec.structs.asdict(told), "ailment": problems[office]}
-                for office, told in statuses.items()
+                office: (status := statuses.get(office))
+                and {**msgspec.structs.asdict(status), "ailment": problems[office]}
+                for office in state.offices
             },
+            "problems": {office: problem for office, problem in problems.items() if problem},
+            "warnings": warnings,
         }
-        print(msgspec.json.encode(told).decode())
-    elif not (is_well and output.quiet):
+        print(msgspec.json.encode(report).decode())
+    elif warnings or not (is_healthy and output.quiet):
         for region, (took_us, reason) in answers.items():
-            answer = reason if took_us is None else f"answers, {_milliseconds(took_us)} a round"
+            answer = reason if took_us is None else f"answers, round trip {_milliseconds(took_us)}"
             print(visible_text(f"{state.network}: {state.make} at {state.place(region)}: {answer}"))
             for name in (region.name, *region.offices):
                 office = OfficeId(name)
-                status = ", does not answer" if office in mute else _stands(statuses.get(office), problems.get(office))
-                print(visible_text(f"  {name:<8} {_process(state, lives, name)}{status}"))
-    return Exit.HELD if is_well else Exit.NOT_HELD
+                health = _health(statuses.get(office), problems.get(office))
+                print(visible_text(f"  {name:<8} {_process(state, running, name)}{health}"))
+        for warning in warnings:
+            print(visible_text(f"warning: {warning}"))
+    return Exit.HELD if is_healthy else Exit.NOT_HELD
+
+
+@network.command
+def renew(*, folder: Folder = HERE) -> Exit:
+    """Renew the TLS certificates of the broker and of all offices. Nothing has to stop."""
+    state = require_state(folder)
+    with _writing(folder), locked(folder):
+        print(f"Renewed all certificates; they are valid until {renew_certificates(folder, state).at:%Y-%m-%d}.")
+        for region in state.regions:
+            if reload_broker(folder, state, region):
+                print(visible_text(f"{region.name} uses its new certificate."))
+            else:
+                print(visible_text(f"{region.name} will use its new certificate after SIGHUP or its next start."))
+    if not has_test_keys(folder, state):
+        source = folder / "offices/OFFICE/credentials"
+        print(visible_text(f"Copy {CERTIFICATE} and {AUTHORITY} from {source} into each office's 'credentials'."))
+        print("They are not secret, and the office needs no restart.")
+    return Exit.HELD
 
 
 @network.command
@@ -244,22 +270,47 @@ def _answer(folder: Path, state: NetworkState, region: Region) -> tuple[int | No
     """How long the broker takes for a round, or why it does not answer."""
     try:
         return round_us(folder, state, region), ""
-    except BrokerUnreachable:
-        return None, f"nobody listens there: it is down; 'ipchain network up{_of(folder)}' starts it, or its service"
     except ConnectFailed as error:
+        if error.reason == NOT_LISTENING:
+            return None, f"it is down; 'ipchain network up{_of(folder)}' starts it, or its service"
         return None, error.reason
 
 
-def _process(state: NetworkState, lives: Mapping[str, bool], name: str) -> str:
-    if name not in lives:
+def _why_silent(folder: Path, office: OfficeId) -> str:
+    if is_present(data_of(folder, office)):
+        return "does not answer: it is starting, or it hangs"
+    return "does not report: it has stopped, or cannot reach the broker"
+
+
+def _certificate_warnings(folder: Path, state: NetworkState, statuses: Statuses) -> Iterator[str]:
+    issued = expiry_of(credentials_of(folder, OPERATOR).folder)
+    command = f"run 'ipchain network renew{_of(folder)}'"
+    if issued.is_near:
+        yield f"the network's TLS certificate {issued}; {command}"
+        return
+    for region in state.regions:
+        if (served := served_expiry(folder, state, region)) and served.is_near:
+            yield f"the certificate that {region.name} uses {served}; {command}, or restart it if you did"
+    for office in state.offices:
+        source, status = credentials_of(folder, office).folder, statuses.get(office)
+        if (source / CERTIFICATE).exists() and (issued := expiry_of(source)).is_near:
+            yield f"the certificate of {office} {issued}; {command}"
+        elif (
+            status and status.certificate_expires_s and (used := Expiry.at_second(status.certificate_expires_s)).is_near
+        ):
+            yield f"the certificate that {office} uses {used}; copy the renewed one from {source}"
+
+
+def _process(state: NetworkState, running: Mapping[str, bool], name: str) -> str:
+    if name not in running:
         return "not started from here"
-    return f"process {state.processes[name].pid}{'' if lives[name] else ', which has ended'}"
+    return f"process {state.processes[name].pid}{'' if running[name] else ', which has ended'}"
 
 
-def _stands(office: NodeStatus | None, problems: str | None) -> str:
-    if office is None:
-        return ""
-    return f", {office.role or 'waiting'}, height {office.height}, {problems or 'hears the broker'}"
+def _health(status: NodeStatus | None, problem: str | None) -> str:
+    if status is None:
+        return f", {problem}" if problem else ""
+    return f", {status.role or 'waiting'}, height {status.height}, {problem or 'healthy'}"
 
 
 def _milliseconds(us: int) -> str:

@@ -12,6 +12,8 @@ from ipchain.cli.filing import file
 from ipchain.cli.key_changes import Keys, Office, agree, enter, revoke, rotate
 from ipchain.cli.options import flag
 from ipchain.cli.passphrases import ASKED, Passphrase
+from ipchain.cli.running_office import office_code
+from ipchain.cli.scenarios import write_files
 from ipchain.cli.showing import show
 from ipchain.errors import UsageError
 from ipchain.identity.did import NETWORK_NAME
@@ -22,8 +24,6 @@ from ipchain.node.keys.cards import NAME
 from ipchain.node.keys.key_file import MODERATE
 from ipchain.node.keys.key_store import FILES, seal_again
 from ipchain.report.visible_text import visible_text
-from ipchain.scenario.offices import INVENTED_CODES, known_codes
-from ipchain.scenario.yaml.problems import shortened
 
 node = App(
     name="node",
@@ -46,14 +46,15 @@ def keygen(
     passphrase: Passphrase = ASKED,
 ) -> Exit:
     """Create an office's keys, encrypted with a passphrase, and a file with the public keys."""
-    code = next((one for one in (*known_codes(), *INVENTED_CODES) if one == office), None)
-    if code is None:
-        raise UsageError(f"there is no office code '{shortened(office)}'; see 'ipchain list offices'")
+    code = office_code(office)
     _check_network(network)
     folder = keys if keys is not None else Path(code) / "keys"
     card = make_keys(folder, network, code, passphrase.read(new=True), MODERATE)
+    # The administrator collects one from each office, so this copy has the office in its name.
+    named = f"{code}-{NAME}"
+    write_files({folder / named: (folder / NAME).read_bytes()}, force=True)
     print(visible_text(f"made the keys of {code} for '{network}' in {folder}"))
-    print(visible_text(f"  {NAME}  is for whoever writes the consortium file; its fingerprint is {card.fingerprint}"))
+    print(visible_text(f"  {named}  goes to the network's administrator; its fingerprint is {card.fingerprint}"))
     print(
         visible_text(f"  {FILES[KeyRole.RECOVERY]}  replaces lost or stolen keys: move it to a medium that is off line")
     )

@@ -27,7 +27,9 @@ from ipchain.node.keys.event_keys import event_keys
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.node import Node
+from ipchain.node.presence import present
 from ipchain.node.start import configure_process, run_node
+from ipchain.node.storage.disk import check_access
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.report.visible_text import visible_text
@@ -77,37 +79,40 @@ def run(
     me = OfficeId(office)
     address = broker_address(broker)
     home = folder or Path("network") / "offices" / me
+    data, keys = data or home / "data", keys or home / "keys"
+    check_access(data, keys)
     if test_keys and not is_loopback(address.host):
         raise UsageError("--test-keys is for offices that all run on this computer")
     secret = None if test_keys else passphrase.read()
     log = Log(me, sys.stderr.write)
     # Before the keys: a passphrase takes a second for each of them, and many on a busy computer.
-    log.note("starting", folder=str(data or home / "data"))
-    signer = open_signer(keys or home / "keys", file, me, secret, test_keys=test_keys)
-    cipher = open_cipher(keys or home / "keys", file, me, secret, test_keys=test_keys)
-    if not cipher.reads:
-        log.note("no-reading-key")
-    config = NodeConfig(
-        consortium=file.wire(),
-        scenario=file.scenario,
-        signer=signer,
-        verifier=file.verifier(),
-        folder=data or home / "data",
-        broker=BrokerLogin(address, Credentials(credentials or home / "credentials") if address.secured else None),
-        cipher=cipher,
-        waits=wait,
-        status_port=status_port,
-        recordings=record,
-        keys=event_keys(keys or home / "keys", file, me, signer, secret, test_keys=test_keys),
-        failpoint=Failpoint(place) if test_keys and (place := os.environ.get(FAILPOINT)) else None,
-    )
-    identity = StoreIdentity(file.network, me, file.store_key(me))
-    if new:
-        give_store(keys or home / "keys", config.folder, identity)
-    else:
-        remember_store(keys or home / "keys", config.folder, identity)
+    log.note("starting", folder=str(data))
+    with present(data):
+        signer = open_signer(keys, file, me, secret, test_keys=test_keys)
+        cipher = open_cipher(keys, file, me, secret, test_keys=test_keys)
+        if not cipher.reads:
+            log.note("no-reading-key")
+        config = NodeConfig(
+            consortium=file.wire(),
+            scenario=file.scenario,
+            signer=signer,
+            verifier=file.verifier(),
+            folder=data,
+            broker=BrokerLogin(address, Credentials(credentials or home / "credentials") if address.secured else None),
+            cipher=cipher,
+            waits=wait,
+            status_port=status_port,
+            recordings=record,
+            keys=event_keys(keys, file, me, signer, secret, test_keys=test_keys),
+            failpoint=Failpoint(place) if test_keys and (place := os.environ.get(FAILPOINT)) else None,
+        )
+        identity = StoreIdentity(file.network, me, file.store_key(me))
+        if new:
+            give_store(keys, config.folder, identity)
+        else:
+            remember_store(keys, config.folder, identity)
     try:
-        with configure_process():
+        with present(data), configure_process():
             asyncio.run(run_node(config, identity, log, _StopOnSignal()))
     except StorageStopped as error:
         print(visible_text(f"ipchain: the store of {me} failed: {error}"), file=sys.stderr)

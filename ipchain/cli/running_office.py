@@ -1,7 +1,9 @@
 """Options and error handling of the commands that use a running office's control socket."""
 
 import asyncio
-from collections.abc import Coroutine
+import time
+from collections.abc import AsyncIterator, Coroutine
+from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 from typing import Annotated, Any, Final
 
@@ -11,12 +13,18 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
-from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
-from ipchain.scenario.offices import INVENTED_CODES, known_codes
-from ipchain.scenario.yaml.problems import shortened
+from ipchain.node.control_client import ControlClient, Listener, OfficeGone, RequestRefused, connect
+from ipchain.node.control_messages import NodeStatus
+from ipchain.node.presence import is_present
+from ipchain.node.storage.disk import check_access
+from ipchain.scenario.offices import INVENTED_CODES, known_codes, no_such_office
+from ipchain.scenario.yaml.values import InvalidValue
 
 TIMEOUT_S: Final = 30
 """For an office's reply."""
+
+_GRACE_S: Final = 1
+"""For an office that was started a moment ago to mark itself as present."""
 
 _USAGE_REASONS: Final = frozenset({"date", "request"})
 
@@ -25,9 +33,39 @@ Folder = Annotated[Path | None, flag("--folder", help="The office's own folder; 
 Data = Annotated[Path | None, flag("--data", help="Its data; 'data' in its folder when left out.")]
 
 
+def office_code(text: str) -> OfficeId:
+    """A known office code. Raises UsageError with the same advice as for a scenario file."""
+    if text not in (*known_codes(), *INVENTED_CODES):
+        raise mistyped(no_such_office(text))
+    return OfficeId(text)
+
+
+def mistyped(value: InvalidValue) -> UsageError:
+    """A scenario file's problem with a value, as an error of the command line."""
+    return UsageError("; ".join(filter(None, (value.message, value.note, *value.advice))))
+
+
 def data_of(office: str, folder: Path | None, data: Path | None) -> Path:
     """The office's data folder, which has its control socket."""
     return data or (folder or Path("network") / "offices" / office) / "data"
+
+
+@asynccontextmanager
+async def connect_when_ready(data: Path, listener: Listener | None = None) -> AsyncIterator[ControlClient]:
+    """`connect`, but wait for an office that is starting. Raises OfficeGone, ComputerError."""
+    check_access(data)
+    deadline = time.monotonic() + TIMEOUT_S
+    async with AsyncExitStack() as stack:
+        while True:
+            try:
+                client = await stack.enter_async_context(connect(data, listener, patience_s=_GRACE_S))
+                break
+            except OfficeGone:
+                if not is_present(data):
+                    raise
+                if time.monotonic() > deadline:
+                    raise ComputerError(f"the office in {data} is still starting; try again later") from None
+        yield client
 
 
 def answered(office: str, exchange: Coroutine[Any, Any, Exit]) -> Exit:
@@ -35,17 +73,17 @@ def answered(office: str, exchange: Coroutine[Any, Any, Exit]) -> Exit:
     try:
         return asyncio.run(exchange)
     except OfficeGone as error:
-        if office not in (*known_codes(), *INVENTED_CODES):
-            raise UsageError(f"there is no office code '{shortened(office)}'; see 'ipchain list offices'") from None
+        office_code(office)
         raise ComputerError(f"{error}; start {office}, or name its folder with --folder") from error
     except RequestRefused as error:
         kind = UsageError if error.reason in _USAGE_REASONS else ComputerError
         raise kind(f"{office} said no: {error}") from error
 
 
-async def check_office(client: ControlClient, office: str, place: Path) -> None:
-    """Raise UsageError if another office runs in this folder, TimeoutError if it does not answer."""
+async def check_office(client: ControlClient, office: str, place: Path) -> NodeStatus:
+    """The office's status. Raises UsageError if another office runs here, TimeoutError if it does not answer."""
     async with asyncio.timeout(TIMEOUT_S):
-        runs = (await client.standing()).office
-    if runs != OfficeId(office):
-        raise UsageError(f"in {place} runs {runs}, not {office}")
+        status = await client.standing()
+    if status.office != OfficeId(office):
+        raise UsageError(f"the office in {place} is {status.office}, not {office}")
+    return status

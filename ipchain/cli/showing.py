@@ -13,10 +13,18 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Json, flag
-from ipchain.cli.running_office import TIMEOUT_S, Data, Folder, Running, answered, check_office, data_of
+from ipchain.cli.running_office import (
+    TIMEOUT_S,
+    Data,
+    Folder,
+    Running,
+    answered,
+    check_office,
+    connect_when_ready,
+    data_of,
+)
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import RightId
-from ipchain.node.control_client import connect
 from ipchain.node.control_messages import EntryTold, RightTold
 from ipchain.report.visible_text import json_visible, visible_text
 from ipchain.rights.lifecycle import PHASE, Phase, State
@@ -46,7 +54,7 @@ def show(
         raise UsageError(f"'{shortened(right)}' cannot be read; write a text") from None
 
     async def ask() -> Exit:
-        async with connect(place) as client:
+        async with connect_when_ready(place) as client:
             await check_office(client, office, place)
             async with asyncio.timeout(TIMEOUT_S):
                 read = await client.read(RightId(right), day)

@@ -13,9 +13,9 @@ from datetime import date
 from functools import reduce
 from operator import or_
 from pathlib import Path
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
-from msgspec import Struct, msgpack
+from msgspec import Meta, Struct, msgpack
 
 from ipchain.errors import IpchainError
 from ipchain.identity.purposes import KeyRole
@@ -234,6 +234,12 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     may_vote: bool
     found: str
     keyless: str = ""
+    has_room: bool = True
+    """False while the disk is so full that the office refuses requests."""
+    certificate_expires_s: Annotated[int, Meta(ge=0, lt=1 << 37)] = 0
+    """When its TLS certificate expires, in seconds since 1970; 0 without one."""
+    registers: tuple[OfficeId, ...] = ()
+    """The offices that keep a register on this ledger."""
 
 
 class EndShown(Struct, frozen=True, array_like=True, tag=216):

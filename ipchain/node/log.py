@@ -41,6 +41,8 @@ REASONS: Final[Mapping[str, tuple[Level, str]]] = MappingProxyType(
         "connection-contested": ("error", "lost again and again: another process may use this office's certificate"),
         "not-authorised": ("error", "the broker passes on nothing that this office says under a topic"),
         "slow-broker": ("warning", "two small messages take over 20 ms: the broker holds them back"),
+        "slow-line": ("info", "the line to the broker is slow: large messages travel in pieces"),
+        "certificate-expires": ("warning", "the TLS certificate expires within 60 days"),
         "unsendable": ("error", "a message is beyond the limits of the wire: a setting of the protocol is too large"),
         "overloaded": ("warning", "more comes in than the office can deal with: nothing new is taken in"),
         "let-go": ("warning", "what waited was dropped: the office fetches what the others decided instead"),

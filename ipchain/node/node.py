@@ -20,6 +20,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import CoreStatus, Message
+from ipchain.encoding import encode
 from ipchain.identity.confidential import TextCipher
 from ipchain.identity.keys import SEED_BYTES
 from ipchain.identity.purposes import KeyRole
@@ -110,7 +111,8 @@ class Node:
             if config.keys is None
             else FrameSigner(config.signer, config.keys.consensus_ring, registry, config.keys.entered)
         )
-        self.port = MqttPort(config.broker, with_current_keys(config.consortium, registry), voice, life, self)
+        status = None if config.waits else lambda: encode(self.standing(0))
+        self.port = MqttPort(config.broker, with_current_keys(config.consortium, registry), voice, life, self, status)
         self._is_unwitnessed = opened.found.case is StoreState.WITNESS_DAMAGED
         self._is_confirmed = asyncio.Event()
         self._recollection: Restart | None = None
@@ -272,6 +274,7 @@ class Node:
     def standing(self, call: int) -> NodeStatus:
         """The current status."""
         office, status = self.office, self.office.status
+        expiry = None if self._config.waits else self.port.certificate_expiry()
         return NodeStatus(
             call=call,
             at=self.now(),
@@ -283,6 +286,9 @@ class Node:
             head=office.head.hex(),
             waiting=office.waiting(),
             hears=self.port.is_connected,
+            has_room=self._has_room,
+            certificate_expires_s=0 if expiry is None else int(expiry.at.timestamp()),
+            registers=tuple(one.code for one in self._config.scenario.offices),
             may_vote=self._found.may_promise,
             found=self._found.case.value,
             keyless=next((role.value for role in _SIGNING_ROLES if office.keys.is_without(self._config.me, role)), ""),

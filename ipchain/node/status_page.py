@@ -12,6 +12,7 @@ from typing import Final, Literal, NamedTuple
 
 from ipchain.errors import ComputerError
 from ipchain.identity.purposes import KeyRole
+from ipchain.node.broker.expiry import RENEW, Expiry
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.node.peer_recovery import ASKING
@@ -54,6 +55,7 @@ def figures_of(standing: NodeStatus, port: MqttPort, events: Counter[str], *, ha
         Figure("waiting_entries", "gauge", "Entries that are not on the ledger.", one(standing.waiting)),
         Figure("may_vote", "gauge", "0 in quarantine.", one(standing.may_vote)),
         Figure("connected", "gauge", "1 while the broker lets it in.", one(port.is_connected)),
+        Figure("certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", one(standing.certificate_expires_s)),
         Figure("has_room", "gauge", "0 when the disk has little room left.", one(has_room)),
         Figure("keeps_up", "gauge", "0 while more comes in than it can deal with.", one(port.keeps_up)),
         Figure("echo_us", "gauge", "Microseconds until its own word came back.", one(port.round_us)),
@@ -74,6 +76,10 @@ def exposition(figures: Iterable[Figure]) -> str:
 
 def ailment(standing: NodeStatus) -> str:
     """Why the office is unhealthy; empty if it is healthy."""
+    if standing.certificate_expires_s and (expiry := Expiry.at_second(standing.certificate_expires_s)).has_passed:
+        return f"its TLS certificate {expiry}; {RENEW}, and copy the new one to the office"
+    if not standing.has_room:
+        return "its disk is nearly full, so it refuses requests; free some space"
     if not standing.role:
         return "it waits to begin"
     if standing.role == ASKING:

@@ -100,7 +100,7 @@ def test_a_broker_that_died_is_seen_and_started_again(cwd):
 
     ill = ipchain("network", "status", "-q", cwd=cwd)
     assert ill.code == 1
-    assert "nobody listens there" in ill.out
+    assert "it is down" in ill.out
     assert "which has ended" in ill.out
     told = json.loads(ipchain("network", "status", "--json", cwd=cwd).out)
     assert told["processes"]["broker"]["lives"] is False
@@ -122,7 +122,7 @@ def test_a_stolen_certificate_is_ended_and_the_office_gets_another(cwd, broker):
     assert revoked.code == 0, revoked
     assert lets_in(cwd, stolen) in {
         "this certificate was revoked; ask the network's operator for a new one",
-        "it does not know this office (return code 5); is EM a member of the network?",
+        "it does not know this office (return code 5); is the office a member of the network?",
     }
     assert lets_in(cwd, own) is True
     assert lets_in(cwd, cwd / "network/offices/RU/credentials", "RU") is True

@@ -70,7 +70,7 @@ def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another
 
         well = ipchain("network", "status", cwd=tmp_path)
         assert well.code == 0, well
-        assert well.out.count("hears the broker") == len(OFFICES)
+        assert well.out.count("healthy") == len(OFFICES)
 
         filed = ipchain(*shlex.split(file), cwd=tmp_path)
         assert filed.code == 0, filed

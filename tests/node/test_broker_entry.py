@@ -76,7 +76,7 @@ def test_an_office_that_the_broker_passes_nothing_on_for_is_told(network):
     """A wrong name of the network: one broker says no, the other says yes and stays silent."""
     _, broker = network
 
-    with pytest.raises(ConnectFailed, match="passes nothing on for EM in other"):
+    with pytest.raises(ConnectFailed, match="forwards nothing for EM in other"):
         probe(broker.host, broker.port, "other", "EM", broker.tls_for("EM"), timeout_s=0.3)
 
 

@@ -193,7 +193,7 @@ def test_an_office_that_hears_its_own_words_late_is_not_taken_for_a_forbidden_on
             said.append("heard under the first topic")
             raise MqttError("enough")
 
-        async def publish(self, topic, word):
+        async def publish(self, topic, word, **_):
             said.append(word)
             if len(said) > HOPELESS_AFTER // 2:
                 asyncio.get_running_loop().call_soon(ear.matches, said[-2])

@@ -16,7 +16,7 @@ def state(office, height=7, leader="AU", **other):
 @pytest.mark.parametrize(
     ("ill", "words"),
     [
-        (state("RU", height=0), "it stays behind the others, who are at 7"),
+        (state("RU", height=0), "it lags behind the others, which are at height 7"),
         (state("RU", leader=None), "it knows of no leader"),
         (state("RU", hears=False), "it is not connected to its broker"),
     ],

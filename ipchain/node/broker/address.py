@@ -6,6 +6,7 @@ signs its messages with other keys.
 Not here: issuing credentials (`certificates`).
 """
 
+import os
 import ssl
 import stat
 from dataclasses import dataclass
@@ -16,6 +17,7 @@ from urllib.parse import urlsplit
 
 from ipchain.errors import UsageError
 from ipchain.node.broker.errors import BrokerProblem
+from ipchain.node.storage.disk import chown_advice
 
 _PORTS: Final = {"mqtts": 8883, "mqtt": 1883}
 """URL schemes with their default ports (IANA)."""
@@ -40,6 +42,7 @@ def broker_address(text: str) -> BrokerAddress:
     try:
         parts = urlsplit(text if "://" in text else f"mqtts://{text}")
         port = parts.port
+        (parts.hostname or "").encode("idna")  # refuses empty and overlong labels
     except ValueError as error:
         raise UsageError(f'"{text}" is no broker\'s address ({error}); {example}') from error
     if parts.scheme not in _PORTS or not parts.hostname or parts.path or parts.query or parts.username is not None:
@@ -99,9 +102,26 @@ class Credentials:
                 f"the files in {self.folder} are damaged or do not belong together ({error.reason or error}); "
                 "take all three again from where the network was made"
             ) from error
+        except PermissionError as error:
+            raise BrokerProblem(f"cannot read the credentials in {self.folder}; {chown_advice(self.folder)}") from error
         except OSError as error:
             raise BrokerProblem(
                 f"cannot read the broker's credentials in {self.folder}: {error.strerror or error}; "
                 f"it has to hold {AUTHORITY}, {CERTIFICATE} and {KEY}"
             ) from error
         return context
+
+
+def write_private(path: Path, content: bytes) -> None:
+    """Replace a file atomically, with mode 0600 from the start. It belongs to the folder's owner, also under root."""
+    temporary = path.with_name(f".{path.name}.new")
+    temporary.unlink(missing_ok=True)
+    descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600)
+    with os.fdopen(descriptor, "wb") as file:
+        folder = path.parent.stat()
+        if os.geteuid() == 0 != folder.st_uid:
+            os.fchown(descriptor, folder.st_uid, folder.st_gid)
+        file.write(content)
+        file.flush()
+        os.fsync(descriptor)
+    temporary.replace(path)

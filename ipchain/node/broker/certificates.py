@@ -3,13 +3,12 @@
 Each office and each broker has one certificate, valid for its role only. Keys use the curve P-256, which every broker
 supports.
 
-The authority keeps a copy of each office's current certificate. A revoked one goes on the revocation list, and its
+The authority keeps a copy of each office's valid certificates. A revoked one goes on the revocation list, and its
 replacement has another serial number in its subject: a NATS server reads no such list, but admits known subjects only.
 
 Not here: the offices' signing keys (`node.keys`), which the broker never sees.
 """
 
-import os
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from ipaddress import ip_address
@@ -19,9 +18,10 @@ from typing import Final
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.asymmetric.types import CertificatePublicKeyTypes
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY
+from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, write_private
 from ipchain.node.broker.errors import BrokerProblem
 
 REVOKED: Final = "revoked.pem"
@@ -83,15 +83,15 @@ class Authority:
             .sign(key, hashes.SHA256())
         )
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        _write(folder / KEY, _private(key))
-        _write(folder / AUTHORITY, certificate.public_bytes(serialization.Encoding.PEM))
-        _write(folder / REVOKED, _list(certificate, key, ()).public_bytes(serialization.Encoding.PEM))
+        write_private(folder / KEY, _private(key))
+        write_private(folder / AUTHORITY, certificate.public_bytes(serialization.Encoding.PEM))
+        write_private(folder / REVOKED, _list(certificate, key, ()).public_bytes(serialization.Encoding.PEM))
         return cls(folder)
 
     def for_office(self, folder: Path, office: str, now: datetime | None = None) -> None:
         """Issue a new key and certificate for the office, replacing those in the folder."""
         certificate = self._issue(folder, office, ExtendedKeyUsageOID.CLIENT_AUTH, (), now)
-        _write(_copy(self._folder, office), certificate)
+        write_private(_copy(self._folder, office), certificate)
 
     def for_broker(self, folder: Path, addresses: Sequence[str], now: datetime | None = None) -> None:
         """A new key and certificate for the broker, which offices reach under these addresses."""
@@ -99,21 +99,39 @@ class Authority:
         self._issue(folder, "broker", ExtendedKeyUsageOID.SERVER_AUTH, names, now)
         self.copy_revoked(folder)
 
+    def extend(self) -> None:
+        """Renew the authority's own certificate if a new certificate would outlast it."""
+        if self._certificate.not_valid_after_utc > datetime.now(UTC) + CERTIFICATE_LASTS + _CLOCKS_DIFFER:
+            return
+        self._certificate = self._renewed(self._certificate, AUTHORITY_LASTS)
+        self._revoked = _list(self._certificate, self._key, tuple(self._revoked))
+        # The list first: after an interruption, the old certificate makes the next call repeat both.
+        self.copy_revoked(self._folder)
+        write_private(self._folder / AUTHORITY, _pem(self._certificate))
+
+    def renew_office(self, folder: Path, office: str) -> None:
+        """Issue a new certificate for the office's present key, which need not be in the folder."""
+        issued = _read(_copy(self._folder, office))
+        renewed = self._renewed(issued[0], CERTIFICATE_LASTS)
+        # Recorded before it is handed out, so that `revoke` finds every certificate of this key.
+        write_private(_copy(self._folder, office), _pem(renewed, *issued))
+        self._install(folder, renewed)
+
+    def renew_broker(self, folder: Path) -> None:
+        """Issue a new certificate for the broker's present key and addresses."""
+        self._install(folder, self._renewed(_read(folder / CERTIFICATE)[0], CERTIFICATE_LASTS))
+        self.copy_revoked(folder)
+
     def revoke(self, office: str) -> None:
-        """Revoke the office's certificate. It takes effect after `copy_revoked` and a restart of the broker."""
-        ended = _current(self._folder, office)
-        entry = (
-            x509.RevokedCertificateBuilder()
-            .serial_number(ended.serial_number)
-            .revocation_date(datetime.now(UTC))
-            .build()
-        )
-        self._revoked = _list(self._certificate, self._key, (*self._revoked, entry))
-        _write(self._folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
+        """Revoke all certificates of the office's key. The broker needs `copy_revoked` and a restart."""
+        entry = x509.RevokedCertificateBuilder().revocation_date(datetime.now(UTC))
+        entries = (entry.serial_number(one.serial_number).build() for one in _read(_copy(self._folder, office)))
+        self._revoked = _list(self._certificate, self._key, (*self._revoked, *entries))
+        write_private(self._folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
 
     def copy_revoked(self, folder: Path) -> None:
         """Write the current revocation list into a broker's folder."""
-        _write(folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
+        write_private(folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
 
     def _issue(
         self,
@@ -138,16 +156,28 @@ class Authority:
         if addresses:
             builder = builder.add_extension(x509.SubjectAlternativeName(addresses), critical=False)
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        _write(folder / KEY, _private(key))
-        certificate = builder.sign(self._key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM)
-        _write(folder / CERTIFICATE, certificate)
-        _write(folder / AUTHORITY, self._certificate.public_bytes(serialization.Encoding.PEM))
-        return certificate
+        write_private(folder / KEY, _private(key))
+        certificate = builder.sign(self._key, hashes.SHA256())
+        self._install(folder, certificate)
+        return _pem(certificate)
+
+    def _renewed(self, old: x509.Certificate, lasts: timedelta) -> x509.Certificate:
+        now = datetime.now(UTC)
+        builder = _certificate(old.subject, old.issuer, old.public_key(), now, now + lasts)
+        for extension in old.extensions:
+            if not isinstance(extension.value, x509.SubjectKeyIdentifier):
+                builder = builder.add_extension(extension.value, extension.critical)
+        return builder.sign(self._key, hashes.SHA256())
+
+    def _install(self, folder: Path, certificate: x509.Certificate) -> None:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        write_private(folder / CERTIFICATE, _pem(certificate))
+        write_private(folder / AUTHORITY, _pem(self._certificate))
 
 
 def subject_of(authority: Path, office: str) -> str:
     """The subject of the office's current certificate, in the NATS server's notation."""
-    subject = _current(authority, office).subject
+    subject = _read(_copy(authority, office))[0].subject
     (number,) = subject.get_attributes_for_oid(NameOID.SERIAL_NUMBER)
     return f"CN={office},SERIALNUMBER={number.value!s}"
 
@@ -156,19 +186,22 @@ def _copy(authority: Path, office: str) -> Path:
     return authority / f"{office}.pem"
 
 
-def _current(authority: Path, office: str) -> x509.Certificate:
-    path = _copy(authority, office)
+def _read(path: Path) -> list[x509.Certificate]:
+    """The certificates in a file, newest first."""
     try:
-        return x509.load_pem_x509_certificate(path.read_bytes())
+        return x509.load_pem_x509_certificates(path.read_bytes())
     except (OSError, ValueError) as error:
         raise BrokerProblem(
-            f"cannot read {path}, the copy of the certificate of {office}; "
-            "restore it from a backup, or make a new network in another folder"
+            f"cannot read the certificate {path}; restore it from a backup, or make a new network in another folder"
         ) from error
 
 
+def _pem(*certificates: x509.Certificate) -> bytes:
+    return b"".join(certificate.public_bytes(serialization.Encoding.PEM) for certificate in certificates)
+
+
 def _certificate(
-    subject: x509.Name, issuer: x509.Name, key: ec.EllipticCurvePublicKey, began: datetime, ends: datetime
+    subject: x509.Name, issuer: x509.Name, key: CertificatePublicKeyTypes, began: datetime, ends: datetime
 ) -> x509.CertificateBuilder:
     return (
         x509.CertificateBuilder()
@@ -209,15 +242,3 @@ def _private(key: ec.EllipticCurvePrivateKey) -> bytes:
     return key.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )
-
-
-def _write(path: Path, content: bytes) -> None:
-    """Write a file atomically, with mode 0600 from the start."""
-    temporary = path.with_name(f".{path.name}.new")
-    temporary.unlink(missing_ok=True)
-    descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600)
-    with os.fdopen(descriptor, "wb") as file:
-        file.write(content)
-        file.flush()
-        os.fsync(file.fileno())
-    temporary.replace(path)

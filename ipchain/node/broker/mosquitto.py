@@ -5,6 +5,7 @@ from pathlib import Path
 from string import Template
 from typing import Final
 
+from ipchain.node.broker.address import write_private
 from ipchain.node.broker.plan import Neighbour, Plan, in_one_line
 from ipchain.node.broker.program import Program
 from ipchain.scenario.files import shipped
@@ -30,8 +31,8 @@ def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[st
     for neighbour in plan.neighbours:
         filled += _bridge(plan.network, neighbour, here)
         topics += _bridge_acl(plan.network, neighbour)
-    (folder / _CONFIGURATION).write_text(filled, encoding="utf-8")
-    (folder / _TOPICS).write_text(topics, encoding="utf-8")
+    write_private(folder / _CONFIGURATION, filled.encode())
+    write_private(folder / _TOPICS, topics.encode())
     return program.path, "-c", folder / _CONFIGURATION
 
 

@@ -12,7 +12,7 @@ from typing import Final
 
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY
+from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, write_private
 from ipchain.node.broker.plan import Plan, in_one_line
 from ipchain.node.broker.program import Program
 from ipchain.scenario.files import shipped
@@ -37,7 +37,7 @@ def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[st
         tls=_certificates(folder) if plan.secured else "",
         users="\n".join(_users(plan, folder.parent / "authority")) if plan.secured else "",
     )
-    (folder / _CONFIGURATION).write_text(filled, encoding="utf-8")
+    write_private(folder / _CONFIGURATION, filled.encode())
     return program.path, "-c", folder / _CONFIGURATION
 
 

@@ -13,6 +13,7 @@ Not here: whether the office may broadcast (`mqtt.echo`).
 import socket
 import ssl
 import time
+from datetime import UTC, datetime
 from statistics import median_low
 from typing import Final, Self
 
@@ -20,9 +21,13 @@ from ipchain.errors import invariant
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
+from ipchain.node.broker.expiry import RENEW, Expiry, expiry_of, expiry_of_peer
 
 TIMEOUT_S: Final = 20
 """For every reply, unless `set_timeout` changes it."""
+
+_CONNECT_TIMEOUT_S: Final = 4
+"""Short, because a starting office waits for it, and a computer that is off does not answer."""
 
 _CONNECT: Final = 0x10
 _CONNACK: Final = 0x20
@@ -32,6 +37,7 @@ _SUBACK: Final = 0x90
 _DISCONNECT: Final = 0xE0
 
 _REFUSED: Final = 0x80
+_SERVER_UNAVAILABLE: Final = 3
 _CLEAN_SESSION: Final = 0x02
 _KEEP_ALIVE_S: Final = 60
 
@@ -53,6 +59,8 @@ class ProbeConnection:
 
     def __init__(self, host: str, port: int, credentials: Credentials | None, client_id: str = "") -> None:
         """Connect and send CONNECT. Without a client id the broker assigns one (3.1.3.1)."""
+        self.was_retained = False
+        """Whether the broker had stored the last message received (3.3.1.3)."""
         self._socket = _connection(host, port, credentials)
         try:
             name = _text(client_id)
@@ -71,6 +79,10 @@ class ProbeConnection:
     def set_timeout(self, timeout_s: float) -> None:
         """Set the timeout for all later replies."""
         self._socket.settimeout(timeout_s)
+
+    def broker_expiry(self) -> Expiry | None:
+        """When the broker's certificate expires; None without TLS."""
+        return expiry_of_peer(self._socket) if isinstance(self._socket, ssl.SSLSocket) else None
 
     def acknowledge_late(self) -> None:
         """Delay the next TCP acknowledgement, as on a busy connection.
@@ -126,6 +138,7 @@ class ProbeConnection:
                     break
             body = self._exactly(length)
             if first & 0xF0 == kind & 0xF0:
+                self.was_retained = bool(first & 1)
                 return body
 
     def _exactly(self, count: int) -> bytes:
@@ -140,7 +153,8 @@ class ProbeConnection:
 
 def _connection(host: str, port: int, credentials: Credentials | None) -> socket.socket:
     context = credentials.context() if credentials else None
-    connection = socket.create_connection((host, port), TIMEOUT_S)
+    connection = socket.create_connection((host, port), _CONNECT_TIMEOUT_S)
+    connection.settimeout(TIMEOUT_S)
     connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     if context is None:
         return connection
@@ -182,6 +196,8 @@ def _length(count: int) -> bytes:
 SLOW_US: Final = 20_000
 """A round above this is worth a warning: no broker on a local network needs it."""
 
+NOT_LISTENING: Final = "nothing listens there; start the broker, or correct the port"
+
 _ROUNDS: Final = 5
 _ECHO_TIMEOUT_S: Final = 10
 
@@ -189,12 +205,16 @@ _ALERTS: Final = {
     "CERTIFICATE_REQUIRED": "it asks for a certificate; name the folder with the office's credentials",
     "HANDSHAKE_FAILURE": "it asks for a certificate; name the folder with the office's credentials",
     "UNKNOWN_CA": "this certificate is from another authority; take the one this network's authority has issued",
-    "CERTIFICATE_EXPIRED": "this certificate has expired; ask the network's operator for a new one",
+    "CERTIFICATE_EXPIRED": f"this certificate has expired; {RENEW}, and copy the new one here",
     "CERTIFICATE_REVOKED": "this certificate was revoked; ask the network's operator for a new one",
     "UNSUPPORTED_CERTIFICATE": "this certificate is not an office's; take the one in the office's own folder",
-    "BAD_CERTIFICATE": "this certificate is not an office's; take the one in the office's own folder",
 }
 """What OpenSSL calls a broker's refusal, and what it means for an office."""
+
+
+_NOT_YET_VALID, _EXPIRED = 9, 10
+_WRONG_NAME: Final = (62, 64)
+"""OpenSSL's X509_V_ERR codes."""
 
 
 def probe(
@@ -215,31 +235,56 @@ def probe(
             is_accepted = True
             connection.set_timeout(timeout_s)
             return _round_us(connection, f"{network}/to/{office}/{office}")
-    except ssl.SSLCertVerificationError as error:
-        reason = (
-            f"its own certificate does not fit ({error.verify_message}); "
-            "it is another network's broker, or it was reached under a name its certificate does not have"
-        )
-    except ssl.SSLError as error:
-        reason = _alert(error.reason or str(error), credentials)
-    except socket.gaierror:
-        reason = "nobody knows that name; is it spelt right?"
-    except ConnectionRefusedError:
-        reason = "nobody listens there; start the broker, or name the port it really has"
-        raise BrokerUnreachable(host, port, office, reason) from None
-    except NotAccepted as error:
-        reason = f"it does not know this office ({error}); is {office} a member of the network?"
-    except ConnectionError:
-        reason = _hung_up(credentials)
-    except TimeoutError:
-        reason = (
-            f"it passes nothing on for {office} in {network}; is that the network's name, and the office a member?"
-            if is_accepted
-            else f"no answer within {TIMEOUT_S} s; is a firewall between here and there?"
-        )
     except OSError as error:
-        reason = f"{error.strerror or error}; is there a way from here to there?"
-    raise ConnectFailed(host, port, office, reason)
+        if not is_accepted:
+            kind, reason = _diagnose(error, credentials)
+        elif isinstance(error, TimeoutError):
+            kind = ConnectFailed
+            reason = f"it forwards nothing for {office} in {network}; check the network's name and its members"
+        else:
+            kind, reason = BrokerUnreachable, "it closed the connection"
+    raise kind(host, port, office, reason)
+
+
+def _diagnose(error: OSError, credentials: Credentials | None) -> tuple[type[ConnectFailed], str]:
+    """The cause of a failed connection. Only an explicit refusal is final; every other cause may pass."""
+    match error:
+        case ssl.SSLCertVerificationError() if credentials is not None:
+            return _diagnose_certificate(error, credentials)
+        case ssl.SSLError() if (error.reason or "").endswith("BAD_CERTIFICATE"):
+            # Also the answer of a broker whose clock was reset by a power cut.
+            return BrokerUnreachable, "this certificate is not an office's, or the broker's clock is behind"
+        case ssl.SSLError() if known := [text for alert, text in _ALERTS.items() if alert in (error.reason or "")]:
+            return ConnectFailed, known[0]
+        case NotAccepted() if error.code != _SERVER_UNAVAILABLE:
+            return ConnectFailed, f"it does not know this office ({error}); is the office a member of the network?"
+        case socket.gaierror():
+            return BrokerUnreachable, "the name does not resolve; check its spelling and the name server"
+        case ConnectionRefusedError():
+            return BrokerUnreachable, NOT_LISTENING
+        case ConnectionError() if credentials is None:
+            return ConnectFailed, "it closed the connection; it may ask for certificates, so use mqtts://"
+        case ssl.SSLError() | ConnectionError():
+            return BrokerUnreachable, f"it closed the connection ({error}); it is restarting, or this port has no TLS"
+        case TimeoutError():
+            return BrokerUnreachable, "no answer; its computer is off, or a firewall blocks the port"
+        case _:
+            return BrokerUnreachable, f"{error.strerror or error}; its computer is off, or the network is down"
+
+
+def _diagnose_certificate(
+    error: ssl.SSLCertVerificationError, credentials: Credentials
+) -> tuple[type[ConnectFailed], str]:
+    clock = f"this computer's date is {datetime.now(UTC):%Y-%m-%d}"
+    if error.verify_code == _NOT_YET_VALID:
+        return BrokerUnreachable, f"its certificate is not valid yet, because {clock}; set the clock"
+    if error.verify_code == _EXPIRED:
+        if (own := expiry_of(credentials.folder)).has_passed:
+            return BrokerUnreachable, f"the certificates {own} ({clock}); {RENEW}, and copy the new ones here"
+        return BrokerUnreachable, f"the broker's certificate has expired ({clock}); {RENEW}"
+    if error.verify_code in _WRONG_NAME:
+        return ConnectFailed, "its certificate is for another name; use the --address given to 'ipchain network up'"
+    return ConnectFailed, f"it is another network's broker ({error.verify_message})"
 
 
 def _round_us(connection: ProbeConnection, topic: str) -> int:
@@ -255,14 +300,3 @@ def _round_us(connection: ProbeConnection, topic: str) -> int:
         connection.receive()
         took.append((time.monotonic_ns() - began) // 1000)
     return median_low(took)
-
-
-def _alert(reason: str, credentials: Credentials | None) -> str:
-    known = next((message for alert, message in _ALERTS.items() if reason.endswith(alert)), None)
-    return known or f"{_hung_up(credentials)} (TLS: {reason})"
-
-
-def _hung_up(credentials: Credentials | None) -> str:
-    if credentials is None:
-        return "it hung up at once; it may ask for certificates, so name the folder with the office's credentials"
-    return "it hung up at once; does it speak TLS on this port? Its log says more"

@@ -86,6 +86,15 @@ def end(process: Process, timeout_s: float = 30) -> None:
         kill(process)
 
 
+def reload(process: Process) -> bool:
+    """Send SIGHUP. Returns False if the process has exited or belongs to another user."""
+    try:
+        _signal(process, signal.SIGHUP)
+    except PermissionError:
+        return False
+    return is_running(process)
+
+
 def wait(process: Process, timeout_s: float) -> bool:
     """Whether it has ended within that time."""
     deadline = time.monotonic() + timeout_s

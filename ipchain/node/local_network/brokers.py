@@ -15,7 +15,7 @@ from ipchain.node.broker import process
 from ipchain.node.broker.certificates import Authority
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.broker.plan import OPERATOR
-from ipchain.node.broker.probe import probe
+from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.broker.program import Make, find_program
 from ipchain.node.broker.server import configure_broker, credentials_of, guarded, start_broker
 from ipchain.node.local_network.state import BROKER, NetworkState, Region, write_state
@@ -63,6 +63,11 @@ def round_us(folder: Path, state: NetworkState, region: Region) -> int:
     """How long a broker takes to pass two messages on. Raises NoEntry with the reason when it does not."""
     here = state.plan(region).reached_here
     return probe(here, region.port, state.network, OPERATOR, credentials_of(folder, OPERATOR))
+
+
+def connect_as_operator(folder: Path, state: NetworkState, region: Region) -> ProbeConnection:
+    """Connect to a broker with the administrator's certificate. Raises OSError."""
+    return ProbeConnection(state.plan(region).reached_here, region.port, credentials_of(folder, OPERATOR))
 
 
 def take_down(folder: Path, state: NetworkState) -> tuple[str, ...]:

@@ -1,4 +1,6 @@
-"""Checks that the local offices are connected, know a leader and keep up.
+"""Checks that offices run, are connected, know a leader and keep up.
+
+Offices of the folder answer on their control sockets; the others report through the broker.
 
 An election or a block in transit is normal. An office that looks unhealthy is therefore polled for a while, and must
 reach the greatest height seen at the beginning.
@@ -6,16 +8,69 @@ reach the greatest height seen at the beginning.
 
 import time
 from collections.abc import Callable, Mapping
+from contextlib import suppress
+from pathlib import Path
 from typing import Final
 
+import msgspec
+
 from ipchain.names import OfficeId
+from ipchain.node.broker.plan import OPERATOR
+from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.control_messages import NodeStatus
+from ipchain.node.local_network.brokers import connect_as_operator, runs
+from ipchain.node.local_network.folder import has_test_keys
+from ipchain.node.local_network.offices import data_of, had_store, office_statuses
+from ipchain.node.local_network.state import NetworkState
+from ipchain.node.mqtt.connection import status_topic
+from ipchain.node.mqtt.port import REPORT_EVERY_S
+from ipchain.node.presence import is_present
 from ipchain.node.status_page import ailment
 
 TIMEOUT_S: Final = 15
 _POLL_S: Final = 0.2
 
 Statuses = Mapping[OfficeId, NodeStatus | None]
+
+
+def statuses_of(folder: Path, state: NetworkState) -> Statuses:
+    """The status of every office that should be running; None for one that does not answer."""
+    local = office_statuses(folder, state)
+    statuses = {
+        office: status
+        for office, status in local.items()
+        if status or office in state.processes or is_present(data_of(folder, office)) or had_store(folder, office)
+    }
+    for region in state.regions:
+        elsewhere = {one for one in map(OfficeId, region.offices) if not (local[one] or runs(state, one))}
+        if elsewhere:
+            with suppress(OSError), connect_as_operator(folder, state, region) as connection:
+                statuses |= _reports(connection, state.network, elsewhere)
+    if statuses and not has_test_keys(folder, state):
+        # A restarted broker forgets which offices have run. Once one does, all should.
+        return {office: statuses.get(office) for office in state.offices}
+    return statuses
+
+
+def _reports(connection: ProbeConnection, network: str, offices: set[OfficeId]) -> Statuses:
+    """Wait for a new report from each of these offices of which the broker retains an old one."""
+    senders = {status_topic(network, office): office for office in offices}
+    reports: dict[OfficeId, NodeStatus | None] = {}
+    connection.subscribe(status_topic(network, "+"))
+    # Our own message arrives behind the retained ones, and marks their end.
+    connection.publish(marker := status_topic(network, OPERATOR), b"")
+    has_retained, deadline = False, time.monotonic() + 2.5 * REPORT_EVERY_S
+    with suppress(TimeoutError):
+        while not (has_retained and all(reports.values())) and (left_s := deadline - time.monotonic()) > 0:
+            connection.set_timeout(left_s)
+            topic, payload = connection.receive()
+            has_retained |= topic == marker
+            if office := senders.get(topic):
+                reports.setdefault(office, None)
+                if not connection.was_retained:
+                    with suppress(msgspec.DecodeError, UnicodeDecodeError):
+                        reports[office] = msgspec.msgpack.decode(payload, type=NodeStatus)
+    return reports
 
 
 def check_health(ask: Callable[[], Statuses], timeout_s: float = TIMEOUT_S) -> tuple[Statuses, dict[OfficeId, str]]:
@@ -25,8 +80,8 @@ def check_health(ask: Callable[[], Statuses], timeout_s: float = TIMEOUT_S) -> t
     deadline = time.monotonic() + timeout_s
     while True:
         problems = {office: ailment(one) or _behind(one, goal) for office, one in statuses.items() if one is not None}
-        # Do not wait for an office that has no connection.
-        may_pass = any(problems[office] and one.hears for office, one in statuses.items() if one is not None)
+        # Waiting does not bring back a process, a connection or disk space.
+        may_pass = any(problems.values()) and all(one and one.hears and one.has_room for one in statuses.values())
         if not may_pass or time.monotonic() > deadline:
             return statuses, problems
         time.sleep(_POLL_S)
@@ -34,4 +89,4 @@ def check_health(ask: Callable[[], Statuses], timeout_s: float = TIMEOUT_S) -> t
 
 
 def _behind(one: NodeStatus, goal: int) -> str:
-    return f"it stays behind the others, who are at {goal}" if one.height < goal else ""
+    return f"it lags behind the others, which are at height {goal}" if one.height < goal else ""

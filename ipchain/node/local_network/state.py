@@ -19,7 +19,7 @@ from ipchain.node.broker.plan import Neighbour, Plan
 from ipchain.node.broker.process import Process
 from ipchain.node.broker.program import Make
 from ipchain.node.storage.atomic_files import put_file
-from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.node.storage.disk import FolderOnDisk, check_access
 from ipchain.node.storage.folder import FolderLocked
 
 FILE: Final = "network.json"
@@ -91,6 +91,7 @@ def locked(folder: Path) -> Iterator[None]:
 
 def read_state(folder: Path) -> NetworkState | None:
     """The state, or None if the folder has no network. Raises BrokerProblem for a damaged file."""
+    check_access(folder)
     path = folder / FILE
     try:
         return msgspec.json.decode(path.read_bytes(), type=NetworkState)

@@ -12,12 +12,14 @@ import socket
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from math import inf
 from typing import Any, Final
 
 from aiomqtt import Client, Message, Will
 
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import BrokerAddress, Credentials
+from ipchain.node.broker.plan import OPERATOR
 from ipchain.node.wire.limits import MIB, MOST_FRAME_BYTES, MOST_QUEUED
 
 MOST_WAITING: Final = MOST_QUEUED
@@ -31,9 +33,11 @@ class Outbox:
     A full topic drops and counts its oldest frames: protocols retransmit, and newer frames matter more.
     """
 
-    __slots__ = ("_not_empty", "_sizes", "_waiting", "lost")
+    __slots__ = ("_joins", "_not_empty", "_sizes", "_waiting", "lost")
 
-    def __init__(self) -> None:
+    def __init__(self, *, joins: bool = True) -> None:
+        self._joins = joins
+        """Whether several frames may share a publish."""
         self._waiting: dict[str, deque[bytes]] = {}
         self._sizes: dict[str, int] = {}
         self._not_empty = asyncio.Event()
@@ -64,11 +68,11 @@ class Outbox:
         topic = next(iter(self._waiting))
         frames = self._waiting.pop(topic)
         size = self._sizes.pop(topic)
-        if size <= MOST_FRAME_BYTES:
+        if size <= MOST_FRAME_BYTES and self._joins:
             return topic, b"".join(frames)
         together: list[bytes] = []
         room = MOST_FRAME_BYTES
-        while frames and len(frames[0]) <= room:
+        while frames and len(frames[0]) <= room and (self._joins or not together):
             room -= len(frames[0])
             together.append(frames.popleft())
         if frames:
@@ -138,7 +142,8 @@ async def publish_queued(outbox: Outbox, client: Client, qos: int) -> None:
     """Publish queued frames until the connection is lost, then raise MqttError."""
     while True:
         topic, payload = await outbox.take()
-        await client.publish(topic, payload, qos=qos)
+        # A slow line is no reason to disconnect; the keep-alive detects a dead one.
+        await client.publish(topic, payload, qos=qos, timeout=inf)
 
 
 async def until_lost(client: Client) -> None:
@@ -171,3 +176,8 @@ def topics_of(network: str, me: OfficeId, offices: Sequence[OfficeId]) -> Topics
         senders=from_all | to_me,
         subscriptions=(*(topic for topic, office in from_all.items() if office != me), f"{network}/to/{me}/+"),
     )
+
+
+def status_topic(network: str, office: str) -> str:
+    """Where an office reports its status to `ipchain network status`."""
+    return f"{network}/to/{OPERATOR}/{office}"

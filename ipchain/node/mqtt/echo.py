@@ -3,17 +3,21 @@
 Mosquitto reports no error for a publish or subscription that its ACL forbids. So after connecting, an office sends
 itself an empty signed frame on both kinds of topic, and repeats it periodically on the direct one. The same frame tells
 an older process with this office's key that a newer one runs.
+
+Echoes also measure the line: it is slow if a large echo takes much longer than a small one.
 """
 
 import asyncio
+import os
 import time
 from contextlib import suppress
+from math import inf
 from typing import Final, Protocol
 
 from aiomqtt import Client
 
 from ipchain.errors import ComputerError
-from ipchain.names import Micros, OfficeId
+from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.node.mqtt.connection import Topics
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.inbox import Envelope
@@ -63,13 +67,21 @@ WORRIED_AFTER: Final = 3
 HOPELESS_AFTER: Final = 30
 """Unanswered echoes. Counted, not timed, because a suspended process receives nothing."""
 
+SAMPLE_BYTES: Final = 8 * 1024
+SAMPLES: Final = 3
+SLOW_US: Final = 25 * MILLISECOND
+"""A line is slow if every sample takes this much longer than the fastest echo: below about 5 Mbit/s."""
+
+LATE_US: Final = 250 * MILLISECOND
+"""An echo that is this late has the line measured again."""
+
 
 class NotAuthorised(ComputerError):
     """The broker drops this office's messages on a topic."""
 
     def __init__(self, topic: str) -> None:
         super().__init__(
-            f"the broker passes on nothing that is said under {topic}; let this office write and read there "
+            f"the broker does not forward the topic {topic}; let this office write and read there "
             "(nodes/broker/mosquitto.acl shows how)"
         )
         self.topic = topic
@@ -78,7 +90,17 @@ class NotAuthorised(ComputerError):
 class Echo:
     """Sends and recognises one office's echoes. `round_us` is the latest round-trip time."""
 
-    __slots__ = ("_awaited", "_came_back", "_owner", "_sealer", "_topics", "_working", "round_us")
+    __slots__ = (
+        "_awaited",
+        "_came_back",
+        "_fastest_us",
+        "_owner",
+        "_sealer",
+        "_topics",
+        "_working",
+        "is_slow",
+        "round_us",
+    )
 
     def __init__(self, topics: Topics, own: str, sealer: Sealer, owner: PortOwner) -> None:
         self._topics = (topics.to_all, own)
@@ -89,6 +111,9 @@ class Echo:
         self._came_back = asyncio.Event()
         self._working: set[str] = set()
         self.round_us: Micros = 0
+        self._fastest_us: float = inf
+        self.is_slow = False
+        """Whether this connection was found slow."""
 
     def matches(self, frame: bytes) -> bool:
         """Whether the frame is an outstanding echo. Late ones count, because a busy office reads slowly."""
@@ -97,12 +122,26 @@ class Echo:
             return False
         topic, sent_ns = sent
         self.round_us = (time.monotonic_ns() - sent_ns) // 1000
+        self._fastest_us = min(self._fastest_us, self.round_us)
         self._working.add(topic)
         self._awaited = {one: other for one, other in self._awaited.items() if other[0] != topic}
         self._came_back.set()
         return True
 
-    async def listen(self, client: Client) -> None:
+    async def measure(self, client: Client) -> None:
+        """Set `is_slow` for a new connection."""
+        self._fastest_us = inf
+        self.is_slow = not await self._is_echoed(client, self._topics[1]) or await self._samples_are_slow(client)
+
+    async def _samples_are_slow(self, client: Client) -> bool:
+        for _ in range(SAMPLES):
+            if not await self._is_echoed(client, self._topics[1], os.urandom(SAMPLE_BYTES)):
+                break
+            if self.round_us - self._fastest_us < SLOW_US:
+                return False
+        return True
+
+    async def listen(self, client: Client, *, measures: bool = False) -> None:
         """Send echoes while the connection lasts. Raises NotAuthorised if a topic has never worked."""
         to_all, own = self._topics
         self._awaited.clear()  # echoes of an earlier connection are lost
@@ -112,6 +151,8 @@ class Echo:
         await client.unsubscribe(to_all)
         while True:
             await self._send(client, own)
+            if measures and not self.is_slow and self.round_us - self._fastest_us > LATE_US:
+                self.is_slow = await self._samples_are_slow(client)
             await asyncio.sleep(AGAIN_AFTER_S)
 
     async def _send(self, client: Client, topic: str) -> None:
@@ -123,11 +164,11 @@ class Echo:
             if unanswered >= HOPELESS_AFTER and topic not in self._working:
                 raise NotAuthorised(topic)
 
-    async def _is_echoed(self, client: Client, topic: str) -> bool:
+    async def _is_echoed(self, client: Client, topic: str, sample: bytes = b"") -> bool:
         self._came_back.clear()
-        frame = self._sealer.seal_to_self()
+        frame = sample or self._sealer.seal_to_self()
         self._awaited[frame] = topic, time.monotonic_ns()
-        await client.publish(topic, frame)
+        await client.publish(topic, frame, timeout=inf)
         with suppress(TimeoutError):
             async with asyncio.timeout(TIMEOUT_S):
                 await self._came_back.wait()

@@ -7,26 +7,33 @@ connection loses messages, which protocols retransmit.
 import asyncio
 import time
 from collections import Counter, deque
+from collections.abc import Callable, Hashable
 from contextlib import suppress
 from enum import Enum
+from math import inf
 from random import Random
 from typing import Final
 
-from aiomqtt import MqttError
+from aiomqtt import Client, MqttError
+from msgspec.structs import replace
 
 from ipchain.consensus.core import Message
-from ipchain.consensus.raft.messages import AppendEntries
+from ipchain.consensus.raft.messages import AppendEntries, Heartbeat
+from ipchain.encoding import digest_of
 from ipchain.errors import ComputerError
 from ipchain.identity.keys import Signer
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.node.broker.errors import ConnectFailed
+from ipchain.node.broker.errors import BrokerProblem
+from ipchain.node.broker.expiry import RENEW, Expiry, expiry_of
 from ipchain.node.broker.probe import probe
+from ipchain.node.mqtt import pacing
 from ipchain.node.mqtt.connection import (
     BrokerLogin,
     Outbox,
     client_of,
     publish_queued,
+    status_topic,
     subscribe,
     topics_of,
     until_lost,
@@ -92,6 +99,9 @@ LONGEST_WAIT_S: Final = 5.0
 ASKS_AFTER: Final = 8
 """The second of every so many failed attempts is followed by a probe for the cause."""
 
+REPORT_EVERY_S: Final = 2
+CERTIFICATE_WARNING_EVERY_S: Final = 24 * 3600
+
 DROPS: Final = 3
 DROPS_WITHIN_S: Final = 60
 """This many lost connections in this time suggest that another client uses this office's certificate."""
@@ -102,8 +112,8 @@ class KeyElsewhere(ComputerError):
 
     def __init__(self, office: OfficeId) -> None:
         super().__init__(
-            f"another process speaks as {office} and started later, so this one stops; "
-            "find out which of both is right, and let only that one have the keys"
+            f"another process runs as {office} and started later, so this one stops; "
+            "find out which one is right, and remove the keys from the other"
         )
 
 
@@ -111,8 +121,19 @@ class MqttPort:
     """One office's connection to its peers. Messages are queued until `run` has connected."""
 
     def __init__(
-        self, login: BrokerLogin, consortium: Consortium, signer: Signer, instance: int, owner: PortOwner
+        self,
+        login: BrokerLogin,
+        consortium: Consortium,
+        signer: Signer,
+        instance: int,
+        owner: PortOwner,
+        status: Callable[[], bytes] | None = None,
     ) -> None:
+        """With `status`, the port reports it to the broker's administrator and measures its line.
+
+        A live run passes None, because it emulates the lines and asks its offices directly.
+        """
+        self._status = status
         me = signer.office
         offices = consortium.current.membership.offices
         self._me = me
@@ -127,6 +148,8 @@ class MqttPort:
         self._inbox = Inbox()
         self._overload = Overload()
         self._prompt, self._bulk = Outbox(), Outbox()
+        self._packets = Outbox(joins=False)
+        self._pacer = pacing.Pacer(lambda to, packet: self._packets.put(self._topic_of(to), packet))
         self._echo = Echo(self._topics, self._topics.to_one[me], self._sealer, owner)
         self._relayed: dict[SignedTransaction, None] = {}
         """Entries to relay at the end of this loop iteration."""
@@ -194,7 +217,7 @@ class MqttPort:
     @property
     def unsaid(self) -> int:
         """Frames dropped from a full outbox."""
-        return self._prompt.lost + self._bulk.lost
+        return self._prompt.lost + self._bulk.lost + self._pacer.lost
 
     @property
     def waiting(self) -> int:
@@ -220,6 +243,13 @@ class MqttPort:
         """Round-trip time of the latest echo."""
         return self._echo.round_us
 
+    def certificate_expiry(self) -> Expiry | None:
+        """The expiry of the certificate that the next connection will use; None without a readable one."""
+        if self._login.credentials is not None:
+            with suppress(BrokerProblem):
+                return expiry_of(self._login.credentials.folder)
+        return None
+
     # ---- connection ------------------------------------------------------------------------------
 
     async def run(self) -> None:
@@ -237,6 +267,9 @@ class MqttPort:
                 else:
                     is_asked = tries % ASKS_AFTER == 1
                     self._owner.note("no-connection", why=await self._refusal(error) if is_asked else str(error))
+            except BrokerProblem as error:
+                # The credentials were readable at the start, so they are probably being replaced.
+                self._owner.note("no-connection", why=str(error))
             finally:
                 self.is_connected = False
             tries = 1 if self.connections > before else tries + 1
@@ -244,7 +277,7 @@ class MqttPort:
                 lost_at.append(time.monotonic())
                 if len(lost_at) == DROPS and lost_at[-1] - lost_at[0] < DROPS_WITHIN_S:
                     self._owner.note("connection-contested", lost=DROPS, within_s=DROPS_WITHIN_S)
-            longest = min(LONGEST_WAIT_S, SHORTEST_WAIT_S * 2**tries)
+            longest = min(LONGEST_WAIT_S, SHORTEST_WAIT_S * 2 ** min(tries, ASKS_AFTER))
             await asyncio.sleep(jitter.uniform(SHORTEST_WAIT_S, longest))
 
     async def _refusal(self, error: MqttError) -> str:
@@ -252,7 +285,7 @@ class MqttPort:
         address, credentials = self._login.address, self._login.credentials
         try:
             await asyncio.to_thread(probe, address.host, address.port, self._network, self._me, credentials)
-        except ConnectFailed as refused:
+        except BrokerProblem as refused:
             return str(refused)
         return str(error)
 
@@ -265,17 +298,41 @@ class MqttPort:
             self.connections += 1
             self._owner.note("connected", broker=str(self._login.address))
             try:
-                await run_until_one_ends(
-                    until_lost(client),
-                    publish_queued(self._prompt, client, 0),
-                    publish_queued(self._bulk, client, 1),
-                    self._echo.listen(client),
-                    self._until_over(),
-                )
+                await run_until_one_ends(until_lost(client), self._publish(client), self._until_over())
             finally:
                 # The broker publishes no will after a clean disconnect, so publish it here.
                 with suppress(MqttError):
                     await client.publish(*will)
+
+    async def _publish(self, client: Client) -> None:
+        if self._status is not None:
+            # Before any message: peers must know of a slow line before they answer with large frames.
+            await self._echo.measure(client)
+        await run_until_one_ends(
+            self._report(client),
+            publish_queued(self._packets, client, 0),
+            publish_queued(self._prompt, client, 0),
+            publish_queued(self._bulk, client, 1),
+            self._echo.listen(client, measures=self._status is not None),
+        )
+
+    async def _report(self, client: Client) -> None:
+        """Periodically tell peers of a slow line, the log of an expiring certificate, and the broker the status."""
+        was_slow, warned_at = False, -inf
+        while True:
+            now = time.monotonic()
+            self._pacer.tick(now, is_slow=self._echo.is_slow)
+            if self._echo.is_slow and not was_slow:
+                was_slow = True
+                self._owner.note("slow-line")
+            if self._status is not None:
+                expiry = self.certificate_expiry()
+                if expiry is not None and expiry.is_near and now - warned_at > CERTIFICATE_WARNING_EVERY_S:
+                    warned_at = now
+                    self._owner.note("certificate-expires", why=f"the TLS certificate {expiry}; {RENEW}")
+                # Retained, so that an office that has stopped can be told from one that never ran.
+                await client.publish(status_topic(self._network, self._me), self._status(), retain=True, timeout=inf)
+            await asyncio.sleep(REPORT_EVERY_S)
 
     async def _until_over(self) -> None:
         await self._is_over.wait()
@@ -291,6 +348,14 @@ class MqttPort:
 
     def _send(self, message: Message, to: OfficeId | None) -> None:
         kind = self._kinds[type(message)]
+        receivers = self._peers if to is None else (to,)
+        if isinstance(message, Heartbeat) and any(self._pacer.is_sending(peer, kind.traffic) for peer in receivers):
+            if to is None:
+                for peer in receivers:
+                    self._send(message, peer)
+                return
+            # It overtakes the appends that it would ask about, and the leader would take them for lost.
+            message = replace(message, expected=0)
         try:
             frame = self._sealer.seal(message, to)
         except Unsendable as error:
@@ -304,8 +369,21 @@ class MqttPort:
             self._owner.note("unsendable", kind=kind.name, why=error.reason.value, size_bytes=error.size_bytes)
             return
         outbox = self._bulk if kind.traffic is Traffic.SYNC else self._prompt
-        outbox.put(self._topics.to_all if to is None else self._topics.to_one[to], frame)
-        self._owner.spoke(type(message).__name__, unpack(frame), self._peers if to is None else (to,))
+        # Entries never overtake: many small messages fill a line as a large one does.
+        is_bulky = len(frame) > pacing.SMALLEST_PIECE_BYTES or kind.traffic is not Traffic.CONSENSUS
+        if (is_bulky or isinstance(message, AppendEntries)) and any(map(self._pacer.paces, receivers)):
+            contents: set[Hashable] = set(message.entries) if isinstance(message, Relay) else {digest_of(message)}
+            for peer in receivers:
+                if self._pacer.paces(peer):
+                    self._pacer.put(peer, kind.traffic, frame, contents, time.monotonic())
+                else:
+                    outbox.put(self._topic_of(peer), frame)
+        else:
+            outbox.put(self._topic_of(to), frame)
+        self._owner.spoke(type(message).__name__, unpack(frame), receivers)
+
+    def _topic_of(self, to: OfficeId | None) -> str:
+        return self._topics.to_all if to is None else self._topics.to_one[to]
 
     # ---- in --------------------------------------------------------------------------------------
 
@@ -320,6 +398,10 @@ class MqttPort:
         if sender is None or retained:
             self.odd["kept" if retained else "topic"] += 1
             return
+        if publish.startswith(pacing.MAGIC):
+            publish = b"" if sender == self._me else self._pacer.receive(sender, publish, time.monotonic())
+            if not publish:
+                return
         now_us = time.monotonic_ns() // 1000
         self._opener.current_view = self._owner.current_view()
         for frame in frames_of(publish):
@@ -356,6 +438,8 @@ class MqttPort:
 
     def _handle_node_message(self, peer: OfficeId, life: int, message: Aside) -> None:
         """The port answers `Recall` itself, so that waiting and quarantined offices answer too."""
+        if isinstance(message, Gone):
+            self._pacer.drop_queued(peer)
         if isinstance(message, Recall):
             self._send(Recalled(life, self._opener.latest_of(peer)), peer)
         self._owner.aside(peer, message)

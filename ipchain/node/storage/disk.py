@@ -9,11 +9,14 @@ Not here: what is written when (`opening`, `store`).
 import contextlib
 import fcntl
 import os
+import pwd
+import shlex
 import stat
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
+from ipchain.errors import ComputerError
 from ipchain.node.storage.database import Database
 from ipchain.node.storage.folder import FolderLocked
 from ipchain.node.storage.sqlite import SqliteDatabase
@@ -66,9 +69,9 @@ class FolderOnDisk:
 
     def exposure(self, names: Sequence[str]) -> str | None:
         """What is wrong with owner, mode or kind, with the remedy."""
-        there = set(self.names())
         if found := exposure_of(self._path, folder=True):
             return found
+        there = set(self.names())
         return next(filter(None, (exposure_of(self._path / name) for name in names if name in there)), None)
 
     def lock(self) -> None:
@@ -181,10 +184,40 @@ def exposure_of(path: Path, *, folder: bool = False) -> str | None:
     if not right_kind(found.st_mode):
         return f"{path} is a link or a special file; put a plain one in its place"
     if found.st_uid != os.geteuid():
-        return f"{path} belongs to user {found.st_uid}, not to {os.geteuid()}; chown it"
+        return _wrong_owner(path, found.st_uid)
     if stat.S_IMODE(found.st_mode) & _OTHERS:
         return f"{path} is open to others (mode {stat.S_IMODE(found.st_mode):04o}); chmod {wanted:o} {path}"
     return None
+
+
+def check_access(*folders: Path) -> None:
+    """Raise ComputerError with the remedy if one of these folders, or one above, is closed because of its owner."""
+    for folder in folders:
+        for path in (*reversed(folder.parents), folder):
+            with contextlib.suppress(OSError):
+                owner = path.stat().st_uid
+                if path.is_dir() and owner != os.geteuid() and not os.access(path, os.X_OK, effective_ids=True):
+                    raise ComputerError(_wrong_owner(path, owner))
+
+
+def chown_advice(path: Path) -> str:
+    """The command that gives a path to this process's user."""
+    return f"run: sudo chown -R {_user_name(os.geteuid())} {shlex.quote(str(path.absolute()))}"
+
+
+def _wrong_owner(path: Path, owner: int) -> str:
+    name = _user_name(owner)
+    problem = f"{path} belongs to user {name}, not to {_user_name(os.geteuid())}"
+    if owner == 0:
+        return f"{problem}; {chown_advice(path)}"
+    return f"{problem}; if the office runs as {name}, repeat this after 'sudo -u {name}'; if not, {chown_advice(path)}"
+
+
+def _user_name(uid: int) -> str:
+    try:
+        return pwd.getpwuid(uid).pw_name
+    except KeyError:
+        return str(uid)
 
 
 def _read_all(descriptor: int) -> bytes:

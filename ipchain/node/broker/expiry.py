@@ -1,0 +1,58 @@
+"""When TLS certificates expire, and the warning that precedes it.
+
+Not here: renewing them (`certificates`).
+"""
+
+import ssl
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Final
+
+from ipchain.node.broker.address import AUTHORITY, CERTIFICATE
+from ipchain.node.broker.errors import BrokerProblem
+
+WARNING_PERIOD: Final = timedelta(days=60)
+RENEW: Final = "run 'ipchain network renew' on the broker's computer"
+
+
+@dataclass(frozen=True, slots=True)
+class Expiry:
+    """The end of a certificate's validity."""
+
+    at: datetime
+
+    @classmethod
+    def at_second(cls, seconds: float) -> "Expiry":
+        """From seconds since 1970."""
+        return cls(datetime.fromtimestamp(seconds, UTC))
+
+    @property
+    def has_passed(self) -> bool:
+        """By this computer's clock."""
+        return self.at <= datetime.now(UTC)
+
+    @property
+    def is_near(self) -> bool:
+        """Within the warning period, or past."""
+        return self.at - datetime.now(UTC) <= WARNING_PERIOD
+
+    def __str__(self) -> str:
+        return f"{'expired' if self.has_passed else 'expires'} on {self.at:%Y-%m-%d}"
+
+
+def expiry_of(folder: Path) -> Expiry:
+    """The earlier expiry of the certificate and the authority in a folder of credentials. Raises BrokerProblem."""
+    from cryptography import x509  # noqa: PLC0415 - slow, and not needed without TLS
+
+    try:
+        found = [x509.load_pem_x509_certificate((folder / name).read_bytes()) for name in (CERTIFICATE, AUTHORITY)]
+    except (OSError, ValueError) as error:
+        raise BrokerProblem(f"cannot read {CERTIFICATE} and {AUTHORITY} in {folder}; copy them again") from error
+    return Expiry(min(certificate.not_valid_after_utc for certificate in found))
+
+
+def expiry_of_peer(connection: ssl.SSLSocket) -> Expiry:
+    """The expiry of the verified certificate that the other side presented."""
+    certificate = connection.getpeercert() or {}
+    return Expiry.at_second(ssl.cert_time_to_seconds(str(certificate["notAfter"])))

@@ -1,0 +1,57 @@
+"""Renews the TLS certificates of a network's folder while its brokers run.
+
+Keys and names stay, and old certificates remain valid until they expire. So offices can install theirs at any time, and
+no secret has to travel.
+"""
+
+import time
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+
+from ipchain.node.broker import process
+from ipchain.node.broker.certificates import Authority
+from ipchain.node.broker.expiry import Expiry, expiry_of
+from ipchain.node.broker.plan import OPERATOR
+from ipchain.node.broker.program import Make
+from ipchain.node.broker.server import credentials_of
+from ipchain.node.local_network.brokers import connect_as_operator
+from ipchain.node.local_network.state import NetworkState, Region
+
+_RELOAD_TIMEOUT_S: Final = 5
+_POLL_S: Final = 0.05
+
+
+def renew_certificates(folder: Path, state: NetworkState) -> Expiry:
+    """Renew every certificate, and return the new expiry. Raises BrokerProblem."""
+    authority = Authority(folder / "authority")
+    authority.extend()
+    for client in (*state.offices, OPERATOR):
+        authority.renew_office(credentials_of(folder, client).folder, client)
+    for region in state.regions:
+        authority.renew_broker(folder / region.name)
+        if len(state.regions) > 1:
+            authority.renew_office(folder / region.name / "neighbour", region.name)
+    return expiry_of(credentials_of(folder, OPERATOR).folder)
+
+
+def reload_broker(folder: Path, state: NetworkState, region: Region) -> bool:
+    """Make a broker load its files again, also one that systemd started. Returns whether it now uses them."""
+    home = folder / region.name
+    brokers = {one for one, arguments in process.started_for(home.resolve()) if Path(arguments[0]).name in tuple(Make)}
+    if region.name in state.processes:
+        brokers.add(state.processes[region.name])
+    signalled = [broker for broker in brokers if process.reload(broker)]
+    deadline = time.monotonic() + _RELOAD_TIMEOUT_S
+    while signalled and time.monotonic() < deadline:
+        if served_expiry(folder, state, region) == expiry_of(home):
+            return True
+        time.sleep(_POLL_S)
+    return False
+
+
+def served_expiry(folder: Path, state: NetworkState, region: Region) -> Expiry | None:
+    """The expiry of the certificate that a broker presents now; None if it accepts no connection."""
+    with suppress(OSError), connect_as_operator(folder, state, region) as connection:
+        return connection.broker_expiry()
+    return None

@@ -1,0 +1,186 @@
+"""Flow control for slow lines, so that large frames do not hold up heartbeats and votes.
+
+An office has one TCP connection. At 256 kbit/s a full frame blocks it for 8 s, and socket buffers and the broker queue
+many more. So if either of two offices has a slow line, large frames between them travel in pieces. One piece is in
+transit at a time, sized to take about TARGET_DELAY_S, and small frames overtake the rest.
+
+An office with a slow line broadcasts SLOW periodically, and peers answer AGREED. All other pairs, including those with
+a version that does not answer, exchange whole frames.
+
+The packets are unsigned. Reassembled frames are verified like any other, so a forged packet can only delay or lose
+messages, which the broker can do anyway. Lost pieces are not repeated: protocols retransmit.
+
+Not here: measuring the line (`echo`), which messages may overtake (`port`).
+"""
+
+from collections import deque
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass, field
+from math import inf
+from struct import Struct
+from typing import Final
+
+from ipchain.names import OfficeId
+from ipchain.node.wire.kinds import Traffic
+from ipchain.node.wire.limits import KIB, MIB, MOST_FRAME_BYTES
+
+MAGIC: Final = b"ipcp"
+SLOW, AGREED, PIECE, ACK = range(4)
+HEADER: Final = Struct(">4sBBII")
+"""Magic, packet type, traffic class, the piece's offset, and the size of the frames that it is part of."""
+
+SMALLEST_PIECE_BYTES: Final = KIB
+LARGEST_PIECE_BYTES: Final = 128 * KIB
+TARGET_DELAY_S: Final = 0.25
+"""Beyond the shortest round trip. A quarter of Raft's default election timeout."""
+
+ACK_TIMEOUT_S: Final = 5
+AGREEMENT_LASTS_S: Final = 60
+MOST_QUEUED_BYTES: Final = MIB
+"""Per peer and traffic class. A full queue drops the newest frame, which keeps the rest in order."""
+
+_CLASSES: Final = tuple(Traffic)
+
+
+@dataclass(slots=True)
+class _Queue:
+    """Frames of one traffic class for one peer. `sending` are those in transit, acknowledged up to `offset`."""
+
+    frames: deque[tuple[bytes, set[Hashable]]] = field(default_factory=deque)
+    size_bytes: int = 0
+    contents: set[Hashable] = field(default_factory=set)
+    sending: list[tuple[bytes, set[Hashable]]] = field(default_factory=list)
+    offset: int = 0
+
+    def next_piece(self, most_bytes: int) -> tuple[bytes, int]:
+        """The next piece, and the size of its frames. Small frames share a piece."""
+        if not self.sending:
+            room = most_bytes
+            while self.frames and (not self.sending or len(self.frames[0][0]) <= room):
+                room -= len(self.frames[0][0])
+                self.sending.append(self.frames.popleft())
+        whole = b"".join(frame for frame, _ in self.sending)
+        return whole[self.offset : self.offset + most_bytes], len(whole)
+
+    def acknowledge(self, piece_bytes: int, total: int) -> None:
+        self.offset += piece_bytes
+        if self.offset == total:
+            self.contents.difference_update(*(contents for _, contents in self.sending))
+            self.size_bytes -= total
+            self.sending, self.offset = [], 0
+
+
+@dataclass(slots=True)
+class _Peer:
+    """Both directions to one peer. `awaited_ack` is empty while no piece is in transit."""
+
+    agreed_at: float
+    queues: list[_Queue] = field(default_factory=lambda: [_Queue() for _ in _CLASSES])
+    received: list[bytearray] = field(default_factory=lambda: [bytearray() for _ in _CLASSES])
+    piece_bytes: int = SMALLEST_PIECE_BYTES
+    shortest_s: float = inf
+    awaited_ack: bytes = b""
+    sent_at: float = 0
+    sent_bytes: int = 0
+
+    def resize(self, round_s: float) -> None:
+        """Move the piece size towards the target delay, by a factor of two at most."""
+        self.shortest_s = min(self.shortest_s, round_s)
+        factor = max(0.5, TARGET_DELAY_S / max(round_s - self.shortest_s, TARGET_DELAY_S / 2))
+        # A short piece that was fast does not show that a larger one would be.
+        if factor < 1 or 2 * self.sent_bytes > self.piece_bytes:
+            self.piece_bytes = min(max(int(self.piece_bytes * factor), SMALLEST_PIECE_BYTES), LARGEST_PIECE_BYTES)
+
+
+class Pacer:
+    """One office's flow control. `send` publishes a packet to a peer, or to all; `now` is in monotonic seconds."""
+
+    def __init__(self, send: Callable[[OfficeId | None, bytes], None]) -> None:
+        self._send = send
+        self._peers: dict[OfficeId, _Peer] = {}
+        self.lost = 0
+        """Frames dropped from a full or stalled queue."""
+
+    def paces(self, office: OfficeId) -> bool:
+        """Whether large frames for this peer go through `put`."""
+        return office in self._peers
+
+    def is_sending(self, office: OfficeId, traffic: Traffic) -> bool:
+        """Whether frames of this class are still on their way to this peer."""
+        return office in self._peers and self._peers[office].queues[_CLASSES.index(traffic)].size_bytes > 0
+
+    def put(self, office: OfficeId, traffic: Traffic, frame: bytes, contents: set[Hashable], now: float) -> None:
+        """Queue a frame, unless all its `contents` are queued: retransmissions would otherwise fill the line."""
+        queue = self._peers[office].queues[_CLASSES.index(traffic)]
+        new = contents - queue.contents
+        if not new:
+            return
+        if queue.size_bytes + len(frame) > MOST_QUEUED_BYTES:
+            self.lost += 1
+            return
+        queue.frames.append((frame, new))
+        queue.contents |= new
+        queue.size_bytes += len(frame)
+        self._send_piece(office, now)
+
+    def tick(self, now: float, *, is_slow: bool) -> None:
+        """Announce a slow line and expire what got no answer. Call it every few seconds."""
+        if is_slow:
+            self._send(None, HEADER.pack(MAGIC, SLOW, 0, 0, 0))
+        for office, peer in tuple(self._peers.items()):
+            if peer.awaited_ack and now - peer.sent_at > ACK_TIMEOUT_S:
+                self.drop_queued(office)
+            if not peer.awaited_ack and now - peer.agreed_at > AGREEMENT_LASTS_S:
+                del self._peers[office]
+
+    def drop_queued(self, office: OfficeId) -> None:
+        """Drop the frames for a peer that has disconnected or does not answer."""
+        if peer := self._peers.get(office):
+            self.lost += sum(len(queue.frames) + len(queue.sending) for queue in peer.queues)
+            peer.queues = [_Queue() for _ in _CLASSES]
+            peer.awaited_ack, peer.piece_bytes = b"", SMALLEST_PIECE_BYTES
+
+    def receive(self, office: OfficeId, packet: bytes, now: float) -> bytes:
+        """Handle a packet that begins with MAGIC. Returns the frames that it completes, if any."""
+        if len(packet) < HEADER.size:
+            return b""
+        _, kind, traffic, offset, total = HEADER.unpack_from(packet)
+        if traffic >= len(_CLASSES) or total > MOST_FRAME_BYTES:
+            return b""
+        peer = self._peers[office] = self._peers.get(office) or _Peer(now)
+        if kind in {SLOW, AGREED}:
+            peer.agreed_at = now
+            if kind == SLOW:
+                self._send(office, HEADER.pack(MAGIC, AGREED, 0, 0, 0))
+        elif kind == PIECE:
+            self._send(office, HEADER.pack(MAGIC, ACK, traffic, offset, total))
+            return _reassemble(peer.received[traffic], packet[HEADER.size :], offset, total)
+        elif packet == peer.awaited_ack:
+            peer.awaited_ack = b""
+            peer.queues[traffic].acknowledge(peer.sent_bytes, total)
+            peer.resize(now - peer.sent_at)
+            self._send_piece(office, now)
+        return b""
+
+    def _send_piece(self, office: OfficeId, now: float) -> None:
+        """Send a piece of the most urgent class, unless one is in transit."""
+        peer = self._peers[office]
+        for traffic, queue in enumerate(peer.queues):
+            if queue.size_bytes and not peer.awaited_ack:
+                piece, total = queue.next_piece(peer.piece_bytes)
+                peer.awaited_ack = HEADER.pack(MAGIC, ACK, traffic, queue.offset, total)
+                peer.sent_at, peer.sent_bytes = now, len(piece)
+                self._send(office, HEADER.pack(MAGIC, PIECE, traffic, queue.offset, total) + piece)
+
+
+def _reassemble(received: bytearray, piece: bytes, offset: int, total: int) -> bytes:
+    if offset == 0:
+        received.clear()
+    if offset != len(received) or offset + len(piece) > total:
+        return b""
+    received += piece
+    if len(received) < total:
+        return b""
+    whole = bytes(received)
+    received.clear()
+    return whole
