@@ -30,7 +30,7 @@ from ipchain.cli.running_office import (
     office_code,
 )
 from ipchain.cli.showing import share
-from ipchain.encoding import DIGEST_BYTES
+from ipchain.encoding import digest
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone
@@ -136,7 +136,7 @@ def _nice_classes(text: str) -> tuple[int, ...]:
 
 
 def _digest(text: str) -> str:
-    if len(bytes.fromhex(text)) not in {0, DIGEST_BYTES}:
+    if len(bytes.fromhex(text)) not in {0, len(digest(b""))}:
         raise ValueError("no digest")
     return text.lower()
 

@@ -17,7 +17,9 @@ from ipchain.node.control_client import ControlClient, Listener, OfficeGone, Req
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.presence import is_present
 from ipchain.node.storage.disk import check_access
-from ipchain.scenario.offices import INVENTED_CODES, known_codes, no_such_office
+from ipchain.scenario.offices import INVENTED_CODES, known_codes, unknown_office
+from ipchain.scenario.reader import ProblemReport
+from ipchain.scenario.yaml.problems import Position, Problem, Source
 from ipchain.scenario.yaml.values import InvalidValue
 
 TIMEOUT_S: Final = 30
@@ -36,11 +38,13 @@ Data = Annotated[Path | None, flag("--data", help="Its data; 'data' in its folde
 def office_code(text: str) -> OfficeId:
     """A known office code. Raises UsageError with the same advice as for a scenario file."""
     if text not in (*known_codes(), *INVENTED_CODES):
-        raise mistyped(no_such_office(text))
+        report = ProblemReport()
+        unknown_office(text, Position(Source.of("command line", text), 1, 1), report)
+        raise mistyped(report.problems[0])
     return OfficeId(text)
 
 
-def mistyped(value: InvalidValue) -> UsageError:
+def mistyped(value: InvalidValue | Problem) -> UsageError:
     """A scenario file's problem with a value, as an error of the command line."""
     return UsageError("; ".join(filter(None, (value.message, value.note, *value.advice))))
 
