@@ -183,7 +183,7 @@ class Moment:
         known = [office.code for office in result.scenario.offices]
         if code not in known:
             raise NoSuchName("office in this run", code, known)
-        records = [(now, event) for now, event in result.trace if now <= self.at_us]
+        records = [(now, event) for now, event in result.trace.compact if now <= self.at_us]
         running, height = _copy_of(OfficeId(code), records)
         blocks = result.ledgers[OfficeId(code)][:height]
         on = legal_calendar(result.scenario.calendar, records).on(self.at_us)

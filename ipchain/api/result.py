@@ -294,7 +294,7 @@ class Result:
     @cached_property
     def requests(self) -> Table:
         """One row for each request, of steps and of the background load."""
-        return Table(run_tables.requests_table(self.trace.records))
+        return Table(run_tables.requests_table(self.trace.compact))
 
     @cached_property
     def events(self) -> Table:
@@ -304,7 +304,7 @@ class Result:
     @cached_property
     def offices(self) -> Table:
         """One row for each office: its votes and power, what it did, what was done to it."""
-        return Table(office_tables.offices_table(self._told, self.trace.records))
+        return Table(office_tables.offices_table(self._told, self.trace.compact))
 
     @cached_property
     def series(self) -> Table:
@@ -314,12 +314,12 @@ class Result:
     @cached_property
     def votes(self) -> Table:
         """One row for each ballot."""
-        return Table(vote_tables.votes_table(self.trace.records))
+        return Table(vote_tables.votes_table(self.trace.compact))
 
     @cached_property
     def decisions(self) -> Table:
         """One row for each motion and what became of it."""
-        return Table(vote_tables.decisions_table(self.trace.records))
+        return Table(vote_tables.decisions_table(self.trace.compact))
 
     @cached_property
     def scorecard(self) -> Table:
@@ -341,7 +341,7 @@ class Result:
         """One office's own copy of the ledger at the end. Raises NoSuchName."""
         if office not in self._played.ledgers:
             raise NoSuchName("office in this run", office, self._played.ledgers)
-        return Ledger(OfficeId(office), self._played.ledgers[OfficeId(office)], self.trace.records)
+        return Ledger(OfficeId(office), self._played.ledgers[OfficeId(office)], self.trace.compact)
 
     def at(self, moment: str | int) -> Moment:
         """The run at one of its moments: text with a unit (`"2 min 31 s"`), or whole microseconds.

@@ -67,6 +67,7 @@ from ipchain.scenario.requirements import requirement
 from ipchain.scenario.steps import Propose, Query, Verify
 from ipchain.trace import Event, Listeners, QuorumReached, Sent, Watcher
 from ipchain.trace.lateness import Lateness
+from ipchain.trace.packed_messages import PackedMessages
 
 
 class HonestOnly:
@@ -236,7 +237,7 @@ def show_messages(checkers: Sequence[Checker], records: Iterable[Record]) -> Non
     if not wanted:
         return
     for now, event in records:
-        if type(event) is Sent:
+        if type(event) is Sent or type(event) is PackedMessages:
             for checker in wanted:
                 checker.observe(now, event)
 

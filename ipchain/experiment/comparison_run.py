@@ -136,13 +136,13 @@ def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) ->
     """Every figure of the tables, and those asked for besides, where the run had samples for them."""
     measurements = result.measurements
     if warm_up_us != result.scenario.warm_up_us:
-        measurements = measure(replace(result.scenario, warm_up_us=warm_up_us), result.trace)
+        measurements = measure(replace(result.scenario, warm_up_us=warm_up_us), result.trace.compact)
     found = {f"{one.name}.{stat}": value for one in measurements for stat, value in one.stats.items()}
     for figure in asked:
         if figure.stat in DEFINITIONS[figure.metric].stats:
             continue
         gauge = GAUGES[figure.metric]()
-        for now, event in result.trace:
+        for now, event in result.trace.compact:
             if type(event) in gauge.watches:
                 gauge.observe(now, event)
         end = result.ended_at_us

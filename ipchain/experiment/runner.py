@@ -17,6 +17,7 @@ from typing import Literal
 from ipchain.checkers.judge import checkers_for, judged_in_time, overall, show_messages, watcher
 from ipchain.checkers.verdict import Checker, Finding, Verdict
 from ipchain.errors import UsageError
+from ipchain.experiment.spill_file import SpillFile
 from ipchain.experiment.transports import (
     BY_PROCESSES,
     LiveRun,
@@ -142,13 +143,14 @@ def run(
     world = world_for(
         transport, played, watchers=watchers, signatures=signatures, keep_messages=keep_messages, speed=speed
     )
+    world.trace.store = SpillFile().store
     most_us = budget_us(played, transport, speed) if wall_time_us is None else wall_time_us
     if transport == "simulated" and progress is None and most_us is None:
         world.run()
     else:
         pace = Fraction(1) if speed == "max" else speed
         world.run(_looking(counter, progress, most_us, lambda: world.lateness, pace))
-    show_messages(checkers, world.trace.records)
+    show_messages(checkers, world.trace.compact)
     ended_at_us, ended = _end_of(world.trace)
     verdicts = tuple(checker.verdict(ended_at_us) for checker in checkers)
     lateness = world.lateness
@@ -162,7 +164,7 @@ def run(
         verdicts=verdicts,
         strict=strict,
         finding=overall((one for one in verdicts if one.id not in asked_of_some), strict=strict),
-        measurements=measure(played, world.trace) if measured else (),
+        measurements=measure(played, world.trace.compact) if measured else (),
         trace=world.trace,
         digest="" if lateness is not None else world.trace.digest(),
         ended=ended,
@@ -209,7 +211,7 @@ def _looking(
 
 def _end_of(trace: Trace) -> tuple[Micros, Ended]:
     """The last event tells when and why the run was over."""
-    now, event = trace.records[-1]
+    now, event = trace.compact[-1]
     assert isinstance(event, RunEnded), event
     match event.why:
         case "completed" | "interrupted" | "budget" | "halted" | "late":

@@ -51,6 +51,7 @@ from ipchain.trace import (
     Sent,
     StepDecided,
 )
+from ipchain.trace.packed_messages import PackedMessages
 
 Sort = Literal["request", "designation", "certificate", "motion"]
 
@@ -348,7 +349,10 @@ def deliveries(records: Iterable[tuple[Micros, Event]]) -> Deliveries:
     for _, event in records:
         if type(event) is Sent:
             sent += len(event.receivers)
-            lost += sum(arrival == NEVER for arrival in event.arrivals)
+            lost += event.arrivals.count(NEVER)
+        elif type(event) is PackedMessages:
+            sent += event.copies
+            lost += event.lost
         elif type(event) is Lost:
             lost += 1
         elif type(event) is Rejected or type(event) is AdmissionRefused:

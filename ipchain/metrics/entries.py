@@ -7,6 +7,7 @@ Not here: how long single requests took (`requests`).
 """
 
 from bisect import bisect_left, bisect_right
+from collections import Counter
 from collections.abc import Sequence
 from fractions import Fraction
 from itertools import pairwise
@@ -16,6 +17,7 @@ from ipchain.metrics.metric import Cut, Figure, Window, length, overlap, statist
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, Sent
+from ipchain.trace.packed_messages import PackedMessages
 
 
 class Entries:
@@ -90,10 +92,18 @@ def throughput(entries: Entries, stat: str, cut: Cut) -> Figure:
     if not spans or not entries.was_up(cut):
         return None, 0
     moments = entries.moments(cut.office)
-    slices = [(begin, begin + SECOND) for first, last in spans for begin in range(first, last - SECOND + 1, SECOND)]
+    seconds = sum((last - first) // SECOND for first, last in spans)
     if stat == "mean":
-        return Fraction(sum(count_inside(moments, spans)) * SECOND, length(spans)), max(1, len(slices))
-    return statistic(stat, [(count, 1) for count in count_inside(moments, slices)]), len(slices)
+        return Fraction(sum(count_inside(moments, spans)) * SECOND, length(spans)), max(1, seconds)
+    busy = [(count, 1) for span in spans for count in count_per_second(moments, span).values()]
+    return statistic(stat, [*busy, (0, seconds - len(busy))]), seconds
+
+
+def count_per_second(moments: Sequence[Micros], window: Window) -> Counter[int]:
+    """How many of the sorted moments lie in each whole second of the window. Empty seconds are left out."""
+    first, last = window
+    inside = moments[bisect_left(moments, first) : bisect_left(moments, last - (last - first) % SECOND)]
+    return Counter((moment - first) // SECOND for moment in inside)
 
 
 def office_lag(entries: Entries, stat: str, cut: Cut) -> Figure:
@@ -147,43 +157,66 @@ def count_inside(moments: Sequence[Micros], windows: Sequence[Window]) -> list[i
 
 
 class Traffic:
-    """What was sent and when, and which entries became final. Messages may be shown after everything else."""
+    """The messages sent and the entries that became final. Messages may be observed after all other events."""
 
-    __slots__ = ("at", "entries", "messages", "size_bytes")
-    watches: Final[tuple[type[Event], ...]] = (*Entries.watches, Sent)
+    __slots__ = ("_at", "_packed", "_sent", "entries")
+    watches: Final[tuple[type[Event], ...]] = (*Entries.watches, Sent, PackedMessages)
 
     def __init__(self) -> None:
         self.entries = Entries()
-        self.at: list[Micros] = []
-        self.messages: list[int] = []
-        self.size_bytes: list[int] = []
+        self._at: list[Micros] = []
+        self._sent: list[Sent] = []
+        self._packed: list[PackedMessages] = []
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A message left, or an entry became final."""
+        """Note messages or an entry."""
         if type(event) is Sent:
-            self.at.append(now)
-            self.messages.append(len(event.receivers))
-            self.size_bytes.append(len(event.receivers) * event.size_bytes)
+            self._at.append(now)
+            self._sent.append(event)
+        elif type(event) is PackedMessages:
+            self._packed.append(event)
         else:
             self.entries.observe(now, event)
+
+    @property
+    def has_messages(self) -> bool:
+        """False if the run sent or kept no message."""
+        return bool(self._sent or self._packed)
+
+    def sent(self, windows: Sequence[Window], *, in_bytes: bool) -> int:
+        """Messages or bytes sent inside the windows. Only parts that cross the edge of a window are unpacked."""
+        total = _amount(self._at, self._sent, windows, in_bytes=in_bytes)
+        for part in self._packed:
+            inside = overlap(part.first_us, part.last_us + 1, windows)
+            if inside > part.last_us - part.first_us:
+                total += part.size_bytes if in_bytes else part.copies
+            elif inside:
+                sent = [(now, event) for now, event in part.unpack() if type(event) is Sent]
+                total += _amount([now for now, _ in sent], [event for _, event in sent], windows, in_bytes=in_bytes)
+        return total
+
+
+def _amount(at: Sequence[Micros], sent: Sequence[Sent], windows: Sequence[Window], *, in_bytes: bool) -> int:
+    return sum(
+        len(event.receivers) * (event.size_bytes if in_bytes else 1)
+        for first, last in windows
+        for event in sent[bisect_left(at, first) : bisect_left(at, last)]
+    )
 
 
 def messages_per_final(traffic: Traffic, _stat: str, cut: Cut) -> Figure:
     """Messages sent inside the windows for each entry that became final there; only the mean."""
-    return _per_final(traffic, traffic.messages, cut)
+    return _per_final(traffic, cut, in_bytes=False)
 
 
 def bytes_per_final(traffic: Traffic, _stat: str, cut: Cut) -> Figure:
     """Bytes sent inside the windows for each entry that became final there; only the mean."""
-    return _per_final(traffic, traffic.size_bytes, cut)
+    return _per_final(traffic, cut, in_bytes=True)
 
 
-def _per_final(traffic: Traffic, amounts: Sequence[int], cut: Cut) -> Figure:
+def _per_final(traffic: Traffic, cut: Cut, *, in_bytes: bool) -> Figure:
     """The exact quotient; None when no message was seen at all. The samples are the entries."""
     entries = sum(count_inside(traffic.entries.moments(None), cut.windows))
-    if not entries or not traffic.at:
+    if not entries or not traffic.has_messages:
         return None, 0
-    sent = sum(
-        sum(amounts[bisect_left(traffic.at, first) : bisect_left(traffic.at, last)]) for first, last in cut.windows
-    )
-    return Fraction(sent, entries), entries
+    return Fraction(traffic.sent(cut.windows, in_bytes=in_bytes), entries), entries

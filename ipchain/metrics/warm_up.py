@@ -9,12 +9,13 @@ Reduction in Simulation Output", Simulation 69; White, Cobb and Spratt 2000 (fiv
 Not here: which observations, such as the throughput of each second; the caller makes the row, evenly spaced.
 """
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final
 
-from ipchain.metrics.entries import Entries, count_inside
+from ipchain.metrics.entries import Entries, count_per_second
 from ipchain.metrics.statistics import Number, scaled
 from ipchain.names import SECOND, Micros
 from ipchain.scenario.model import Scenario
@@ -50,27 +51,39 @@ def warm_up(observations: Sequence[Number]) -> Settled | NotSettled:
 
     Observations beyond the last full five are not looked at. Needs 50 observations.
     """
-    batches = len(observations) // BATCH
+    whole, _ = scaled(observations) if len(observations) else ((), 1)
+    return _best_cut(dict(enumerate(whole)), len(observations))
+
+
+def _best_cut(values: Mapping[int, int], observations: int) -> Settled | NotSettled:
+    """MSER-5 over observations by position; a missing position is a zero."""
+    batches = observations // BATCH
     if batches < FEWEST_BATCHES:
-        return NotSettled(len(observations), too_short=True)
-    whole, _ = scaled(observations[: batches * BATCH])
-    fives = [sum(whole[first : first + BATCH]) for first in range(0, len(whole), BATCH)]
-    errors = standard_errors(fives)[: batches - KEPT_BATCHES + 1]
-    best = errors.index(min(errors))
+        return NotSettled(observations, too_short=True)
+    sums: Counter[int] = Counter()
+    for position, value in values.items():
+        sums[position // BATCH] += value
+    errors = standard_errors(sums, batches)
+    _, best = min((error, cut) for cut, error in errors.items() if cut <= batches - KEPT_BATCHES)
     if 2 * best > batches:
-        return NotSettled(len(observations), too_short=False)
-    return Settled(best * BATCH, len(observations))
+        return NotSettled(observations, too_short=False)
+    return Settled(best * BATCH, observations)
 
 
-def standard_errors(values: Sequence[int]) -> list[Fraction]:
-    """For each cut d: the sum of squared distances from their mean of values[d:], over the square of their count."""
-    errors = []
+def standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, Fraction]:
+    """By cut: the sum of squared deviations of the remaining batches, divided by the square of their count.
+
+    Along a stretch of empty batches the error has no inner minimum, so only the cuts at its ends are computed.
+    """
+    cuts = {0, batches - KEPT_BATCHES, *sums, *(batch + 1 for batch in sums)}
+    errors = {}
     total = squares = 0
-    for count, value in enumerate(reversed(values), start=1):
+    for cut in sorted((cut for cut in cuts if 0 <= cut < batches), reverse=True):
+        value, count = sums.get(cut, 0), batches - cut
         total += value
         squares += value * value
-        errors.append(Fraction(count * squares - total * total, count**3))
-    return errors[::-1]
+        errors[cut] = Fraction(count * squares - total * total, count**3)
+    return errors
 
 
 # How much of the start of a run to leave out, found from the run itself (MSER-5).
@@ -103,11 +116,10 @@ def settling_of(scenario: Scenario, trace: Trace) -> Settling:
         return NOTHING_TO_SETTLE
     entries = Entries()
     until = min(scenario.duration_us, max(load.until_us for load in scenario.load))
-    for now, event in trace:
+    for now, event in trace.compact:
         if type(event) is FaultBegan:
             until = min(until, now)
         elif type(event) in entries.watches:
             entries.observe(now, event)
-    seconds = [(begin, begin + SECOND) for begin in range(0, until - SECOND + 1, SECOND)]
-    found = warm_up(count_inside(entries.moments(None), seconds))
+    found = _best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
     return Settling(found.cut * SECOND, settled=True) if isinstance(found, Settled) else Settling(0, settled=False)

@@ -160,7 +160,7 @@ def _files(
     yield "scenario.yaml", (kept_source(scenario),)
     yield "scenario.resolved.yaml", (resolved_yaml,)
     if keep_trace:
-        yield "data/events.jsonl", result.trace.journal_lines()
+        yield "data/events.jsonl", result.trace.journal_chunks()
     for office, copy in sorted(result.ledgers.items()):
         yield f"ledger/{office}.jsonl", ledger_lines(office, scenario.name, copy)
 

@@ -323,7 +323,7 @@ def _judged(verdict: Verdict) -> Judged:
 
 def _steps(result: Result) -> Iterator[StepTaken]:
     decided: dict[str, tuple[Micros, StepDecided]] = {}
-    for at, event in result.trace:
+    for at, event in result.trace.compact:
         if isinstance(event, StepDecided):
             decided.setdefault(event.step, (at, event))
     for step in result.scenario.steps:
@@ -337,7 +337,7 @@ def _steps(result: Result) -> Iterator[StepTaken]:
 def _faults(result: Result) -> Iterator[FaultStruck]:
     began: dict[str, tuple[Micros, FaultBegan]] = {}
     ended: dict[str, Micros] = {}
-    for at, event in result.trace:
+    for at, event in result.trace.compact:
         if isinstance(event, FaultBegan):
             began.setdefault(event.fault, (at, event))
         elif isinstance(event, FaultEnded):

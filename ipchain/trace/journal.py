@@ -6,12 +6,14 @@ digest, on every machine.
 
 import hashlib
 from collections.abc import Callable, Iterator, Mapping
+from itertools import chain, islice
 from typing import Final
 
 from msgspec import json, msgpack
 
 from ipchain.names import Micros
 from ipchain.trace.events import Event, Lost, Sent
+from ipchain.trace.packed_messages import PackedMessages, Store, in_memory, pack
 
 Watcher = Callable[[Micros, Event], None]
 """What looks at events while they happen: a checker's `observe`."""
@@ -22,6 +24,14 @@ Listeners = Mapping[type[Event], tuple[Watcher, ...]]
 _HASH_CHUNK: Final = 64
 """Few enough to be encoded while they are still close to the processor."""
 
+_LINES_PER_CHUNK: Final = 256
+
+NEVER_PACKED: Final = 40_000
+"""The first records stay as they are, so that short runs do not pay for packing."""
+
+PACKED_TOGETHER: Final = 2_048
+"""Records per `PackedMessages`."""
+
 
 class Trace:
     """The events of one run in order, with their moments, and the digest over them.
@@ -31,7 +41,10 @@ class Trace:
     `keep_messages` decides whether `Sent` and `Lost` stay in memory; they are in the digest either way.
     """
 
-    __slots__ = ("_digest", "_encode", "_keep_messages", "_pending", "_seen_by", "_watchers", "counts", "records")
+    __slots__ = (
+        "_digest", "_encode", "_keep_messages", "_pack_from", "_packed_away", "_pending", "_seen_by", "_unpacked",
+        "_watchers", "compact", "counts", "store",
+    )  # fmt: skip
 
     def __init__(
         self,
@@ -40,7 +53,13 @@ class Trace:
         listeners: Listeners | None = None,
         keep_messages: bool = True,
     ) -> None:
-        self.records: list[tuple[Micros, Event]] = []
+        self.compact: list[tuple[Micros, Event]] = []
+        """The records, with most messages of a long run as `PackedMessages`. Read this unless you need each message."""
+        self.store: Store = in_memory
+        """Where packed messages go."""
+        self._pack_from = NEVER_PACKED
+        self._packed_away = 0
+        self._unpacked: list[tuple[Micros, Event]] = []
         self.counts: dict[str, int] = {}
         """Messages sent by kind, counted once per receiver."""
         self._watchers = (*watchers, listeners or {})
@@ -59,7 +78,7 @@ class Trace:
     def record(self, now: Micros, event: Event) -> None:
         """Record that this happened now, and show it to whoever watches."""
         record = (now, event)
-        self.records.append(record)
+        self.compact.append(record)
         pending = self._pending
         pending.append(record)
         if len(pending) >= _HASH_CHUNK:
@@ -74,7 +93,7 @@ class Trace:
         """Record a message. Watchers are not called: no guarantee is about single messages."""
         record = (now, event)
         if self._keep_messages:
-            self.records.append(record)
+            self.compact.append(record)
         if type(event) is Sent:
             kind = event.kind
             self.counts[kind] = self.counts.get(kind, 0) + len(event.receivers)
@@ -82,22 +101,60 @@ class Trace:
         pending.append(record)
         if len(pending) >= _HASH_CHUNK:
             self._flush()
+            if self._keep_messages and len(self.compact) >= self._pack_from + PACKED_TOGETHER:
+                self._pack()
 
     def digest(self) -> str:
         """SHA-256 over all events so far, in hexadecimal."""
         self._flush()
         return self._digest.hexdigest()
 
+    @property
+    def records(self) -> list[tuple[Micros, Event]]:
+        """All records as a list. For a long run this takes much memory: iterate over the trace, or read `compact`."""
+        if self._pack_from == NEVER_PACKED:
+            return self.compact
+        if len(self._unpacked) != len(self):
+            self._unpacked = list(self)
+        return self._unpacked
+
     def __len__(self) -> int:
-        return len(self.records)
+        return len(self.compact) + self._packed_away
 
     def __iter__(self) -> Iterator[tuple[Micros, Event]]:
-        return iter(self.records)
+        return iter(self.compact) if self._pack_from == NEVER_PACKED else chain.from_iterable(self._parts())
 
     def journal_lines(self) -> Iterator[bytes]:
         """The events as JSON lines: `{"at": microseconds, "event": ..., ...}`; bytes are base64."""
-        for now, event in self.records:
-            yield b'{"at":%d,' % now + json.encode(event)[1:] + b"\n"
+        for chunk in self.journal_chunks():
+            yield from chunk.splitlines(keepends=True)
+
+    def journal_chunks(self) -> Iterator[bytes]:
+        """The bytes of `journal_lines`, many lines at a time."""
+        records, encode = iter(self), json.Encoder().encode_lines
+        while part := list(islice(records, _LINES_PER_CHUNK)):
+            # Turn each `[5,{"event":...}]` into `{"at":5,"event":...}`. No string can contain either pattern,
+            # because JSON escapes quotes and line feeds.
+            inner = encode(part)[1:-2].replace(b"]\n[", b'\n{"at":').replace(b',{"event":', b',"event":')
+            yield b'{"at":%b\n' % inner
+
+    def _pack(self) -> None:
+        before = len(self.compact)
+        self.compact[self._pack_from :] = pack(self.compact[self._pack_from :], self.store)
+        self._pack_from = len(self.compact)
+        self._packed_away += before - len(self.compact)
+
+    def _parts(self) -> Iterator[list[tuple[Micros, Event]]]:
+        """All records in their original order, one unpacked part at a time."""
+        records = iter(self.compact)
+        for now, event in records:
+            if type(event) is PackedMessages:
+                part: list[tuple[Micros, Event]] = [*event.unpack()]
+                for position, record in zip(event.positions, records, strict=False):
+                    part.insert(position, record)
+                yield part
+            else:
+                yield [(now, event)]
 
     def _who_sees(self, kind: type[Event]) -> tuple[Watcher, ...]:
         """Everybody who is to see events of this kind, in their order."""

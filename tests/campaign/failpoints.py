@@ -21,7 +21,7 @@ from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-sys.path.insert(0, str(Path(__file__).parents[1] / "runtime"))
+sys.path.insert(0, str(Path(__file__).parents[1] / "node"))
 
 from nodes_room import PATIENCE_S, mark, room
 

@@ -17,7 +17,7 @@ from pathlib import Path
 
 from ipchain import __version__
 
-sys.path.insert(0, str(Path(__file__).parents[1] / "runtime"))
+sys.path.insert(0, str(Path(__file__).parents[1] / "node"))
 
 from power_cut_lives import CUTS_PER_DISK, Tally, cuts
 from rot_schedules import DAMAGES_PER_DISK, Damage, damaged

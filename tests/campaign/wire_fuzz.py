@@ -34,7 +34,7 @@ from random import Random
 
 import msgpack
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "runtime"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "node"))
 
 from wire_harness import EPOCH, INSTANCE, KIND_OF, LIAR, ME, OFFICES, PEER, WireHarness, signers
 from wire_samples import SAMPLES, frame_of, plain

@@ -5,7 +5,7 @@ from fractions import Fraction
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ipchain.metrics.warm_up import NotSettled, Settled, standard_errors, warm_up
+from ipchain.metrics.warm_up import NotSettled, Settled, _best_cut, standard_errors, warm_up
 from ipchain.random_streams import RandomStream
 
 
@@ -57,7 +57,9 @@ def test_what_does_not_fill_a_five_is_not_looked_at():
 @given(st.lists(st.integers(-100, 100), min_size=1, max_size=30))
 def test_each_standard_error_is_its_formula(values):
     """Sum of squares around the mean of what remains, over the square of how much remains."""
-    for cut, found in enumerate(standard_errors(values)):
+    errors = standard_errors(dict(enumerate(values)), len(values))
+    assert len(errors) == len(values)
+    for cut, found in errors.items():
         rest = values[cut:]
         middle = Fraction(sum(rest), len(rest))
         assert found == sum((value - middle) ** 2 for value in rest) / len(rest) ** 2
@@ -73,3 +75,8 @@ def test_the_cut_is_the_smallest_of_all_standard_errors():
         by_hand.append(sum((five - middle) ** 2 for five in fives[cut:]) / len(fives[cut:]) ** 2)
 
     assert warm_up(row).cut == 5 * by_hand.index(min(by_hand))
+
+
+@given(st.dictionaries(st.integers(0, 299), st.integers(1, 50), max_size=20))
+def test_leaving_out_the_empty_seconds_gives_the_same_cut(counts):
+    assert _best_cut(counts, 300) == warm_up([counts.get(second, 0) for second in range(300)])

@@ -162,7 +162,7 @@ class _Ledger:
         self.enacted: dict[str, DecisionEnacted] = {}
         self.refused_motions: list[EntryExecuted] = []
         refused: set[str] = set()
-        for _, event in result.trace:
+        for _, event in result.trace.compact:
             match event:
                 case MotionOpened():
                     self.opened.setdefault(event.motion, event)

@@ -167,7 +167,7 @@ class InteropShown(Struct, frozen=True, kw_only=True):
 def gather_interop(result: Result) -> InteropShown:
     """Measure a run and keep what its page shows."""
     standards = load_standards()
-    return shown(interoperability(result.scenario, result.trace.records, standards), standards)
+    return shown(interoperability(result.scenario, result.trace.compact, standards), standards)
 
 
 def shown(found: Interoperability, standards: Standards) -> InteropShown:

@@ -59,7 +59,7 @@ class Lag(Struct, frozen=True):
 def gather_lag(result: Result) -> Lag:
     """The lag of every office, from the trace of the run."""
     entries = Entries()
-    for now, event in result.trace:
+    for now, event in result.trace.compact:
         if isinstance(event, Entries.watches):
             entries.observe(now, event)
     end = result.ended_at_us
@@ -72,7 +72,7 @@ def gather_lag(result: Result) -> Lag:
         final_entries=len(entries.anywhere),
         slots=slots,
         offices=tuple(_office(entries, office, end, slots, tuple(down.get(office, ()))) for office in offices),
-        bands=bands_of(result.trace),
+        bands=bands_of(result.trace.compact),
     )
 
 
@@ -150,7 +150,7 @@ def _down(result: Result) -> dict[OfficeId, list[Window]]:
     """When each office was stopped: by a crash, or by itself."""
     since: dict[OfficeId, Micros] = {}
     spans: dict[OfficeId, list[Window]] = {}
-    for now, event in result.trace:
+    for now, event in result.trace.compact:
         if isinstance(event, OfficeStopped | OfficeHalted):
             since.setdefault(event.office, now)
         elif isinstance(event, OfficeStarted) and event.office in since:

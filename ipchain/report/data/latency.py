@@ -74,11 +74,11 @@ class Latency(Struct, frozen=True, kw_only=True):
 def gather_latency(result: Result) -> Latency:
     """The times of all requests, from the trace of the run."""
     requests = Requests()
-    for now, event in result.trace:
+    for now, event in result.trace.compact:
         if isinstance(event, Requests.watches):
             requests.observe(now, event)
     end, since = result.ended_at_us, result.scenario.warm_up_us
-    bands = bands_of(result.trace)
+    bands = bands_of(result.trace.compact)
     fated = sorted((_fate(request, end) for request in requests), key=lambda one: one[0])
     return Latency(
         ended_us=end,

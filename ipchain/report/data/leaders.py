@@ -54,7 +54,7 @@ def gather_leaders(result: Result) -> Leaders:
     leadership = Leadership()
     rounds: list[Point] = []
     led: set[int] = set()
-    for now, event in result.trace:
+    for now, event in result.trace.compact:
         if isinstance(event, Leadership.watches):
             leadership.observe(now, event)
         if isinstance(event, LeaderChosen):
@@ -83,5 +83,5 @@ def gather_leaders(result: Result) -> Leaders:
         longest_vacant=max(vacancies, key=lambda gap: gap[1] - gap[0], default=None),
         rounds=thinned(rounds, ROUND_SLOTS, end),
         with_leader=len(led),
-        bands=bands_of(result.trace),
+        bands=bands_of(result.trace.compact),
     )

@@ -140,7 +140,7 @@ def gather_legal(result: Result, story: Story) -> LegalShown:
     effects, deals = LegalEffects(), Deals()
     lives: list[LifeShown] = []
     stopped: dict[tuple[str, str], bool] = {}
-    for now, event in result.trace.records:
+    for now, event in result.trace.compact:
         if type(event) in LegalEffects.watches:
             effects.observe(now, event)
         elif type(event) in Deals.watches:
@@ -152,8 +152,8 @@ def gather_legal(result: Result, story: Story) -> LegalShown:
     acts = tuple(_acts(result, story, effects, deals, stopped))
     seen = deals.all()
     start = latest_start(result.scenario)
-    claims = priority_claims(result.trace.records, start)
-    conflicts = licence_conflicts(result.trace.records, start)
+    claims = priority_claims(result.trace.compact, start)
+    conflicts = licence_conflicts(result.trace.compact, start)
     ended = [deal for deal in seen if deal.ending != "open"]
     return LegalShown(
         acts=acts[:MOST_ACTS],

@@ -5,7 +5,8 @@ the failure or fault, to show its causes; more if few events follow it. Executed
 """
 
 from bisect import bisect_left, insort
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from itertools import accumulate
 from typing import Final
 
 from msgspec import Struct
@@ -16,7 +17,7 @@ from ipchain.experiment.runner import Result
 from ipchain.metrics.metric import statistic
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.series import Band, bands_of
-from ipchain.simulation import service_queue as doorway
+from ipchain.simulation import service_queue
 from ipchain.trace import (
     NEVER,
     BlockCommitted,
@@ -37,6 +38,7 @@ from ipchain.trace import (
     SteppedDown,
     VoteCast,
 )
+from ipchain.trace.packed_messages import PackedMessages
 
 MOST: Final = 25_000
 """Events of one page: about 0.5 MB of it."""
@@ -111,18 +113,24 @@ def gather_messages(result: Result) -> Messages:
     """The part of the trace around the first thing that failed."""
     offices = tuple(office.code for office in result.scenario.offices)
     seat = {office: place for place, office in enumerate(offices)}
-    sent = _Sent(seat, may_wait=result.live is not None or doorway.is_needed(result.scenario))
     marks: list[tuple[Micros, int, str, tuple[str, ...]]] = []
-    for now, event in result.trace:
-        if isinstance(event, Sent | Lost):
-            sent.observe(now, event)
-        else:
-            made = _mark(event)
-            if made is not None:
-                mark, office, says = made
-                marks.append((now, seat[office], mark, says))
-    bands = bands_of(result.trace)
+    traffic: list[tuple[Micros, Sent | Lost | PackedMessages]] = []
+    for now, event in result.trace.compact:
+        if isinstance(event, Sent | Lost | PackedMessages):
+            traffic.append((now, event))
+        elif (made := _mark(event)) is not None:
+            mark, office, says = made
+            marks.append((now, seat[office], mark, says))
+    bands = bands_of(result.trace.compact)
     start, fault, check = _start(result, bands)
+    counts = result.trace.counts if traffic else {}
+    near = _near(traffic, start or 0)
+    may_wait = result.live is not None or service_queue.is_needed(result.scenario)
+    sent = _Sent(seat, may_wait=may_wait, is_partial=near.start > 0)
+    sent.kinds = {kind: number for number, kind in enumerate(counts)}
+    for now, part in traffic[near]:
+        for record in part.unpack() if isinstance(part, PackedMessages) else [(now, part)]:
+            sent.observe(*record)
     rows = sent.rows
     order = sorted([(row[0], 0, place) for place, row in enumerate(rows)] + [(m[0], 1, i) for i, m in enumerate(marks)])
     begin = max(0, min(bisect_left(order, (start or 0, 0, 0)) - MOST // 10, len(order) - MOST))
@@ -144,7 +152,7 @@ def gather_messages(result: Result) -> Messages:
             tuple(mark[2] for mark in shown),
             tuple(mark[3] for mark in shown),
         ),
-        messages_of=len(rows),
+        messages_of=sum(counts.values()),
         marks_of=len(marks),
         since_us=since,
         until_us=until,
@@ -154,6 +162,29 @@ def gather_messages(result: Result) -> Messages:
         first=_first(moments, [row[4] for row in messages], since, until, start),
         bands=bands,
     )
+
+
+def _near(traffic: Sequence[tuple[Micros, Sent | Lost | PackedMessages]], moment: Micros) -> slice:
+    """More than `MOST` messages on each side of the moment, and all that are in flight together with them."""
+    extents = [_extent(event) for _, event in traffic]
+    before = list(accumulate((copies for copies, _ in extents), initial=0))
+    all_arrived = list(accumulate((arrival for _, arrival in extents), max))
+    moments = [now for now, _ in traffic]
+    middle = bisect_left(moments, moment)
+    first = max(0, bisect_left(before, before[max(0, middle - 1)] - MOST) - 1)
+    end = bisect_left(before, before[middle] + MOST + 1)
+    if first:
+        first = min(first, bisect_left(all_arrived, moments[first]))
+    if end < len(traffic):
+        end = max(end, bisect_left(moments, all_arrived[end] + 1))
+    return slice(first, end)
+
+
+def _extent(event: Sent | Lost | PackedMessages) -> tuple[int, Micros]:
+    """How many copies were sent, and when the last one arrives."""
+    if isinstance(event, PackedMessages):
+        return event.copies, event.last_arrival_us
+    return (len(event.arrivals), max(event.arrivals, default=NEVER)) if isinstance(event, Sent) else (0, NEVER)
 
 
 def _start(result: Result, bands: tuple[Band, ...]) -> tuple[Micros | None, str, str]:
@@ -198,11 +229,12 @@ class _Sent:
     wait, the last one is taken as lost.
     """
 
-    def __init__(self, seat: Mapping[OfficeId, int], *, may_wait: bool = False) -> None:
+    def __init__(self, seat: Mapping[OfficeId, int], *, may_wait: bool = False, is_partial: bool = False) -> None:
         self.rows: list[tuple[Micros, int, int, int, Micros, int]] = []
         self.kinds: dict[str, int] = {}
         self._seat = seat
         self._may_wait = may_wait
+        self._is_partial = is_partial
         self._under_way: dict[tuple[int, int, int], list[tuple[Micros, int]]] = {}
         """By line and kind: when each arrives, and its row; in that order."""
 
@@ -228,6 +260,8 @@ class _Sent:
         is_ahead = place < len(waiting) and (why == "partition" or waiting[place][0] == now)
         if self._may_wait and not is_ahead:
             place -= 1
+        if self._is_partial and (place < 0 or not (is_ahead or self._may_wait)):
+            return  # it was sent before the first message that was observed
         invariant(0 <= place < len(waiting), "report.lost-message-was-sent", at=now, sender=sender, receiver=receiver)
         _, row = waiting.pop(place)
         at = self.rows[row][0]

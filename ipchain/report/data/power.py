@@ -129,8 +129,8 @@ def gather_power(result: Result) -> PowerShown:
     bodies = tuple(_bodies(scenario.governance.constitution))
     members = scenario.consensus.members
     protocol = fewest_by_protocol(scenario.consensus.model, scenario.powers)
-    blocks = held(blocks_proposed(members, result.trace))
-    led = held(time_led_us(members, result.trace, result.ended_at_us))
+    blocks = held(blocks_proposed(members, result.trace.compact))
+    led = held(time_led_us(members, result.trace.compact, result.ended_at_us))
     votes = held([(office.office, office.votes[0]) for turn in bodies[0].turns[:1] for office in turn.members])
     shared = (("votes", votes), ("blocks", blocks), ("leading", led))
     weak = weak_points(members, lines_of(members, scenario.network), protocol.quorum, _hub(scenario.consensus))

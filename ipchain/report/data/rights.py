@@ -182,7 +182,7 @@ class _Seen:
         self.certificates: set[str] = set()
         self.contestable: set[str] = set()
         self.categories = Categories({office.code: office.legal for office in result.scenario.offices})
-        for at, event in result.trace:
+        for at, event in result.trace.compact:
             match event:
                 case EntryExecuted():
                     if event.right in named or event.right.rpartition("/")[0] in named:

@@ -111,7 +111,7 @@ def reason_said(code: str) -> LocalizedText | None:
 def _steps(result: Result, names: Mapping[Language, Names]) -> Iterator[Taken]:
     due: dict[str, Micros] = {}
     decided: dict[str, tuple[Micros, StepDecided]] = {}
-    for at, event in result.trace:
+    for at, event in result.trace.compact:
         if isinstance(event, Requested):
             if event.step:
                 due.setdefault(event.request, event.due)
@@ -160,7 +160,7 @@ def _key_caption(event: KeyChanged, names: Names) -> str:
 
 
 def _faults(result: Result, summary: Summary, names: Mapping[Language, Names]) -> Iterator[Struck]:
-    times = {event.fault: event.times for _, event in result.trace if isinstance(event, FaultHit)}
+    times = {event.fault: event.times for _, event in result.trace.compact if isinstance(event, FaultHit)}
     for fault, struck in zip(result.scenario.faults, summary.faults, strict=True):
         yield Struck(
             id=fault.id,
@@ -175,10 +175,10 @@ def _faults(result: Result, summary: Summary, names: Mapping[Language, Names]) -
 
 def _keys(result: Result) -> Iterator[KeyEnd]:
     """Each key once. One that was revoked may be replaced later: then it had ended already."""
-    changes = [(at, event) for at, event in result.trace if isinstance(event, KeyChanged)]
+    changes = [(at, event) for at, event in result.trace.compact if isinstance(event, KeyChanged)]
     if not changes:
         return
-    references = {event.entry: event.reference for _, event in result.trace if isinstance(event, EntryExecuted)}
+    references = {event.entry: event.reference for _, event in result.trace.compact if isinstance(event, EntryExecuted)}
     ended: set[str] = set()
     for at, event in changes:
         if event.old in ended:
@@ -198,7 +198,7 @@ def _background(result: Result) -> Iterator[Background]:
     asked: dict[str, int] = {load.id: 0 for load in result.scenario.load}
     if not asked:
         return
-    for _, event in result.trace:
+    for _, event in result.trace.compact:
         if isinstance(event, Requested) and not event.step:
             asked[event.request.rsplit("/", 2)[0]] += 1
     for load in result.scenario.load:

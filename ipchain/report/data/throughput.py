@@ -61,7 +61,7 @@ def gather_throughput(result: Result) -> Throughput:
     """The counts of the run, from its trace."""
     requests = Requests()
     submitted: list[Micros] = []
-    for now, event in result.trace:
+    for now, event in result.trace.compact:
         if isinstance(event, Requests.watches):
             requests.observe(now, event)
             if isinstance(event, Requested) and event.verb not in ENTERS_NOTHING:
@@ -76,7 +76,7 @@ def gather_throughput(result: Result) -> Throughput:
     edges = list(range(0, max(1, end), slot_us))
     # The run's last moment belongs to the last slot.
     slots = [(first, first + slot_us) for first in edges[:-1]] + [(edges[-1], end + 1)]
-    bands = bands_of(result.trace)
+    bands = bands_of(result.trace.compact)
     most_at, most = _peak(due, over)
     return Throughput(
         ended_us=end,

@@ -1,0 +1,71 @@
+"""Compresses the messages of a long run, which are nearly all of its trace, and keeps their totals.
+
+Metrics and reports use the totals, and unpack only the messages that they look at.
+"""
+
+import zlib
+from collections.abc import Callable, Sequence
+from typing import Final
+
+from msgspec import msgpack
+
+from ipchain.names import Micros
+from ipchain.trace.events import NEVER, Event, Lost, Sent
+
+Store = Callable[[bytes], Callable[[], bytes]]
+"""Keeps bytes and returns a function that reads them back."""
+
+_DECODER: Final = msgpack.Decoder(list[tuple[Micros, Sent | Lost]])
+
+
+class PackedMessages(Event, frozen=True):
+    """Stands for the messages of one part of a trace in `Trace.compact`. It never reaches digest or journal.
+
+    The part lasts from `first_us` to `last_us`; its other events were at `positions`. `copies`, `size_bytes` and `lost`
+    count a message once per receiver.
+    """
+
+    first_us: Micros
+    last_us: Micros
+    last_arrival_us: Micros
+    copies: int
+    size_bytes: int
+    lost: int
+    positions: tuple[int, ...]
+    read: Callable[[], bytes]
+
+    def unpack(self) -> list[tuple[Micros, Sent | Lost]]:
+        """The messages, in order."""
+        return _DECODER.decode(zlib.decompress(self.read()))
+
+
+def in_memory(data: bytes) -> Callable[[], bytes]:
+    """The default `Store`."""
+    return lambda: data
+
+
+def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Micros, Event]]:
+    """One `PackedMessages` for the messages among these records, followed by the other records."""
+    arrivals: list[Micros] = []
+    positions: list[int] = []
+    size_bytes = lost = 0
+    for position, (_, event) in enumerate(records):
+        if type(event) is Sent:
+            arrivals += event.arrivals
+            size_bytes += event.size_bytes * len(event.arrivals)
+        elif type(event) is Lost:
+            lost += 1
+        else:
+            positions.append(position)
+    messages = [record for record in records if type(record[1]) in {Sent, Lost}] if positions else records
+    packed = PackedMessages(
+        first_us=records[0][0],
+        last_us=records[-1][0],
+        last_arrival_us=max(arrivals, default=NEVER),
+        copies=len(arrivals),
+        size_bytes=size_bytes,
+        lost=lost + arrivals.count(NEVER),
+        positions=tuple(positions),
+        read=store(zlib.compress(msgpack.encode(messages), 1)),
+    )
+    return [(packed.first_us, packed), *(records[position] for position in positions)]

@@ -1,0 +1,137 @@
+"""The cost of a run follows its events, and packing its messages changes no result."""
+
+import errno
+import gc
+import tracemalloc
+
+import pytest
+from msgspec import json
+
+import ipchain
+from ipchain.experiment import spill_file
+from ipchain.experiment.runner import run
+from ipchain.metrics.table import measure
+from ipchain.metrics.warm_up import settling_of
+from ipchain.report.data import messages
+from ipchain.scenario.loader import load
+from ipchain.trace import RunEnded, Sent, Trace, journal
+from ipchain.trace.packed_messages import PackedMessages
+
+QUIET = """
+ipchain: 1
+title: A few filings
+duration: 100 s
+offices: [EM, JP, US, AU]
+consensus: {model: raft}
+network: {profile: geographic}
+load:
+  - {id: filings, register: {kind: trade-mark}, rate: 2 / min, at_offices: all}
+expect:
+  - {id: cheap, limit: {metric: messages_per_final, below: 100000}}
+"""
+FAULTS = """
+faults:
+  - {id: down, crash: JP, at: 40 s, for: 5 s}
+  - {id: cut, partition: {isolate: US}, at: 43 s, for: 30 s}
+"""
+
+
+@pytest.fixture
+def file(tmp_path):
+    path = tmp_path / "quiet.ipchain.yaml"
+    path.write_text(QUIET)
+    return path
+
+
+def pack_early(monkeypatch):
+    monkeypatch.setattr(journal, "NEVER_PACKED", 50)
+    monkeypatch.setattr(journal, "PACKED_TOGETHER", 50)
+    monkeypatch.setattr(spill_file, "IN_MEMORY_BYTES", 2_000)
+
+
+def parts_of(trace):
+    return sum(type(event) is PackedMessages for _, event in trace.compact)
+
+
+def files_in(folder):
+    return {p.name: p.read_bytes() for p in folder.rglob("*") if p.is_file() and p.name != "provenance.json"}
+
+
+def test_a_packed_run_leaves_the_same_files(file, tmp_path, monkeypatch):
+    file.write_text(QUIET + FAULTS)
+    monkeypatch.setattr(messages, "MOST", 200)
+    with monkeypatch.context() as patch:
+        patch.setattr(messages, "_near", lambda *_: slice(0, None))
+        plain = ipchain.run(file)
+        plain.save(tmp_path / "plain")
+    records = list(plain.trace)
+    pack_early(monkeypatch)
+    packed = ipchain.run(file)
+    packed.save(tmp_path / "packed")
+
+    assert parts_of(packed.trace) > 10 > parts_of(plain.trace)
+    assert {"events.jsonl", "report.html"} <= files_in(tmp_path / "plain").keys()
+    assert files_in(tmp_path / "packed") == files_in(tmp_path / "plain")
+    assert list(packed.trace) == packed.trace.records == records
+    assert len(packed.trace) == len(records)
+
+
+def test_run_and_report_unpack_the_whole_trace_only_to_write_it(file, tmp_path, monkeypatch):
+    pack_early(monkeypatch)
+    monkeypatch.setattr(messages, "MOST", 100)
+    unpacked, unpack = [], PackedMessages.unpack
+    monkeypatch.setattr(PackedMessages, "unpack", lambda part: unpacked.append(part) or unpack(part))
+
+    result = ipchain.run(file)
+    result.save(tmp_path / "run")
+
+    assert 10 < parts_of(result.trace) <= len(unpacked) < 2 * parts_of(result.trace)
+
+
+def test_messages_stay_in_memory_when_there_is_no_room_for_the_temporary_file(file, monkeypatch):
+    def full(**_):
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    records = list(run(file).trace)
+    pack_early(monkeypatch)
+    monkeypatch.setattr(spill_file, "TemporaryFile", full)
+
+    assert list(run(file).trace) == records
+
+
+def test_packed_messages_take_less_than_two_bytes_of_memory_each(monkeypatch):
+    monkeypatch.setattr(journal, "NEVER_PACKED", 0)
+    monkeypatch.setattr(spill_file, "IN_MEMORY_BYTES", 0)
+    trace, count = Trace(), 10 * journal.PACKED_TOGETHER
+    trace.store = spill_file.SpillFile().store
+    tracemalloc.start()
+    for now in range(count):
+        trace.record_message(now, Sent("EM", "Status", 9, ("JP",), [now + 7]))
+    gc.collect()  # empties the free lists
+    held, _ = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+
+    assert held < 2 * count
+
+
+def test_the_metrics_of_ten_quiet_days_take_less_than_a_byte_per_simulated_second(file):
+    file.write_text(QUIET.replace("100 s", "240 h").replace("raft", "hub").replace("2 / min", "1 / day"))
+    result = run(load(file, allow_large=True), measured=False)
+    tracemalloc.start()
+    figures = {one.name: one for one in measure(result.scenario, result.trace)}
+    settling_of(result.scenario, result.trace)
+    _, peak = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+
+    assert peak < figures["throughput"].samples == 240 * 3600
+    assert (figures["throughput"].stats["min"], figures["throughput"].stats["max"]) == (0, 1)
+
+
+def test_text_that_looks_like_the_journal_stays_text():
+    trace, text = Trace(), ']\n[1,{"event":\r,{'
+    trace.record(1, RunEnded(text))
+    trace.record(2, RunEnded(text))
+
+    assert [json.decode(line) for line in trace.journal_lines()] == [
+        {"at": at, "event": "RunEnded", "why": text} for at in (1, 2)
+    ]
