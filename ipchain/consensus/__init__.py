@@ -1,1 +1,1 @@
-"""How offices agree on one order: one interface, several protocols."""
+"""Consensus protocols behind one interface (`core`)."""

@@ -1,11 +1,10 @@
-"""How an office that was away, or missed a message, gets what the others decided: by regular word, and in pages.
+"""Anti-entropy: an office that missed decisions fetches them from a peer, page by page.
 
-Now and then everybody says where it stands, also in an idle network; whoever learns that it is behind asks one office
-for the decisions from a height on.
-Whence: A. Demers and others, "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987, which calls it
-anti-entropy.
+Every office broadcasts its status periodically, also in an idle network. An office that sees that it is behind asks one
+peer for the decisions from a given height.
+Source: A. Demers and others, "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987.
 
-Not here: what a STATUS says, and who is asked; each protocol knows that.
+Not here: the content of a STATUS and the choice of the peer; each protocol defines them.
 """
 
 from collections.abc import Iterator
@@ -17,18 +16,18 @@ from ipchain.names import Height, Micros
 from ipchain.random_streams import RandomStream
 
 STATUS: Final = "status"
-"""The timer that ends when it is time to say where one stands."""
+"""Name of the timer for the periodic status message."""
 
 PAGE: Final = 32
 """Decisions in one answer."""
 
 
-def next_status(interval_us: Micros, dice: RandomStream) -> SetTimer:
-    """Three to five quarters of the interval from now, so that offices do not speak at once."""
-    return SetTimer(STATUS, interval_us - interval_us // 4 + dice.below(interval_us // 2 + 1))
+def next_status(interval_us: Micros, stream: RandomStream) -> SetTimer:
+    """Set the status timer to 75 to 125 % of the interval, so that offices do not all send at once."""
+    return SetTimer(STATUS, interval_us - interval_us // 4 + stream.below(interval_us // 2 + 1))
 
 
 def page(history: History, first: Height, most: int = PAGE) -> Iterator[tuple[Height, Batch, Proof | None]]:
-    """The decisions from this height on, as many as one answer has; none when the ledger ends below."""
+    """Yield one page of decisions from height `first`; nothing if the ledger is shorter."""
     for height in range(max(1, first), min(history.height, first + most - 1) + 1):
         yield height, *history.decision(height)

@@ -1,8 +1,8 @@
-"""How long an office waits for progress, and what it does meanwhile, where the wait grows with every failure.
+"""Progress timeouts with exponential backoff.
 
-Whence: HotStuff paper, section 4.4: timeouts that grow until everybody waits for the same leader long enough.
+Source: HotStuff paper, section 4.4: timeouts grow until all replicas wait long enough for the same leader.
 
-Not here: what counts as progress, and what giving up means; each protocol says so.
+Not here: what counts as progress, and what follows a timeout; each protocol defines that.
 """
 
 from enum import Enum
@@ -19,7 +19,7 @@ class TimeoutStep(Enum):
 
 
 def backoff_us(first_us: Micros, cap_us: Micros, failures: int) -> Micros:
-    """The first wait, and half as much more for every failure since the last success, up to the cap."""
+    """Return `first_us`, multiplied by 1.5 for each failure, up to the cap."""
     wait_us = first_us
     for _ in range(failures):
         if wait_us >= cap_us:
@@ -29,9 +29,9 @@ def backoff_us(first_us: Micros, cap_us: Micros, failures: int) -> Micros:
 
 
 def next_step(waited_us: Micros, wait_us: Micros, *, asked: bool) -> tuple[TimeoutStep, Micros]:
-    """What to do after `waited_us` without progress, and how long until the next look.
+    """Return the action after `waited_us` without progress, and the time until the next check.
 
-    Half way through it asks the others for what was lost, so that one lost message costs no leader.
+    At half the timeout the office asks its peers to retransmit, so that one lost message causes no leader change.
     """
     if waited_us >= wait_us:
         return TimeoutStep.GIVE_UP, 0

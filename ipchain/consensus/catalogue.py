@@ -1,6 +1,6 @@
-"""Which protocols there are. A literal list: nothing registers itself.
+"""The list of consensus protocols.
 
-Not here: what is said of each (`model.py` in its package; the shape is `consensus.model.Model`).
+Not here: the description of each one (`model.py` in its package, a `consensus.model.Model`).
 """
 
 from collections.abc import Callable, Mapping
@@ -44,13 +44,13 @@ def model_of(settings: Settings) -> Model:
 
 
 def core_factory(settings: Settings) -> Callable[[Seat], Core]:
-    """How to seat an office in the protocol these settings belong to."""
+    """Return a function that builds an office's core for these settings."""
     seat_in = model_of(settings).seat
     return lambda seat: seat_in(seat, settings)
 
 
 def next_epoch_of(settings: Settings) -> Callable[[Height], Height] | None:
-    """From the block at which members were decided to the first that they may agree on; None: they never change."""
+    """Return a function from the height of a membership change to the first height it applies to, or None."""
     next_epoch = model_of(settings).next_epoch
     return None if next_epoch is None else partial(next_epoch, settings)
 

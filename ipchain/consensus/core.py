@@ -1,20 +1,19 @@
-"""The one interface of every consensus protocol.
+"""The interface of every consensus protocol.
 
-A core is one office's replica of one protocol. It has no clock, socket, disk or dice of its own: time
-comes in with each call, chance and keys with its `Seat`, and everything it wants done goes out as a
-sequence of effects. A host, simulated or real, carries the effects out.
+A core is one office's replica of one protocol. It has no clock, socket, disk or random source. Each call passes the
+time, its `Seat` provides keys and randomness, and it returns a sequence of effects. A simulated or real host executes
+the effects.
 
 The contract between core and host:
 
-1. One input at a time: no method is called again before the last list of effects is done.
-2. Effects happen in their order. Nothing after a `Persist` happens before that record is durable; a crash
-   in between loses the rest of the list. The order is the safety contract.
-3. A timer that was cancelled, or set again, never fires for its earlier setting.
-4. No method raises on account of a peer: bad input is an `Observe(Rejected(...))`. An exception is our bug.
+1. One input at a time: the host calls no method before it has executed the previous effects.
+2. Effects happen in order. Nothing after a `Persist` happens before that record is durable; a crash
+   in between loses the rest of the list. Safety depends on this order.
+3. A timer that was cancelled or set again never fires for its earlier setting.
+4. Bad input from a peer gives an `Observe(Rejected(...))`. An exception is a bug in ipchain.
 5. The same seat and the same inputs give the same effects.
 
-Not here: what is ordered (`ledger`), who carries it out (`simulation`, `runtime`), which protocols there are
-(`catalogue`).
+Not here: blocks (`ledger`), hosts (`simulation`, `node`), the list of protocols (`catalogue`).
 """
 
 from collections.abc import Callable, Sequence
@@ -31,13 +30,13 @@ from ipchain.random_streams import RandomStream
 from ipchain.trace import Event
 
 Message = Struct
-"""What one core says to another: a frozen struct with an integer tag, one object for all receivers."""
+"""A message between cores: a frozen struct with an integer tag, shared by all receivers."""
 
 Record = Struct
-"""What an office must never forget: a frozen struct with an integer tag."""
+"""State that must survive a crash: a frozen struct with an integer tag."""
 
 Proof = Struct
-"""Why a decision is final, checkable by others; protocols whose members do not lie have none."""
+"""Verifiable evidence that a decision is final. Protocols that trust their members may have none."""
 
 
 class Persist(Struct, frozen=True, gc=False):
@@ -47,27 +46,27 @@ class Persist(Struct, frozen=True, gc=False):
 
 
 class Send(Struct, frozen=True, gc=False):
-    """To one other member, best effort: it may be lost, late, repeated or overtaken."""
+    """Send to one peer, best effort: the message may be lost, delayed, duplicated or reordered."""
 
     to: OfficeId
     message: Message
 
 
 class Broadcast(Struct, frozen=True, gc=False):
-    """To every other member. The host expands it; the message stays one object."""
+    """Send to every peer."""
 
     message: Message
 
 
 class SetTimer(Struct, frozen=True, gc=False):
-    """Call `timeout` with this name after so long. Setting a running timer restarts it."""
+    """Call `timeout` with this name after the delay. Setting a running timer restarts it."""
 
     timer: str
     after_us: Micros
 
 
 class CancelTimer(Struct, frozen=True, gc=False):
-    """The timer will not fire. Cancelling one that does not run is no mistake."""
+    """Cancel a timer, if it is running."""
 
     timer: str
 
@@ -81,7 +80,7 @@ class Commit(Struct, frozen=True, gc=False):
 
 
 class Observe(Struct, frozen=True, gc=False):
-    """For the trace. It must not change behaviour."""
+    """Record an event in the trace. This must not change behaviour."""
 
     event: Event
 
@@ -89,28 +88,28 @@ class Observe(Struct, frozen=True, gc=False):
 Effect = Persist | Send | Broadcast | SetTimer | CancelTimer | Commit | Observe
 
 NOTHING: Final[tuple[Effect, ...]] = ()
-"""The answer to most votes. No list is built for it."""
+"""No effects: the result of most votes, without building a list."""
 
 Receive = Callable[[Micros, OfficeId, Message], Sequence[Effect]]
-"""Takes a message in: the moment, who sent it, the message."""
+"""A message handler. Its arguments are the time, the sender and the message."""
 
 
 class Pending(Protocol):
-    """What a core may ask of the mempool, which it does not own."""
+    """The mempool as a core sees it."""
 
     def next_batch(self, now: Micros, limit: int) -> Batch | None:
-        """The oldest admitted entries not handed out yet, at most `limit`; None when there are none.
+        """Take the oldest entries that are not yet proposed, at most `limit`; None if there are none.
 
-        Fewer where they are long: a batch must fit a message.
+        A batch of large entries has fewer, because it must fit a message.
         """
         ...
 
     def hand_out(self, batch: Batch) -> None:
-        """These entries are on their way in a proposal the core holds: do not hand them out again."""
+        """Mark these entries as proposed, so that `next_batch` skips them."""
         ...
 
     def take_back(self) -> None:
-        """Proposals may have died (a leader fell): entries handed out but not committed count as new again."""
+        """Make all proposed but uncommitted entries available again, for example after a leader change."""
         ...
 
     def oldest_since(self) -> Micros | None:
@@ -126,24 +125,24 @@ class Pending(Protocol):
 
 
 class History(Protocol):
-    """What a core may ask of the ledger, which it does not own."""
+    """The ledger as a core sees it."""
 
     @property
     def height(self) -> Height:
-        """How far this office has committed; survives crashes."""
+        """The height of the last committed block; it survives crashes."""
         ...
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
-        """What was decided at a height this office holds; 1 <= height <= self.height."""
+        """Return the batch and proof at a height; 1 <= height <= self.height."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class Seat:
-    """Everything a core is given when its office takes its seat, at first or after a crash.
+    """The environment of a core: everything its office passes to it at a start or restart.
 
-    `recovered` are its own records that were durable, in the order in which they were persisted. A core takes from them
-    what it needs: they are gone once it has started.
+    `roster` gives the members at each height, `pending` is the mempool, `history` the ledger and `dice` the core's
+    random stream. `recovered` are the core's durable records in write order; they are released once it has started.
     """
 
     me: OfficeId
@@ -170,12 +169,12 @@ class CoreStatus(Struct, frozen=True):
 
 @runtime_checkable
 class Confirms(Protocol):
-    """A core that can find out whether its office's copy of the ledger has everything that is final anywhere."""
+    """Optional interface of a core that supports linearizable reads."""
 
     def confirm(self, now: Micros, reference: str) -> Sequence[Effect]:
-        """Once it has all that was final at this moment, `Observe(CopyConfirmed(...))` comes, at any time later.
+        """Start a read. `Observe(CopyConfirmed(...))` follows once the ledger has every block that is final now.
 
-        The reference names the question; asked again under the same one, it is the same question.
+        Calls with the same reference are the same read.
         """
         ...
 
@@ -201,22 +200,22 @@ class Core(Protocol):
     """One replica of one consensus protocol."""
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """The office is up, for the first time or again."""
+        """Handle a start or restart of the office."""
         ...
 
     def request(self, now: Micros) -> Sequence[Effect]:
-        """The mempool gained work."""
+        """Handle new entries in the mempool."""
         ...
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came; the host vouches for its sender, nobody for its content."""
+        """Handle a message. The host has authenticated the sender; the content is untrusted."""
         ...
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out."""
+        """Handle an expired timer."""
         ...
 
     @property
     def status(self) -> CoreStatus:
-        """What it is doing now."""
+        """The current role, round, leader and committed height."""
         ...

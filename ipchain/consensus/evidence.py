@@ -1,11 +1,10 @@
-"""Evidence: two signed statements of one office that answer one question in two ways.
+"""Evidence of equivocation: two conflicting statements signed by one office.
 
-Whoever gets it can check it alone: both signatures are the office's own, so nobody else can have made it, and an honest
-office never signs two answers (`safety_kernel`). Which statements ask the same question is told by the protocol's table
-(`message_table.Speech.questions`); the check is the same for all.
+Any office can verify it: only the accused can have made the signatures, and an honest office never signs conflicting
+statements (`safety_kernel`). `MessageTable.questions` says which statements of a protocol conflict.
 
-Not here: lies that leave no two signatures (silence, false proofs, votes against a lock), and who looks for evidence
-(`ipchain.office.equivocation_detector`).
+Not here: misbehaviour that leaves no two signatures (silence, false proofs, votes against a lock), and the search for
+evidence (`ipchain.office.equivocation_detector`).
 """
 
 from functools import lru_cache
@@ -21,7 +20,7 @@ from ipchain.identity.keys import Verifier
 from ipchain.names import OfficeId, Signature
 
 LONGEST: Final = 4_096
-"""Bytes of a statement; no honest one comes near it."""
+"""Maximum size of a statement in bytes, far above any honest one."""
 
 StatementField = Annotated[bytes, Meta(max_length=LONGEST)]
 SignatureField = Annotated[Signature, Meta(min_length=64, max_length=64)]
@@ -30,7 +29,7 @@ QUESTIONS: Final = {model.message_table.purpose: model.message_table.questions f
 
 
 class Heard(Struct, frozen=True, array_like=True, gc=False, tag=260):
-    """What an office said, with its signature, for the purpose of its protocol."""
+    """A signed statement of an office."""
 
     office: OfficeId
     statement: StatementField
@@ -49,17 +48,17 @@ class Evidence(Struct, frozen=True, array_like=True, gc=False, tag=261):
 
 
 class Asked(NamedTuple):
-    """The question that a statement answers: its kind, and the fields that ask. `offence`: what two answers are."""
+    """The subject of a statement: its kind and identifying fields. `offence` names a conflict on that subject."""
 
     kind: str
     fields: tuple[Any, ...]
     offence: Offence
 
 
-# Where many offices live in one process, they take the same notes.
+# Offices in one process decode the same statements.
 @lru_cache(maxsize=4096)
 def asked(purpose: str, statement: bytes) -> Asked | None:
-    """What the statement answers; None where it binds nobody to one answer, or is none."""
+    """Return the subject of a statement; None if it is malformed or cannot conflict with another."""
     try:
         parts = decode(statement, tuple)
     except EncodingError:
@@ -72,7 +71,7 @@ def asked(purpose: str, statement: bytes) -> Asked | None:
 
 
 def proven(evidence: Evidence, verifier: Verifier) -> Asked | None:
-    """The question that the office answered twice; None where the evidence proves nothing. Never raises."""
+    """Return the subject on which the office equivocated; None if the evidence is invalid. Never raises."""
     first, second = asked(evidence.purpose, evidence.first), asked(evidence.purpose, evidence.second)
     if first is None or first != second or evidence.first == evidence.second:
         return None

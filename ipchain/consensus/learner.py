@@ -1,9 +1,9 @@
-"""A member that has forgotten what it said, where decisions prove themselves: it follows and serves them, never votes.
+"""The learner for protocols with decision proofs: it fetches and serves decisions, and never votes.
 
-It asks one member after the other, and believes whoever shows a proof. Which messages a protocol has for that is said
-by its `Words`. No paper has such a replica: one that lost its state counts as faulty there until it is recovered.
+An office that has lost its safety records runs this core. It asks the members in turn and accepts every decision with a
+valid proof. The papers have no such replica: they count one that lost its state as faulty.
 
-Not here: why a replica listens only (`ipchain.node.quarantine`); protocols without proofs.
+Not here: when an office becomes a learner (`ipchain.recovery`); protocols without proofs.
 """
 
 from collections.abc import Callable, Sequence
@@ -22,7 +22,7 @@ GO_ON: Final = "listener:go-on"
 ASK_AGAIN_US: Final[Micros] = SECOND
 
 LATEST: Final[Micros] = 2**53
-"""No batch of a run was made later; a larger number might not even be encoded."""
+"""Largest valid timestamp of a batch; a larger number might not be encodable."""
 
 Decision = tuple[Height, Batch, Any]
 """Height, batch, and what proves it."""
@@ -30,11 +30,10 @@ Decision = tuple[Height, Batch, Any]
 
 @dataclass(frozen=True, slots=True)
 class LearnerMessages:
-    """How a protocol asks for decisions and gives them; at most `PAGE` of them answer one question.
+    """The messages with which a protocol requests and sends decisions, at most `PAGE` per request.
 
-    `question` asks for decisions from a height on, `first_of` reads that height from a question, None from any other
-    message. `answer` and `decision_of` do the same for one decision. `holds` is the check of its proof
-    (`consensus.model.Certificate`).
+    `question` builds a request from a height; `first_of` reads that height, or None from any other message. `answer`
+    and `decision_of` do the same for one decision. `holds` verifies its proof (`consensus.model.Certificate`).
     """
 
     question: Callable[[Height], Message]
@@ -45,40 +44,40 @@ class LearnerMessages:
 
 
 class ProofLearner:
-    """Asks for decisions, and believes those that are proven by the members who sat at their height."""
+    """Fetches decisions, and verifies each against the members at its height."""
 
-    __slots__ = ("_asked_from", "_early", "_seat", "_turn", "_words")
+    __slots__ = ("_asked_from", "_early", "_messages", "_seat", "_turn")
 
-    def __init__(self, seat: Seat, words: LearnerMessages) -> None:
+    def __init__(self, seat: Seat, messages: LearnerMessages) -> None:
         self._seat = seat
-        self._words = words
+        self._messages = messages
         self._turn = 0
         self._asked_from: Height = 0
         self._early: dict[Height, Decision] = {}
 
     def start(self, _now: Micros) -> Sequence[Effect]:
-        """Begin to ask."""
+        """Send the first request."""
         return self._ask()
 
     def request(self, _now: Micros) -> Sequence[Effect]:
-        """It proposes nothing."""
+        """Do nothing: a learner never proposes."""
         return NOTHING
 
     def receive(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """Decisions, and questions for them."""
-        decision = self._words.decision_of(message)
+        """Handle a decision or a request for decisions."""
+        decision = self._messages.decision_of(message)
         if decision is not None:
             return self._take(decision)
-        first = self._words.first_of(message)
+        first = self._messages.first_of(message)
         return NOTHING if first is None else self._serve(sender, first)
 
     def timeout(self, _now: Micros, timer: str) -> Sequence[Effect]:
-        """Go on with what is here, or ask the next member."""
+        """Commit the next buffered decision, or ask the next member."""
         return (self._commit_next() if timer == GO_ON else NOTHING) or self._ask()
 
     @property
     def status(self) -> CoreStatus:
-        """It follows decisions, nobody."""
+        """The status of a learner, which has no leader."""
         return CoreStatus("quarantined", 0, None, self._seat.history.height)
 
     def _ask(self) -> Sequence[Effect]:
@@ -87,7 +86,7 @@ class ProofLearner:
         peer = peers[self._turn % len(peers)]
         self._turn += 1
         self._asked_from = seat.history.height + 1
-        return (Send(peer, self._words.question(self._asked_from)), SetTimer(ASK, ASK_AGAIN_US))
+        return (Send(peer, self._messages.question(self._asked_from)), SetTimer(ASK, ASK_AGAIN_US))
 
     def _take(self, decision: Decision) -> Sequence[Effect]:
         height = self._seat.history.height
@@ -96,7 +95,7 @@ class ProofLearner:
         return self._commit_next()
 
     def _commit_next(self) -> Sequence[Effect]:
-        """One decision at a time: the office has to execute it before anybody knows who agreed on the next."""
+        """Commit one decision only: executing it may change the members that decide the next."""
         seat = self._seat
         height = seat.history.height + 1
         decision = self._early.pop(height, None)
@@ -105,7 +104,7 @@ class ProofLearner:
         _, batch, proof = decision
         committed = Commit(height, batch, proof)
         if height + 1 in self._early or height >= self._asked_from + PAGE - 1:
-            # There is more, here or with whom it asked: go on when the office has carried out this one.
+            # More decisions are buffered or available: continue once the office has executed this one.
             return (committed, SetTimer(GO_ON, 0))
         return (committed,)
 
@@ -116,10 +115,10 @@ class ProofLearner:
         return (
             batch.proposer in members
             and 0 <= batch.proposed_at <= LATEST
-            and self._words.holds(proof, height, batch.digest, members, seat.verifier)
+            and self._messages.holds(proof, height, batch.digest, members, seat.verifier)
             and seat.pending.acceptable(batch, height)
         )
 
     def _serve(self, sender: OfficeId, first: Height) -> Sequence[Effect]:
-        answer = self._words.answer
+        answer = self._messages.answer
         return [Send(sender, answer(*decision)) for decision in page(self._seat.history, first)]

@@ -1,13 +1,10 @@
-"""What each message of a protocol says, as a table: who reads it needs to know no protocol.
+"""A protocol-independent description of each protocol's messages.
 
-A *word* tells of one kind of message what it is for, which of its fields name the question it answers (round and
-height) and which the answer (choice), what its sender signs, and which batch it carries. With that, anybody can
-compare what an office said with what it said before (`evidence`), and a dishonest office can say something else than
-its honest core wanted to, with its own signature under it (`ipchain.adversary`).
+A `MessageKind` gives the role of a message, the fields with its round, height and choice, the signed bytes and the
+batch. `evidence` uses this to detect equivocation, and `ipchain.adversary` to alter messages and sign them again. Each
+protocol defines one `MessageTable` in its `model.py`.
 
-Each protocol fills in one `Speech`, in the file `message_table.py` of its package; `catalogue` leads to it.
-
-Not here: what an honest replica says when (`core.py` of each protocol).
+Not here: when an honest replica sends which message (`core.py` of each protocol).
 """
 
 from collections.abc import Callable, Mapping
@@ -21,29 +18,28 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId, Signature
 
 Role = Literal["proposal", "vote", "change", "certificate", "checkpoint", "repair", "reply"]
-"""What a message is for. `change`: it gives up a leader, or stands for election; `reply`: it answers a reader."""
+"""The role of a message. `change` asks for another leader; `reply` answers a read."""
 
 Offence = Literal["equivocation", "double-vote"]
-"""What two answers to one question are called. Every one is an equivocation; two votes are a double vote besides."""
+"""The name of a conflict: `double-vote` for two votes, else `equivocation`."""
 
 Path = tuple[str, ...]
-"""Fields inside fields: the last one holds the value."""
+"""The attribute names that lead to a nested field."""
 
 
 class MembersRef(NamedTuple):
-    """Among whom something is said: their epoch, and their name where statements bear it."""
+    """Identifies the members that a statement refers to: their epoch and their digest."""
 
     epoch: int
     name: Digest
 
 
 class MessageKind(NamedTuple):
-    """One kind of message. An empty path: it has no such field.
+    """Describes one message type. An empty path means that it has no such field.
 
-    `signs` gives the bytes under the signature, None where nothing is signed. `batch` reads the batch it carries;
-    `with_batch` is the same message with another one, not signed anew; a proof beside it names the other one, too, or
-    nobody would ever look at its signatures. `bare`: the same message as if its sender had
-    nothing to show; None where it shows no proofs of its own.
+    `signs` returns the signed bytes; it is None for unsigned messages. `batch` reads the batch. `with_batch` replaces
+    it, also in an attached proof, so that a receiver gets as far as checking signatures; it does not sign again. `bare`
+    strips the sender's proofs; it is None if the message has none.
     """
 
     role: Role
@@ -58,19 +54,18 @@ class MessageKind(NamedTuple):
 
 
 class Question(NamedTuple):
-    """A kind of statement that leaves its office one answer, for ever. `fields`: the places that ask, in its bytes."""
+    """A kind of statement that an office may sign only once for the same values at the positions `fields`."""
 
     fields: tuple[int, ...]
     offence: Offence
 
 
 class MessageTable(NamedTuple):
-    """What can be said in one protocol.
+    """Describes the messages of one protocol.
 
-    `purpose` is that of its signatures, `questions` are by the kind of statement. `among` names the members of an
-    epoch as statements do, from the settings and the members. `campaign` is what an office says that wants another
-    leader although there is one, not signed yet; None where leaders do not change. `patience_us` is how long a silent
-    leader is waited for.
+    `purpose` is the domain of its signatures. `questions` is keyed by the kind of statement. `members_digest` computes,
+    from settings and members, how statements identify the members. `campaign` builds an unsigned demand for a new
+    leader; it is None if leaders never change. `leader_timeout_us` is how long replicas wait for a silent leader.
     """
 
     purpose: str
@@ -81,10 +76,10 @@ class MessageTable(NamedTuple):
     patience_us: Callable[[Any], Micros]
 
 
-Said = TypeVar("Said", bound=Message)
+MessageT = TypeVar("MessageT", bound=Message)
 
 NOT_NAMED: Final = Digest(bytes(32))
-"""The name of the members where statements bear none."""
+"""The members' digest in protocols whose statements contain none."""
 
 
 def field_of(message: Any, path: Path) -> Any:
@@ -94,7 +89,7 @@ def field_of(message: Any, path: Path) -> Any:
     return message
 
 
-def with_field(message: Said, path: Path, value: object) -> Said:
+def with_field(message: MessageT, path: Path, value: object) -> MessageT:
     """The same message with this value at the end of the path."""
     name, *rest = path
     if rest:
@@ -102,9 +97,9 @@ def with_field(message: Said, path: Path, value: object) -> Said:
     return replace(message, **{name: value})
 
 
-def signed(message: Message, word: MessageKind, among: MembersRef, hand: Signer, purpose: str) -> Message:
-    """The message with this office's signature under what it says now; itself where nothing is signed."""
-    if word.signs is None:
+def signed(message: Message, kind: MessageKind, members: MembersRef, signer: Signer, purpose: str) -> Message:
+    """Return the message with a fresh signature; unchanged if its kind is unsigned."""
+    if kind.signs is None:
         return message
-    signature: Signature = hand.sign(purpose, word.signs(message, among))
-    return with_field(message, word.signature, signature)
+    signature: Signature = signer.sign(purpose, kind.signs(message, members))
+    return with_field(message, kind.signature, signature)

@@ -1,10 +1,9 @@
-"""What is said of one protocol: what it promises, what it costs, and how its replicas are made.
+"""The description of a protocol: its guarantees, its costs and its constructors.
 
-Each protocol fills in one `Model`, in the file `model.py` of its package; `catalogue` lists them.
-Everything that differs from protocol to protocol outside its own package is read here, so that a new protocol is one
-package and one line.
+Each protocol defines one `Model` in its `model.py`, and `catalogue` lists them. Other packages read all differences
+between protocols from here, so a new protocol is one package and one line.
 
-Not here: how a protocol is tuned from a scenario file (`ipchain.scenario.consensus`).
+Not here: the settings in a scenario file (`ipchain.scenario.consensus`).
 """
 
 from collections.abc import Callable
@@ -83,12 +82,12 @@ class Model:
 
     @property
     def proves(self) -> bool:
-        """True when its decisions prove themselves."""
+        """True if its decisions carry a certificate."""
         return self.certificate is not None
 
     @property
     def turns_keys(self) -> bool:
-        """True when consensus keys can change on the ledger of running processes: votes are signed by themselves."""
+        """True if running offices can change their consensus keys; that needs individually signed votes."""
         return self.proves and self.next_epoch is not None
 
     def delays_for(self, members: int) -> int:
@@ -96,11 +95,11 @@ class Model:
         return self.delays if isinstance(self.delays, int) else self.delays(members)
 
     def rests_on_one(self, members: int) -> bool:
-        """True where one office decides for all: any other may stop, and without it nothing goes on."""
+        """True if one office decides for all, and so is a single point of failure."""
         return members > 1 and self.quorum(members) == 1
 
     def promise(self, members: int) -> str:
-        """One sentence for people: what a network of this size withstands."""
+        """Say in one sentence which faults a network of this size tolerates."""
         tolerated = self.tolerated(members)
         offices = "1 office" if members == 1 else f"{members} offices"
         if self.trust == "may lie":

@@ -1,4 +1,4 @@
-"""How many is enough. Whole numbers only."""
+"""Quorum sizes."""
 
 
 def majority(members: int) -> int:

@@ -4,7 +4,7 @@ import pytest
 from msgspec import Struct
 
 from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Persist
-from ipchain.consensus.safety_kernel import WHOLE_TERM, Answer, HaltingCore, Promise, SafetyKernel, WouldEquivocate
+from ipchain.consensus.safety_kernel import WHOLE_TERM, HaltingCore, Promise, SafetyKernel, Statement, WouldEquivocate
 from ipchain.identity.keys import IdealSignatures
 from ipchain.names import OfficeId
 from ipchain.trace import OfficeHalted
@@ -28,7 +28,7 @@ class Unrelated(Struct, frozen=True):
 def promise_of(record):
     if isinstance(record, Unrelated):
         return None
-    return Promise(record.term, (Answer(VOTE, record.height, record.statement),))
+    return Promise(record.term, (Statement(VOTE, record.height, record.statement),))
 
 
 def kernel(*records, first_term=0):

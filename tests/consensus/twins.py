@@ -2,7 +2,7 @@
 
 Each half is honest, and together they lie: two proposals in one turn, two votes on one question, words forgotten. So
 any protocol can be tried against a liar without a line written for it.
-Whence: S. Bano and others, "Twins: BFT Systems Made Robust", OPODIS 2021.
+Source: S. Bano and others, "Twins: BFT Systems Made Robust", OPODIS 2021.
 """
 
 import sys

@@ -26,13 +26,13 @@ def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_li
     schedule = drawn("raft", 641)
     assert play(schedule).broken == ()
 
-    honest = Leadership.look_again
+    honest = Leadership.reset_quorum_check
 
     def forgets_when_it_asked(self):
         honest(self)
         self.old_beat = 0
 
-    monkeypatch.setattr(Leadership, "look_again", forgets_when_it_asked)
+    monkeypatch.setattr(Leadership, "reset_quorum_check", forgets_when_it_asked)
     assert "core-goes-on-is-final" in play(schedule).broken
 
 

@@ -12,6 +12,7 @@ from ipchain.consensus.authority.replica import BEFORE_ALL as BEFORE_ALL_TURNS
 from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL
 from ipchain.consensus.pbft.request_bodies import null_request
+from ipchain.consensus.raft.messages import AppendEntries
 from ipchain.errors import EncodingError
 from ipchain.ledger.block import Batch
 from ipchain.trace import (
@@ -179,6 +180,8 @@ class Wording(Formatter):
                 return self.names.get(value, "nil" if not any(value) else "unknown")
             case Batch():
                 return self.names.setdefault(value.digest, "+".join(map(named, value.entries)) or "empty")
+            case AppendEntries(entries=()):
+                return f"AppendEntries in term {value.term}: committed up to {value.commit}"
             case tuple():
                 return ", ".join(map(self.say, value)) or "nothing"
             case _ if hasattr(value, "__struct_fields__"):

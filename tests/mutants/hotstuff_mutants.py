@@ -32,7 +32,7 @@ def _lock_is_forgotten(patches):
         replay(self, record)
         self.lock = before
 
-    patches.setattr(recovery, "_recall", does_nothing)
+    patches.setattr(recovery, "_restore_proposal", does_nothing)
     patches.setattr(SafetyRecord, "replay", forgetful)
 
 
@@ -40,11 +40,11 @@ def _repeats_are_signers(honest):
     """A vote that comes again is taken for one more."""
 
     def on_vote(self, now, sender, message, out):
-        ballot = self.ballot
+        collector = self.collector
         seat = self._replica.committee.seat_of[sender]
-        again = ballot.is_open and message.view == ballot.view and ballot.votes[seat] == message
+        again = collector.is_open and message.view == collector.view and collector.votes[seat] == message
         if again:
-            ballot.count += 1
+            collector.count += 1
             self._count(now, out)
         else:
             honest(self, now, sender, message, out)
@@ -56,10 +56,10 @@ def _repeats_spoil(honest):
     """A vote that comes again makes the ballot worthless."""
 
     def on_vote(self, now, sender, message, out):
-        ballot = self.ballot
+        collector = self.collector
         seat = self._replica.committee.seat_of[sender]
-        if ballot.is_open and message.view == ballot.view and ballot.votes[seat] == message:
-            ballot.close()
+        if collector.is_open and message.view == collector.view and collector.votes[seat] == message:
+            collector.close()
         honest(self, now, sender, message, out)
 
     return on_vote
@@ -67,7 +67,7 @@ def _repeats_spoil(honest):
 
 def _any_way_in_is_enough(_self, branch, proposal, _lock):
     """After a timeout, a proposal may stand on a certificate that everybody has left behind."""
-    return branch.view == proposal.justify.view + 1 or proposal.way_in is not None
+    return branch.view == proposal.justify.view + 1 or proposal.entry_certificate is not None
 
 
 def _newest_first(honest):

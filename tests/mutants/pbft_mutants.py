@@ -303,7 +303,7 @@ MUTANTS = (
         SETTLES,
         together(
             put(ViewChanger, "resend", does_nothing),
-            put(ViewChanger, "_enlighten", does_nothing),
+            put(ViewChanger, "_help_lagging_member", does_nothing),
             put(CatchUpSession, "_help", does_nothing),
         ),
     ),

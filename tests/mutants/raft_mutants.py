@@ -3,8 +3,7 @@
 from mutant import SETTLES, Mutant, around, does_nothing, on_effects, put
 
 from ipchain.consensus.core import Observe, Persist, Send
-from ipchain.consensus.raft import core, election, leading, messages, replication, roles, rules, voters
-from ipchain.consensus.raft import read_index as reading
+from ipchain.consensus.raft import core, election, leading, messages, read_index, replication, roles, rules, voters
 from ipchain.consensus.raft.core import RaftCore
 from ipchain.consensus.raft.log import Log
 from ipchain.consensus.raft.messages import AppendAccepted, HardState, LogRecord
@@ -17,7 +16,7 @@ def _commit_any_term(matches, voters, commit, term, log):
 
 
 def _held_by_one_less(matches, voters):
-    return min(sorted([matches[seat] for seat in half.seats])[1 - half.needed or -1] for half in voters.halves)
+    return min(sorted([matches[seat] for seat in group.seats])[1 - group.needed or -1] for group in voters.groups)
 
 
 def _drop_votes(_core, effects):
@@ -77,8 +76,8 @@ def _repeated_votes_count(honest):
     """A vote that comes twice is taken for somebody else's."""
 
     def on_reply(r, now, sender, message):
-        if message.granted and r.ballots & 1 << r.seat_of[sender]:
-            sender = next((other for other, seat in r.seat_of.items() if not r.ballots & 1 << seat), sender)
+        if message.granted and r.votes_granted & 1 << r.seat_of[sender]:
+            sender = next((other for other, seat in r.seat_of.items() if not r.votes_granted & 1 << seat), sender)
         return honest(r, now, sender, message)
 
     return on_reply
@@ -98,21 +97,21 @@ def _keep_tail(honest):
 
 
 def _verified_for_ever(honest):
-    def promise(self, effects, *about):
+    def set_hard_state(self, effects, *about):
         held = self.verified
         honest(self, effects, *about)
         self.verified = max(held, self.verified)
 
-    return promise
+    return set_hard_state
 
 
 def _own_vote_is_free(honest):
     """Whoever stands asks others for their votes, and gives away its own."""
 
-    def promise(self, effects, term, voted_for, *about):
+    def set_hard_state(self, effects, term, voted_for, *about):
         honest(self, effects, term, None if voted_for == self.me else voted_for, *about)
 
-    return promise
+    return set_hard_state
 
 
 def _earlier_votes_count(honest):
@@ -140,16 +139,18 @@ def _match_of_a_refusal(honest):
     """A follower that refuses a place is taken to hold everything before it."""
 
     def on_append_refused(r, now, sender, message):
-        if r.leads is not None and message.term == r.term:
-            replication.acknowledge(r, r.leads, r.leads.progress[sender], min(message.previous_index - 1, r.log.last))
+        if r.leadership is not None and message.term == r.term:
+            replication.acknowledge(
+                r, r.leadership, r.leadership.progress[sender], min(message.previous_index - 1, r.log.last)
+            )
         return honest(r, now, sender, message)
 
     return on_append_refused
 
 
 def _answers_alone(_honest):
-    def take_in(r, leads, office, number, effects):
-        reading._tell(r, office, number, rules.read_index(r.commit, leads.first), effects)
+    def take_in(r, leadership, office, number, effects):
+        read_index._send_index(r, office, number, rules.read_index(r.commit, leadership.first), effects)
 
     return take_in
 
@@ -162,29 +163,29 @@ def _trusts_a_lease(patches):
     beat, replied = leading.send_heartbeats, leading.on_heartbeat_reply
     leases: dict[str, tuple[object, dict[int, int], dict[int, int]]] = {}
 
-    def lease_of(leads, me):
+    def lease_of(leadership, me):
         """When each heartbeat left, and the latest that each seat has answered; for this very leadership."""
-        if me not in leases or leases[me][0] is not leads:
-            leases[me] = (leads, {}, {})
+        if me not in leases or leases[me][0] is not leadership:
+            leases[me] = (leadership, {}, {})
         return leases[me][1:]
 
     def on_reply(r, now, sender, message):
-        if r.leads is not None and message.term == r.term:
-            left, heard = lease_of(r.leads, r.me)
+        if r.leadership is not None and message.term == r.term:
+            left, heard = lease_of(r.leadership, r.me)
             heard[r.seat_of[sender]] = max(heard.get(r.seat_of[sender], 0), left.get(message.beat, 0))
         return replied(r, now, sender, message)
 
-    def send_heartbeats(r, leads, now, effects):
-        beat(r, leads, now, effects)
-        left, heard = lease_of(leads, r.me)
-        left[leads.beat] = now
+    def send_heartbeats(r, leadership, now, effects):
+        beat(r, leadership, now, effects)
+        left, heard = lease_of(leadership, r.me)
+        left[leadership.beat] = now
         since = now - r.settings.election_timeout_us[0] // 2
         seats = sum(1 << seat for seat, at in heard.items() if at >= since)
-        if leads.heir is None and rules.is_quorum(r.my_bit | seats, r.voters):
-            for one in leads.rounds:
-                for office, number in one.askers:
-                    reading._tell(r, office, number, one.index, effects)
-            leads.rounds.clear()
+        if leadership.transferee is None and rules.is_quorum(r.my_bit | seats, r.voters):
+            for one in leadership.rounds:
+                for office, number in one.readers:
+                    read_index._send_index(r, office, number, one.index, effects)
+            leadership.rounds.clear()
 
     patches.setattr(leading, "send_heartbeats", send_heartbeats)
     patches.setitem(core._HANDLERS, messages.HeartbeatReply, (core._HANDLERS[messages.HeartbeatReply][0], on_reply))
@@ -312,7 +313,7 @@ IN_OFFICES = (
         "what an earlier leader has verified is told to the next",
         "own",
         FORKS,
-        around(Replica, "promise", _verified_for_ever),
+        around(Replica, "set_hard_state", _verified_for_ever),
     ),
     Mutant(
         "R36",
@@ -332,7 +333,7 @@ IN_OFFICES = (
         "whoever stands for election may vote for another",
         "nebula 3415",
         TWO_LEADERS,
-        around(Replica, "promise", _own_vote_is_free),
+        around(Replica, "set_hard_state", _own_vote_is_free),
     ),
     Mutant(
         "m27",
@@ -346,7 +347,7 @@ IN_OFFICES = (
         "an office that ever heard a leader refuses every pre-vote",
         "hashicorp/raft 605; ra 439",
         SETTLES,
-        put(election, "_leader_alive", lambda r, _now: r.leads is not None or r.heard_at > 0),
+        put(election, "_leader_alive", lambda r, _now: r.leadership is not None or r.heard_at > 0),
     ),
     Mutant(
         "R28",
@@ -360,7 +361,7 @@ IN_OFFICES = (
         "a leader answers reads without asking whether it still leads",
         "d-engine 381",
         READS,
-        around(reading, "_take_in", _answers_alone),
+        around(read_index, "_queue_read", _answers_alone),
     ),
     Mutant(
         "m18",
@@ -410,7 +411,7 @@ def _one_group(offices, outgoing):
 
 
 def _whoever_answers(seats, voters):
-    return all(seats.bit_count() >= half.needed for half in voters.halves)
+    return all(seats.bit_count() >= group.needed for group in voters.groups)
 
 
 def _count_from_commit_on(replica, effects):
@@ -418,13 +419,13 @@ def _count_from_commit_on(replica, effects):
         _count_by_log(replica, effects)
 
 
-_count_by_log = Replica.count_by_log
+_count_by_log = Replica.update_voters
 
 
-def _work_goes_on(replica, leads, now, effects):
-    heir, leads.heir = leads.heir, None
-    _propose(replica, leads, now, effects)
-    leads.heir = heir
+def _work_goes_on(replica, leadership, now, effects):
+    transferee, leadership.transferee = leadership.transferee, None
+    _propose(replica, leadership, now, effects)
+    leadership.transferee = transferee
 
 
 _propose = replication.propose
@@ -474,14 +475,14 @@ IN_CHANGES = (
         "a change counts only once it is committed",
         "textbook",
         JOINT,
-        put(Replica, "count_by_log", _count_from_commit_on),
+        put(Replica, "update_voters", _count_from_commit_on),
     ),
     Mutant(
         "R38",
         "a member that leaves stands for nothing any more",
         "own",
         SETTLES,
-        put(Replica, "may_stand", property(lambda replica: replica.votes)),
+        put(Replica, "may_campaign", property(lambda replica: replica.votes)),
     ),
     Mutant(
         "m30", "a leader takes in work while it hands over", "etcd", SETTLES, put(replication, "propose", _work_goes_on)
@@ -494,6 +495,6 @@ IN_CHANGES_OF_OFFICES = (
         "a new leader ignores a change that is not committed",
         "NuRaft 67",
         JOINT,
-        around(roles, "lead", _forget_the_change),
+        around(roles, "become_leader", _forget_the_change),
     ),
 )

@@ -4,10 +4,7 @@ from mutant import SETTLES, Mutant, around, does_nothing, put, record_late, toge
 
 from ipchain.consensus import evidence
 from ipchain.consensus.core import Broadcast
-from ipchain.consensus.tendermint import algorithm, core, state, validators
-from ipchain.consensus.tendermint import catch_up as repair
-from ipchain.consensus.tendermint import message_log as counting
-from ipchain.consensus.tendermint import timeouts as alarms
+from ipchain.consensus.tendermint import algorithm, catch_up, core, message_log, state, timeouts, validators
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.consensus.tendermint.catch_up import CatchUpSession
 from ipchain.consensus.tendermint.core import TendermintCore
@@ -57,7 +54,7 @@ def _later_polka_needed(honest):
     """A value that was locked in the very round of the proof is refused, too."""
 
     def upon(self, now, out):
-        state, proposal = self._state, self._state.now_in.proposal
+        state, proposal = self._state, self._state.current_round.proposal
         locked = state.locked
         if (
             proposal is not None
@@ -86,7 +83,7 @@ def _precommits_any_proposal(honest):
     """The precommit does not wait for a quorum of prevotes."""
 
     def upon_any_prevotes(self, now, out):
-        state, round_ = self._state, self._state.now_in
+        state, round_ = self._state, self._state.current_round
         batch = round_.proposal and state.bodies.get(round_.proposal.digest)
         if batch is None or state.step is not Step.PREVOTE:
             return honest(self, now, out)
@@ -111,7 +108,7 @@ def _waits_for_nil(honest):
     """After a quorum for nil nobody begins the next round."""
 
     def upon_any_precommits(self, now, out):
-        return not self._state.now_in.precommits.is_nil and honest(self, now, out)
+        return not self._state.current_round.precommits.is_nil and honest(self, now, out)
 
     return upon_any_precommits
 
@@ -206,8 +203,8 @@ MUTANTS = (
         "textbook",
         SETTLES,
         together(
-            put(alarms, "vote_wait_us", lambda _round, settings: settings.vote_timeout_us),
-            put(alarms, "propose_wait_us", lambda _round, settings: settings.propose_timeout_us),
+            put(timeouts, "vote_wait_us", lambda _round, settings: settings.vote_timeout_us),
+            put(timeouts, "propose_wait_us", lambda _round, settings: settings.propose_timeout_us),
         ),
     ),
     Mutant(
@@ -222,13 +219,13 @@ MUTANTS = (
         "proofs in proposals are believed as they come",
         "textbook",
         FORKS,
-        put(counting, "certificate_holds", lambda *_: True),
+        put(message_log, "certificate_holds", lambda *_: True),
     ),
     Mutant(
         "H28",
         "decisions are fetched without a look at their proofs",
         "textbook",
         FORKS,
-        put(repair, "certificate_holds", lambda *_: True),
+        put(catch_up, "certificate_holds", lambda *_: True),
     ),
 )

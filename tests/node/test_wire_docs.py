@@ -9,7 +9,7 @@ from wire_samples import signature
 
 from ipchain.consensus.pbft import message_sizes
 from ipchain.consensus.pbft import messages as pbft
-from ipchain.consensus.pbft.message_sizes import as_it_travels, largest_checkpoint_interval, signatures_in
+from ipchain.consensus.pbft.message_sizes import abbreviate_if_large, largest_checkpoint_interval, signatures_in
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.ledger.block import Batch
@@ -124,7 +124,7 @@ def test_a_view_can_change_whatever_was_prepared_between_the_watermarks(row):
 
     full = new_view(members, 2 * interval)
     assert not is_sent(full)
-    assert is_sent(as_it_travels(full))
+    assert is_sent(abbreviate_if_large(full))
     assert is_sent(pbft.ViewChangeGiven(full.view_changes[0]))
 
 
@@ -134,4 +134,4 @@ def test_the_largest_new_view_that_travels_as_it_is_fits_a_frame(members):
     prepared = (message_sizes.MOST_SIGNATURES - none) // (one - none)
     assert f"{message_sizes.MOST_SIGNATURES:,} signatures" in PAGE
     assert is_sent(new_view(members, prepared))
-    assert type(as_it_travels(new_view(members, prepared + 1))) is pbft.NewViewInBrief
+    assert type(abbreviate_if_large(new_view(members, prepared + 1))) is pbft.NewViewInBrief

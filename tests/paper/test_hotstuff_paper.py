@@ -250,7 +250,7 @@ def test_every_member_s_turn_to_lead_comes():
 
 def test_the_interval_grows_with_every_view_that_fails():
     """Section 4.4: until the waits of all correct replicas overlap for long enough."""
-    waits = [timing.patience_us(failures, QUICK) for failures in range(12)]
+    waits = [timing.progress_timeout_us(failures, QUICK) for failures in range(12)]
     assert waits[:4] == [400 * MS, 600 * MS, 900 * MS, 1_350 * MS]
     assert waits[-1] == QUICK.pacemaker_timeout_cap_us
 

@@ -96,7 +96,7 @@ class TestJointConsensus:
         assert told == [(AA, AB), (AA, AB, AC)]
 
     def test_a_leader_that_crashes_in_between_leaves_the_rest_to_the_next_one(self):
-        """And that one leaves the joint phase only once it is committed (checklist R-54)."""
+        """And that one leaves the joint phase only once it is committed."""
         network = network_of(3)
         until_joint(network, AB, AC, AD)
         network.run(60_000)

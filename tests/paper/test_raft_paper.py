@@ -582,7 +582,7 @@ class TestAvailability:
         assert transaction("to the new leader") in entries
 
     def test_an_office_stuck_in_a_later_term_frees_itself_by_its_answers(self):
-        """Checklist R-11: it refuses the leader of the earlier term, and says why."""
+        """It refuses the leader of the earlier term, and says why."""
         network = led_by("AA", 3, AT_ONCE)
         network.crash(AC)
         network.places["AC"].records.append(HardState(40, None))

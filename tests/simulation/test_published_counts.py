@@ -44,7 +44,7 @@ SETTINGS = {
     "authority": AuthoritySettings,
 }
 PUBLISHED = {
-    "raft": {4: 6, 7: 12, 10: 18, 13: 24, 16: 30, 31: 60},
+    "raft": {4: 9, 7: 18, 10: 27, 13: 36, 16: 45, 31: 90},  # the paper's 2(n - 1), and a commit notice per follower
     "pbft": {4: 24, 7: 84, 10: 180, 13: 312, 16: 480, 31: 1860},
     "hub": {4: 6, 7: 12, 10: 18, 13: 24, 16: 30, 31: 60},
     "hotstuff": {4: 21, 7: 42, 10: 63, 13: 84, 16: 105, 31: 210},
@@ -53,8 +53,8 @@ PUBLISHED = {
 }
 
 
-def one_decision(model, members):
-    settings = SETTINGS[model](block_interval_us=0, block_size=1, first_leader=LEADER)
+def one_decision(model, members, **changes):
+    settings = SETTINGS[model](block_interval_us=0, block_size=1, first_leader=LEADER, **changes)
     act = Register(RightId("mark"), Kind.TRADE_MARK, LEADER, PartyId("owner"))
     world = SimulatedWorld(
         generated_scenario(
@@ -99,8 +99,11 @@ def test_messages_per_decision_are_the_published_number(model, members):
 
 
 @pytest.mark.parametrize("members", SIZES)
-def test_the_raft_leader_knows_the_commit_after_two_delays(members):
-    assert commits(one_decision("raft", members))[LEADER] == 2
+def test_the_raft_leader_knows_the_commit_after_two_delays_and_the_followers_after_three(members):
+    decided = commits(one_decision("raft", members))
+
+    assert decided.pop(LEADER) == 2
+    assert list(decided.values()) == [3] * (members - 1)
 
 
 @pytest.mark.parametrize("members", SIZES)
@@ -113,8 +116,11 @@ def test_every_member_commits_after_three_delays(model, members):
 
 
 @pytest.mark.parametrize("members", [4, 16])
-def test_raft_followers_learn_with_the_next_heartbeat(members):
-    decided = commits(one_decision("raft", members))
+def test_raft_without_commit_notices_sends_the_papers_messages_and_followers_wait_for_a_heartbeat(members):
+    world = one_decision("raft", members, commit_notice=False)
+    sent = [event for now, event in world.trace if type(event) is Sent and now >= DUE]
+    assert sum(len(event.receivers) for event in sent if event.kind in AGREEMENT["raft"]) == 2 * (members - 1)
+    decided = commits(world)
     followers = [delay for office, delay in decided.items() if office != LEADER]
 
     assert len(followers) == members - 1

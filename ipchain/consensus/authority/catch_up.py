@@ -1,12 +1,12 @@
-"""Repair after loss and absence: saying where one stands, and fetching what one missed.
+"""Catch-up after message loss or downtime: status messages and fetching of decisions.
 
-STATUS is said from time to time, so that an office coming back to an idle network learns what it missed. An office that
-makes no progress asks with it; those ahead say where they are, and one of them is asked for the rest: decisions, each
-with its proof, then the blocks that are not final yet.
-Whence: ours.
-Bounded: one open question, one claim of every office, one page of decisions that wait.
+Offices broadcast STATUS periodically, so that a returning one notices missed decisions in an idle network. A stalled
+office asks for help, and then fetches from one peer that is ahead: decisions with their proofs, then unfinalised
+blocks.
+Source: our design.
+Bounded: one open request, one status per office, one page of buffered decisions.
 
-Not here: state in chunks; a laggard executes every decision it missed.
+Not here: state transfer; a lagging office executes every decision it missed.
 """
 
 from typing import Final
@@ -27,30 +27,40 @@ OVERRULED: Final = "more than half decided otherwise than this ledger says"
 
 
 class CatchUpSession:
-    """Who claims to be where, and the one question this office has open."""
+    """The peers' reported positions, and this office's open request for decisions."""
 
-    __slots__ = ("_asked_from", "_claims", "_deciding", "_early", "_laps", "_pen", "_replica", "_timer_runs", "asked")
+    __slots__ = (
+        "_asked_from",
+        "_claims",
+        "_early",
+        "_finalizer",
+        "_laps",
+        "_replica",
+        "_safety",
+        "_timer_runs",
+        "asked",
+    )
 
-    def __init__(self, replica: Replica, pen: SafetyRecord, laps: LapChange, deciding: Finalizer) -> None:
+    def __init__(self, replica: Replica, safety: SafetyRecord, laps: LapChange, deciding: Finalizer) -> None:
         self._replica = replica
-        self._pen = pen
+        self._safety = safety
         self._laps = laps
-        self._deciding = deciding
+        self._finalizer = deciding
         self._claims: dict[OfficeId, Status] = {}
         self._early: dict[Height, Decided] = {}
         self._asked_from: Height = 0
         self._timer_runs = False
         self.asked: OfficeId | None = None
 
-    # ---- saying where one stands ----------------------------------------------------------------
+    # ---- status ---------------------------------------------------------------------------------
 
     def status(self, *, asks: bool) -> Status:
-        """Where this office stands."""
+        """Build this office's status message."""
         replica = self._replica
-        return Status(replica.chain.turn, replica.next_turn, self._pen.gave_up, replica.executed, asks)
+        return Status(replica.chain.turn, replica.next_turn, self._safety.gave_up, replica.executed, asks)
 
-    def took_status(self, sender: OfficeId, message: Status) -> bool:
-        """True when the sender stands where this office does and wants nothing: the rule in a quiet network."""
+    def handled_idle_status(self, sender: OfficeId, message: Status) -> bool:
+        """Handle the common status of a peer that is level with this office and needs nothing. True if it was one."""
         replica = self._replica
         if (
             message.asks
@@ -66,12 +76,12 @@ class CatchUpSession:
         return True
 
     def on_status(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
-        """STATUS: help whoever asks, and fetch from whoever is ahead."""
+        """Handle a STATUS: help a sender that asks for it, and fetch from one that is ahead."""
         replica = self._replica
         if not all(map(is_number, (message.turn, message.awaited, message.gave_up, message.committed))):
             replica.refuse(sender, message, refusals.MALFORMED, out)
             return
-        self._laps.on_standing(sender, message)
+        self._laps.on_status(sender, message)
         if message.asks:
             if message.committed < replica.executed or message.turn < replica.chain.turn:
                 out.append(Send(sender, self.status(asks=False)))
@@ -83,7 +93,7 @@ class CatchUpSession:
         if self.asked is None and now - replica.progress_at >= timing.answer_wait_us(replica.settings):
             self.fetch(sender, out)
         else:
-            # Most likely what it knows is on its way here: look again when that has had time to arrive.
+            # The missing blocks are probably in flight, so check again later.
             self._watch(out)
 
     def _is_ahead(self, claim: Status) -> bool:
@@ -92,7 +102,7 @@ class CatchUpSession:
     # ---- fetching -------------------------------------------------------------------------------
 
     def missing(self, member: OfficeId, out: list[Effect]) -> None:
-        """This office has something that is lacking here: ask it, unless the gap closes by itself."""
+        """Note that a peer has missing blocks, and request them unless they arrive soon."""
         self._claims.setdefault(member, Status(self._replica.chain.turn + 1, 0, 0, 0, asks=False))
         self._watch(out)
 
@@ -102,7 +112,7 @@ class CatchUpSession:
             out.append(SetTimer(timing.CATCH_UP, timing.answer_wait_us(self._replica.settings)))
 
     def fetch(self, member: OfficeId, out: list[Effect]) -> None:
-        """Ask this office for everything from here on."""
+        """Request everything after the ledger from this peer."""
         self.asked = member
         self._asked_from = self._replica.executed + 1
         self._early = {height: one for height, one in self._early.items() if height >= self._asked_from}
@@ -119,7 +129,7 @@ class CatchUpSession:
             self.fetch(next((office for office in ahead if last is not None and office > last), ahead[0]), out)
 
     def on_catch_up(self, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
-        """A page of decisions; behind the last one, the blocks that are not final yet."""
+        """Send a page of decisions; after the last page, the unfinalised blocks."""
         replica = self._replica
         if not (is_number(message.first) and message.first >= 1):
             replica.refuse(sender, message, refusals.MALFORMED, out)
@@ -134,7 +144,7 @@ class CatchUpSession:
     # ---- decisions of others --------------------------------------------------------------------
 
     def on_decided(self, sender: OfficeId, message: Decided, out: list[Effect]) -> None:
-        """A decision with its proof. It is looked at in its turn, when it is known who sat at its height."""
+        """Buffer a fetched decision. It is verified once the members at its height are known."""
         replica = self._replica
         if message.height <= replica.executed:
             return
@@ -143,10 +153,10 @@ class CatchUpSession:
             return
         self._early[message.height] = message
 
-    def carry_out(self, now: Micros, out: list[Effect]) -> None:
-        """Commit the decisions that were fetched, each in its turn."""
+    def commit_ready(self, now: Micros, out: list[Effect]) -> None:
+        """Verify and commit the fetched decisions in order."""
         replica = self._replica
-        while not self._deciding.under_way and not replica.halted:
+        while not self._finalizer.unexecuted and not replica.halted:
             message = self._early.pop(replica.executed + 1, None)
             if message is None:
                 return
@@ -155,10 +165,10 @@ class CatchUpSession:
                 replica.refuse(self.asked or replica.me, message, refusal, out)
                 return
             if message.proof.headers[0].parent != replica.chain.root:
-                # Never go on from a ledger that the others do not share.
+                # Halt if the ledger differs from that of the others.
                 replica.halt(OVERRULED, out)
                 return
-            self._deciding.commit(now, message.batch, message.proof, out)
+            self._finalizer.commit(now, message.batch, message.proof, out)
             if self.asked is not None and replica.executed == self._asked_from + PAGE - 1:
                 self.fetch(self.asked, out)
 
@@ -169,9 +179,9 @@ class CatchUpSession:
             return refusals.WRONG_DIGEST
         if not built_holds(message.proof, message.height, batch.digest, membership, seat.verifier):
             return refusals.BAD_PROOF
-        # The digest leaves the entries' signatures out; the ledger must not.
+        # The digest does not cover the entries' signatures, so check them separately.
         return "" if seat.pending.acceptable(batch, message.height) else refusals.UNACCEPTABLE
 
     def ask(self, out: list[Effect]) -> None:
-        """Tell everyone that this office makes no progress."""
+        """Broadcast a status that asks for help."""
         out.append(Broadcast(self.status(asks=True)))

@@ -1,9 +1,9 @@
-"""Authority rotation as one core: inputs in, effects out (turns after MultiChain, Greenspan 2015).
+"""The core of one office under authority rotation (turns after MultiChain, Greenspan 2015).
 
-Every input changes the desk through one of its parts; then the core draws the consequences in one place: decide, give a
-lap up, sign, ask for help, watch the time.
+This module dispatches inputs to its parts. After each change it commits, abandons a lap, signs, asks for help and sets
+timers.
 
-Not here: the parts themselves; see the package for the order to read them in.
+Not here: the parts; the package docstring lists them.
 """
 
 from collections.abc import Callable, Sequence
@@ -37,29 +37,29 @@ class AuthorityCore:
     __slots__ = (
         "_asked_at",
         "_catch_up",
-        "_deciding",
+        "_finalizer",
         "_handlers",
         "_laps",
-        "_pen",
         "_replica",
         "_reported",
+        "_safety",
         "_signing",
         "_turn_timer_runs",
     )  # fmt: skip
 
     def __init__(self, seat: Seat, settings: AuthoritySettings) -> None:
         self._replica = replica = Replica(seat, settings)
-        self._pen = SafetyRecord(seat.signer)
-        self._deciding = Finalizer(replica)
-        recover(replica, self._pen, self._deciding, seat.recovered)
-        self._laps = LapChange(replica, self._pen)
-        self._signing = BlockSigner(replica, self._pen, self._laps)
-        self._catch_up = CatchUpSession(replica, self._pen, self._laps, self._deciding)
+        self._safety = SafetyRecord(seat.signer)
+        self._finalizer = Finalizer(replica)
+        recover(replica, self._safety, self._finalizer, seat.recovered)
+        self._laps = LapChange(replica, self._safety)
+        self._signing = BlockSigner(replica, self._safety, self._laps)
+        self._catch_up = CatchUpSession(replica, self._safety, self._laps, self._finalizer)
         self._turn_timer_runs = False
         self._asked_at: Micros | None = None
         self._reported: Header | None = None
         self._handlers: dict[type, Callable[..., None]] = {
-            Signed: self._deciding.on_signed,
+            Signed: self._finalizer.on_signed,
             GiveUp: self._on_give_up,
             Status: self._catch_up.on_status,
             CatchUp: self._on_catch_up,
@@ -69,34 +69,34 @@ class AuthorityCore:
     # ---- the four inputs ------------------------------------------------------------------------
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """The office is up, for the first time or again; again, it repeats its last word and asks what it missed."""
+        """Start. After a restart, resend the last GiveUp and ask for missed decisions."""
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = now
         again = bool(replica.seat.recovered) or replica.executed > 0
-        replica.show_turn("restart" if again else "start", out)
+        replica.trace_turn("restart" if again else "start", out)
         if again:
             self._laps.remember_own()
-            self._laps.say_again(out)
+            self._laps.resend(out)
             if self._laps.has_given_up:
-                # The word may be lost again, and nothing else would get this office out of the lap.
+                # The GiveUp may be lost again, and nothing else would end the lap for this office.
                 self._laps.watch(out)
             self._catch_up.ask(out)
         return self._settled(now, out)
 
     def request(self, now: Micros) -> Sequence[Effect]:
-        """The mempool gained work, or the members changed."""
+        """Handle new entries in the mempool, or a membership change."""
         return NOTHING if self._replica.halted else self._settled(now, [])
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came."""
-        if type(message) is Status and self._catch_up.took_status(sender, message):
+        """Handle a message."""
+        if type(message) is Status and self._catch_up.handled_idle_status(sender, message):
             return NOTHING
         replica = self._replica
         if replica.halted:
             return NOTHING
         out: list[Effect] = []
-        self._heed_members(now, out)
+        self._check_epoch(now, out)
         handler = self._handlers.get(type(message))
         if handler is None:
             replica.refuse(sender, message, refusals.UNKNOWN_KIND, out)
@@ -109,21 +109,21 @@ class AuthorityCore:
         return self._settled(now, out)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out."""
+        """Handle an expired timer."""
         replica = self._replica
         if replica.halted:
             return NOTHING
-        replica.heed_clock(now)
+        replica.clamp_times(now)
         out: list[Effect] = []
         if timer == BATCH:
             self._signing.pause.on_timer()
         elif timer == timing.TURN:
             self._turn_timer_runs = False
-            self._look_at_progress(now, out)
+            self._check_progress(now, out)
         elif timer == timing.RESEND:
             self._laps.resend_timer_runs = False
             if self._laps.has_given_up:
-                self._laps.say_again(out)
+                self._laps.resend(out)
                 self._laps.watch(out)
         elif timer == STATUS:
             out.append(Broadcast(self._catch_up.status(asks=False)))
@@ -134,7 +134,7 @@ class AuthorityCore:
 
     @property
     def status(self) -> CoreStatus:
-        """What this office is doing now. A halted one follows nobody."""
+        """The current status. A halted office has no leader."""
         replica = self._replica
         if replica.halted:
             return CoreStatus("halted", replica.next_turn, None, replica.executed)
@@ -154,26 +154,26 @@ class AuthorityCore:
     def _on_decided(self, _now: Micros, sender: OfficeId, message: Decided, out: list[Effect]) -> None:
         self._catch_up.on_decided(sender, message, out)
 
-    # ---- what follows ---------------------------------------------------------------------------
+    # ---- after an input --------------------------------------------------------------------------
 
-    def _heed_members(self, now: Micros, out: list[Effect]) -> None:
-        if self._deciding.heed_members(now, out):
+    def _check_epoch(self, now: Micros, out: list[Effect]) -> None:
+        if self._finalizer.check_epoch(now, out):
             self._laps.begin_epoch()
 
     def _settled(self, now: Micros, out: list[Effect]) -> Sequence[Effect]:
-        """Draw every consequence of what just changed."""
-        self._heed_members(now, out)
+        """Do everything that the last input has made possible."""
+        self._check_epoch(now, out)
         replica = self._replica
-        replica.heed_clock(now)
-        self._catch_up.carry_out(now, out)
+        replica.clamp_times(now)
+        self._catch_up.commit_ready(now, out)
         if replica.halted:
             drop_effects_after_halt(out, TIMERS)
             return out
-        self._deciding.follow(now, replica.me, out)
-        if self._deciding.carry_out(now, out):
+        self._finalizer.follow(now, replica.me, out)
+        if self._finalizer.commit_ready(now, out):
             self._laps.review(now, out)
-            while replica.is_member and self._signing.sign(now, out) and self._deciding.carry_out(now, out):
-                pass  # an office that is alone needs nobody else to build on its blocks
+            while replica.is_member and self._signing.sign(now, out) and self._finalizer.commit_ready(now, out):
+                pass  # a sole member finalises its own blocks
         self._report_back(out)
         if replica.wants_help_of is not None:
             member, replica.wants_help_of = replica.wants_help_of, None
@@ -182,7 +182,7 @@ class AuthorityCore:
         return out or NOTHING
 
     def _report_back(self, out: list[Effect]) -> None:
-        """The others pass this office over: tell them that it is here; once in a lap if they doubt it."""
+        """If the others skip this office, tell them that it is up; only once per lap while it is penalised."""
         replica = self._replica
         last = replica.chain.blocks[-1].header if replica.chain.blocks else replica.last
         if last is None or replica.me not in last.away or last == self._reported or self._laps.has_given_up:
@@ -195,28 +195,28 @@ class AuthorityCore:
     # ---- progress -------------------------------------------------------------------------------
 
     @property
-    def _something_waits(self) -> bool:
-        """True while an entry, or a block with entries, is not final here. Otherwise silence is no fault."""
+    def _has_pending_work(self) -> bool:
+        """True while an entry or a block with entries is not final. Otherwise the signer may be silent."""
         replica = self._replica
         return replica.chain.loaded > 0 or replica.seat.pending.oldest_since() is not None
 
     @property
-    def _patience_us(self) -> Micros:
-        """How long to wait for progress. Most likely an office that was silent before is away: it gets a quarter."""
-        wait_us = timing.patience_us(self._replica.failures, self._replica.settings)
-        return wait_us // 4 if self._laps.waits_for_a_silent_one else wait_us
+    def _timeout_us(self) -> Micros:
+        """The progress timeout. An office that was silent before is probably down, and gets a quarter of it."""
+        wait_us = timing.progress_timeout_us(self._replica.failures, self._replica.settings)
+        return wait_us // 4 if self._laps.awaits_silent_signer else wait_us
 
     def _watch_progress(self, out: list[Effect]) -> None:
-        """Let a timer run while something waits; it looks at moments only when it fires."""
+        """Run the timer while work is pending. The elapsed time is checked only when it fires."""
         replica = self._replica
-        if not self._turn_timer_runs and replica.is_member and self._something_waits and not self._laps.has_given_up:
+        if not self._turn_timer_runs and replica.is_member and self._has_pending_work and not self._laps.has_given_up:
             self._turn_timer_runs = True
-            out.append(SetTimer(timing.TURN, self._patience_us // 2))
+            out.append(SetTimer(timing.TURN, self._timeout_us // 2))
 
-    def _look_at_progress(self, now: Micros, out: list[Effect]) -> None:
-        """Look how long nothing went on, and act on it."""
+    def _check_progress(self, now: Micros, out: list[Effect]) -> None:
+        """Wait, ask for help or time out, depending on the time since the last progress."""
         replica = self._replica
-        if self._laps.has_given_up or not self._something_waits:
+        if self._laps.has_given_up or not self._has_pending_work:
             return
         base = replica.progress_at
         oldest = replica.seat.pending.oldest_since()
@@ -224,9 +224,9 @@ class AuthorityCore:
             # There may be a pause between two blocks with entries.
             pause_ends = 0 if replica.loaded_at is None else replica.loaded_at + replica.settings.block_interval_us
             base = max(base, min(oldest, now), min(pause_ends, now))
-        wait_us = self._patience_us
+        wait_us = self._timeout_us
         asked = self._asked_at is not None and base <= self._asked_at <= now
-        step, next_look_us = next_step(now - base, wait_us, asked=asked)
+        step, next_check_us = next_step(now - base, wait_us, asked=asked)
         if step is TimeoutStep.GIVE_UP:
             self._laps.give_up(out)
             return
@@ -234,4 +234,4 @@ class AuthorityCore:
             self._asked_at = now
             self._catch_up.ask(out)
         self._turn_timer_runs = True
-        out.append(SetTimer(timing.TURN, next_look_us))
+        out.append(SetTimer(timing.TURN, next_check_us))

@@ -1,15 +1,15 @@
-"""From blocks to decisions: which blocks are taken in, which branch is followed, and what is final on it.
+"""Validates blocks, follows the best branch, and commits its final blocks.
 
-Whence: MultiChain white paper (2015) and EIP-225: a block out of turn is invalid, whoever signed it.
+Source: MultiChain white paper (2015) and EIP-225. A block out of turn is invalid.
 
-Not here: when a block is final (`finality`), decisions fetched with their proofs (`catch_up`).
+Not here: the finality rule (`finality`), and fetched decisions (`catch_up`).
 """
 
 from collections.abc import Sequence
 
 from ipchain.consensus.authority import refusals
 from ipchain.consensus.authority import settings as timing
-from ipchain.consensus.authority.finality import builders_of, is_header, is_number, made_final_by, stands_after
+from ipchain.consensus.authority.finality import builders_of, is_header, is_number, made_final_by, may_follow
 from ipchain.consensus.authority.messages import Built, Signed
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, lap_of, last_of
@@ -21,19 +21,19 @@ from ipchain.trace import TURN_OVER, Contradicted, QuorumReached
 
 
 class Finalizer:
-    """The chain of one office, and what it makes final. `carry_out` turns that into decisions."""
+    """The chain of one office, and what it makes final. `commit_ready` turns that into decisions."""
 
-    __slots__ = ("_replica", "under_way")
+    __slots__ = ("_replica", "unexecuted")
 
     def __init__(self, replica: Replica) -> None:
         self._replica = replica
-        self.under_way = False
-        """True after a decision with entries: the office has to execute it first, since it may change who sits here."""
+        self.unexecuted = False
+        """True until the office has executed a decision with entries, which may change the members."""
 
     # ---- blocks ---------------------------------------------------------------------------------
 
     def on_signed(self, now: Micros, sender: OfficeId, message: Signed, out: list[Effect]) -> None:
-        """A block, from whoever signed it or handed on."""
+        """Handle a block from its signer or another peer."""
         replica, chain = self._replica, self._replica.chain
         header = message.header
         if not is_header(header):
@@ -66,9 +66,9 @@ class Finalizer:
             replica.wants_help_of = sender
 
     def _refusal(self, message: Signed) -> str:
-        """Why a block is not taken in, wherever it may stand; nothing when it is.
+        """Return the reason to reject a block regardless of its position, or an empty string.
 
-        Its time is believed: the next lap may have to be built on a block of an office whose clock was wrong.
+        The timestamp is not checked: the next lap may have to build on a block of an office with a wrong clock.
         """
         replica = self._replica
         header, batch = message.header, message.batch
@@ -87,33 +87,33 @@ class Finalizer:
     # ---- the branch -----------------------------------------------------------------------------
 
     def follow(self, now: Micros, sender: OfficeId, out: list[Effect]) -> None:
-        """Go over to the branch of the latest turn, if its blocks stand where they may."""
+        """Switch to the valid branch with the latest turn."""
         replica, chain = self._replica, self._replica.chain
         while (branch := chain.better()) is not None:
             fork = next(
                 (place for place, block in enumerate(chain.blocks) if branch[place] is not block), len(chain.blocks)
             )
-            wrong = next((place for place in range(fork, len(branch)) if not self._may_stand(branch, place)), None)
+            wrong = next((place for place in range(fork, len(branch)) if not self._is_valid_at(branch, place)), None)
             if wrong is not None:
                 chain.drop(branch[wrong])
                 replica.refuse(sender, branch[wrong], refusals.OUT_OF_TURN, out)
                 continue
             if fork < len(chain.blocks):
-                # What died with the other branch is new again.
+                # The entries of the abandoned branch are available again.
                 replica.seat.pending.take_back()
             chain.follow(branch)
             replica.progress_at = now
             if lap_of(chain.turn) > replica.lap:
                 replica.enter(now, lap_of(chain.turn), TURN_OVER, out)
 
-    def _may_stand(self, branch: Sequence[Signed], place: int) -> bool:
+    def _is_valid_at(self, branch: Sequence[Signed], place: int) -> bool:
         """True when this block follows the one before it, and is signed by the office whose turn it is."""
         chain, header = self._replica.chain, branch[place].header
         parent_turn = branch[place - 1].header.turn if place else chain.root_turn
         return (
             header.height == chain.height + place + 1
-            and stands_after(header.turn, parent_turn)
-            and self._replica.rightful(branch[:place], header.turn) == header.signer
+            and may_follow(header.turn, parent_turn)
+            and self._replica.signer_of(branch[:place], header.turn) == header.signer
         )
 
     # ---- decisions ------------------------------------------------------------------------------
@@ -124,19 +124,19 @@ class Finalizer:
             return None
         return made_final_by([block.header for block in blocks], needed)
 
-    def carry_out(self, now: Micros, out: list[Effect]) -> bool:
+    def commit_ready(self, now: Micros, out: list[Effect]) -> bool:
         """Commit what is final, in the order of heights. True when nothing has to be executed before going on."""
         blocks = self._replica.chain.blocks
-        while not self.under_way and (place := self._made_final_by()) is not None:
+        while not self.unexecuted and (place := self._made_final_by()) is not None:
             proof = Built(tuple(block.header for block in blocks[: place + 1]))
             self.commit(now, blocks[0].batch, proof, out)
-        return not self.under_way
+        return not self.unexecuted
 
     def commit(self, now: Micros, batch: Batch, proof: Built, out: list[Effect]) -> None:
         """This batch is decided at the next height."""
         replica, header = self._replica, proof.headers[0]
         if replica.chain.move_root(header.name, header.turn):
-            # The others decided on another branch: what died with this one is new again.
+            # Another branch was decided, so the entries of this one are available again.
             replica.seat.pending.take_back()
         replica.decided(header)
         replica.progress_at = now
@@ -145,20 +145,20 @@ class Finalizer:
         out.append(Commit(header.height, batch, proof))
         if batch.entries:
             replica.failures = 0
-            self.under_way = True
-            # Go on when the office has carried it out.
+            self.unexecuted = True
+            # Continue once the office has executed the block.
             out.append(SetTimer(timing.GO_ON, 0))
 
     # ---- epochs ---------------------------------------------------------------------------------
 
-    def heed_members(self, now: Micros, out: list[Effect]) -> bool:
-        """After a decision was executed: begin an epoch when it changed the members. True when it did.
+    def check_epoch(self, now: Micros, out: list[Effect]) -> bool:
+        """Begin a new epoch if the executed decision changed the members. Returns True if so.
 
-        Whatever the old members signed above that height is void; its entries wait in the mempools again.
+        Blocks of the old members above that height are dropped, and their entries return to the mempool.
         """
-        if not self.under_way:
+        if not self.unexecuted:
             return False
-        self.under_way = False
+        self.unexecuted = False
         replica = self._replica
         if replica.seat.roster.at(replica.executed) is replica.committee.membership:
             return False

@@ -1,20 +1,17 @@
-"""When a block is final, and the proof of it. Pure functions over headers.
+"""The finality rule and its proof, as pure functions over headers.
 
-A block is final when more than half of the members have signed it or a block built on it, all in one lap; with it, all
-its ancestors. It stays final. Say more than half, M, have signed Z and what is built on it in one lap. Then every block
-of a later turn, anywhere, is built on Z:
+A block and its ancestors are final once a majority of the members has signed it or its descendants within one lap.
+Suppose a majority M has done so for block Z. Then every block of a later turn descends from Z:
 
-- within a lap each turn has one block, and its parent is that of the turn before, so there is one chain;
-- the first block of a later lap stands on the last turn of the lap before, or on a block as late as any that more than
-  half held when they were done with that lap: its signer, and others who gave the lap up. One of those is in M. It had
-  signed before, for nobody signs in a lap it is done with; so it held Z or a later block. What it held is built on Z by
-  the same argument for lower turns, and so is whatever was later still.
+- Within a lap, each turn has one block, whose parent is that of the previous turn. So there is one chain.
+- The first block of a later lap extends the last turn of the previous lap, or a block at least as late as the heads
+  that a majority had when it left that lap. One office of that majority is in M. It signed before it left, so its head
+  was Z or a later block. By induction on turns, that head and every later block descend from Z.
 
-So no other block of Z's height can ever get more than half. What each office says is durable before it is said, so
-crashes change nothing. Cut links change nothing either: they only keep more than half from forming. But members must
-not lie: one that signs two blocks in a turn can break it.
-Whence: rolling finality of Aura (Parity Ethereum, `authority_round`), which counts the same, but over any chain; that
-it must be one lap, and what giving up a lap says, is ours, and what makes it hold.
+So no other block at Z's height can get a majority. Messages are durable before they are sent, so crashes do not affect
+this, and partitions only delay a majority. A dishonest member that signs two blocks in one turn can break it.
+Source: Aura's rolling finality (Parity Ethereum, `authority_round`), which counts over any chain. The restriction to
+one lap and the GiveUp message are our design.
 """
 
 from collections.abc import Sequence
@@ -30,7 +27,7 @@ from ipchain.names import Digest, Height, OfficeId
 
 
 def made_final_by(headers: Sequence[Header], needed: int) -> int | None:
-    """Where in a chain the first of its blocks became final: the place of that block; None while it is not."""
+    """The index of the header that makes the first block of this chain final; None if none does."""
     signers: set[OfficeId] = set()
     lap = None
     for place, header in enumerate(headers):
@@ -68,22 +65,22 @@ def built_holds(proof: Built, height: Height, batch: Digest, membership: Members
 
 
 def follows(parent: Header, child: Header) -> bool:
-    """True when a block may stand on another, whoever signed it."""
+    """True if `child` is a valid successor of `parent`, apart from its signer."""
     return (
         child.parent == parent.name
         and child.height == parent.height + 1
         and child.epoch == parent.epoch
-        and stands_after(child.turn, parent.turn)
+        and may_follow(child.turn, parent.turn)
     )
 
 
-def stands_after(turn: int, parent: int) -> bool:
-    """True when a block of this turn may stand on one of that turn: right after it, or at the head of a later lap."""
+def may_follow(turn: int, parent: int) -> bool:
+    """True if this turn may follow the parent's: it is the next one, or the first of a later lap."""
     return turn == parent + 1 or (turn > parent and turn == first_of(lap_of(turn)))
 
 
 def is_header(header: Header) -> bool:
-    """True when every number and name can be encoded: only then may the header be named."""
+    """True if all numbers and digests can be encoded, so that the header can be hashed."""
     return (
         is_number(header.epoch)
         and 1 <= header.height <= LARGEST
@@ -93,5 +90,5 @@ def is_header(header: Header) -> bool:
 
 
 def is_number(number: int) -> bool:
-    """True for what any field may hold: larger ones cannot even be encoded."""
+    """True if the number is in the range that can be encoded."""
     return 0 <= number <= LARGEST

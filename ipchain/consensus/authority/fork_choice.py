@@ -2,7 +2,7 @@
 
 The rule for forks: the branch whose last block has the latest turn. Two blocks of one lap are never on different
 branches, so a later lap wins over an earlier one, however long that was.
-Whence: ours; Clique and Aura follow the heavier or longer branch, which can leave a final block behind.
+Source: our design; Clique and Aura follow the heavier or longer branch, which can leave a final block behind.
 Bounded: `MOST_STRAY` blocks that are on no branch yet or no more; those of the lowest turns go first.
 
 Not here: whether a block is sound (`deciding`).
@@ -40,7 +40,7 @@ class ForkChoice:
 
     @property
     def head(self) -> Digest:
-        """The name of the last block."""
+        """The digest of the last block."""
         return self.blocks[-1].header.name if self.blocks else self.root
 
     @property
@@ -85,11 +85,11 @@ class ForkChoice:
             return None  # no strays, as most of the time
         turn, head = self.turn, self.head
         later = [block for block in self._by_name.values() if block.header.turn > turn]
-        in_the_air: set[Digest] = set()
+        unrooted: set[Digest] = set()
         for end in sorted(later, key=lambda block: -block.header.turn):
             if end.header.parent == head:
                 return (*self.blocks, end)
-            branch = self._down_from(end, in_the_air)
+            branch = self._down_from(end, unrooted)
             if branch is not None:
                 return branch
         return None
@@ -99,15 +99,15 @@ class ForkChoice:
         self.blocks = list(branch)
         self.loaded = sum(1 for block in branch if block.batch.entries)
 
-    def _down_from(self, end: Signed, in_the_air: set[Digest]) -> list[Signed] | None:
-        """The blocks from the root to this one. `in_the_air` are names that do not reach it; none is asked twice."""
-        if end.header.name in in_the_air:
+    def _down_from(self, end: Signed, unrooted: set[Digest]) -> list[Signed] | None:
+        """The branch from the root to this block. `unrooted` caches the blocks that do not reach the root."""
+        if end.header.name in unrooted:
             return None
         branch = [end]
         while branch[-1].header.parent != self.root:
             parent = self._by_name.get(branch[-1].header.parent)
-            if parent is None or parent.header.height <= self.height or parent.header.name in in_the_air:
-                in_the_air.update(block.header.name for block in branch)
+            if parent is None or parent.header.height <= self.height or parent.header.name in unrooted:
+                unrooted.update(block.header.name for block in branch)
                 return None
             branch.append(parent)
         branch.reverse()
@@ -116,9 +116,9 @@ class ForkChoice:
     # ---- decisions -------------------------------------------------------------------------------
 
     def move_root(self, name: Digest, turn: int) -> bool:
-        """The next block is decided: only what is built on it, or might be, stays. True when the branch died."""
-        has_died = bool(self.blocks) and self.blocks[0].header.name != name
-        if has_died:
+        """Advance the root to the next decided block. Returns True if the followed branch was abandoned."""
+        abandoned = bool(self.blocks) and self.blocks[0].header.name != name
+        if abandoned:
             self.blocks = []
             self.loaded = 0
         elif self.blocks:
@@ -127,7 +127,7 @@ class ForkChoice:
         self.root, self.height, self.root_turn = name, self.height + 1, turn
         for block in [one for one in self._by_name.values() if one.header.height <= self.height]:
             self.drop(block)
-        return has_died
+        return abandoned
 
     def __len__(self) -> int:
         return len(self._by_name)

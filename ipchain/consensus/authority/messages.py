@@ -1,10 +1,10 @@
-"""What the offices say to one another, the proof of a decision, and what an office must not forget.
+"""The messages, the decision proof and the durable record of authority rotation.
 
-A header is a block without its entries; its name is the digest of its canonical bytes, and covers its parent's.
-Whence: the header's fields from EIP-225 (who signed, and that each header is signed by one office only); the rest is
-ours. The limits in the types are enforced where bytes are decoded; the core checks again what it uses.
+A header is a block without its entries. Its name is its digest, which covers its parent's. Decoding enforces the limits
+in the types; the core checks them again.
+Source: EIP-225 for headers with one signer; the rest is our design.
 
-Not here: what is signed (`statements`), what a record binds to (`records`).
+Not here: the signed bytes (`statements`), and the meaning of a record (`safety`).
 """
 
 from functools import cached_property
@@ -39,12 +39,12 @@ class Header(Struct, frozen=True, array_like=True, dict=True, tag=112):
 
     @cached_property
     def name(self) -> Digest:
-        """What the next header calls it. It covers every ancestor."""
+        """The digest of the header. It covers every ancestor."""
         return digest_of(self)
 
 
 class Signed(Struct, frozen=True, array_like=True, tag=113):
-    """A block with its entries: from the office whose turn it was, or handed on by anybody."""
+    """A signed block with its entries. Any peer may forward it."""
 
     header: Header
     batch: Batch
@@ -60,10 +60,9 @@ class GiveUp(Struct, frozen=True, array_like=True, gc=False, tag=114):
 
 
 class Status(Struct, frozen=True, array_like=True, gc=False, tag=115):
-    """Where the sender stands: the turn of its last block, the turn it waits for, up to which turn it signs nothing.
+    """The sender's position: the turn of its head, the turn it awaits, and the last turn it gave up.
 
-    `committed` is the height up to which everything is final there. `asks` is True when the sender makes no progress,
-    and wants what it may have missed.
+    `committed` is its final height. `asks` is True if it is stalled and wants a retransmission.
     """
 
     turn: Count
@@ -74,15 +73,15 @@ class Status(Struct, frozen=True, array_like=True, gc=False, tag=115):
 
 
 class CatchUp(Struct, frozen=True, array_like=True, gc=False, tag=116):
-    """To one office that is ahead: decisions from `first` on, please, and the blocks that are not final yet."""
+    """Requests the decisions from `first` on, and the unfinalised blocks."""
 
     first: Count
 
 
 class Built(Struct, frozen=True, array_like=True, tag=118):
-    """The proof of a decision, for anybody who knows the members: the block's header, and those built on it.
+    """The proof of a decision: the block's header and those of its descendants.
 
-    The last of them are of one lap, and signed by more than half of the members.
+    The last of them are of one lap, and signed by a majority of the members.
     """
 
     headers: Annotated[tuple[Header, ...], Meta(min_length=1)]
@@ -97,10 +96,10 @@ class Decided(Struct, frozen=True, array_like=True, tag=117):
 
 
 class Kept(Struct, frozen=True, array_like=True, tag=119):
-    """A record: blocks this office answers for, durable before its word that rests on them leaves.
+    """A record of the blocks that this office's next message depends on.
 
-    Without `gave_up` the last block is its own, the only one it signs in this turn. With it, the office signs nothing
-    up to that turn any more. `committee` names the members among whom it spoke.
+    Without `gave_up`, the last block is its own, and the only one it signs in that turn. With it, the office signs
+    nothing more up to that turn. `committee` is the digest of the members.
     """
 
     committee: DigestField

@@ -1,4 +1,7 @@
-"""Authority rotation as the catalogue tells of it."""
+"""Authority rotation's entry in the catalogue, its learner and its message table.
+
+Source: EIP-225. Blocks are signed; GiveUp is not.
+"""
 
 from typing import Final
 
@@ -17,10 +20,6 @@ from ipchain.consensus.model import Certificate, Model
 from ipchain.consensus.quorum import majority
 from ipchain.names import Height
 
-# An office that has forgotten what it signed: it follows proven decisions, serves them, and never signs a block.
-#
-# Not here: how it does so (`consensus.listening`).
-
 
 def _first_of(message: Message) -> Height | None:
     return message.first if isinstance(message, CatchUp) else None
@@ -30,22 +29,17 @@ def _decision_of(message: Message) -> Decision | None:
     return (message.height, message.batch, message.proof) if isinstance(message, Decided) else None
 
 
-WORDS: Final = LearnerMessages(CatchUp, _first_of, Decided, _decision_of, built_holds)
+LEARNER_MESSAGES: Final = LearnerMessages(CatchUp, _first_of, Decided, _decision_of, built_holds)
 
 
 class AuthorityLearner(ProofLearner):
-    """Asks and answers in the words of authority rotation."""
+    """A learner (`consensus.learner`) that uses the messages of authority rotation."""
 
     def __init__(self, seat: Seat) -> None:
-        super().__init__(seat, WORDS)
+        super().__init__(seat, LEARNER_MESSAGES)
 
 
-# What the messages of authority rotation say, for those who compare or forge them.
-#
-# Whence: EIP-225. A block is signed; that an office gives a turn up is not.
-
-
-SPEECH: Final = MessageTable(
+MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
     words={
         Signed: MessageKind(
@@ -68,7 +62,7 @@ SPEECH: Final = MessageTable(
 
 
 def _next_epoch(_settings: AuthoritySettings, height: Height) -> Height:
-    """The very next: what the old members signed above it is void, and its entries are signed again."""
+    """New members sign the next block. Later blocks of the old members are dropped and signed again."""
     return height + 1
 
 
@@ -93,7 +87,7 @@ AUTHORITY: Final = Model(
     learner_messages=(CatchUp, Decided),
     safety_records=(Kept,),  # the only block it signs in its turn, or no signature up to a turn any more
     next_epoch=_next_epoch,
-    message_table=SPEECH,
+    message_table=MESSAGE_TABLE,
     caution="A block is final when more than half of the offices have built on it, and then stays so as long as no "
     "office lies: one that signs two blocks in one turn can break the register.",
 )

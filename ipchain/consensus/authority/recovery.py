@@ -1,10 +1,9 @@
-"""From durable records back to an office at its desk: what it signed, what it gave up, where its ledger ends.
+"""Rebuilds a replica from its ledger and its durable records.
 
-A restarted office must never say anything else than before about the same turn, and must be able to give every block
-that it built on.
-Whence: ours.
+A restarted office must not contradict its earlier messages, and must be able to supply every block it built on.
+Source: our design.
 
-Not here: words of others, which are asked for again.
+Not here: the peers' messages, which are requested again.
 """
 
 from collections.abc import Sequence
@@ -18,14 +17,14 @@ from ipchain.consensus.core import Record
 from ipchain.errors import InvariantViolation
 
 
-def recover(replica: Replica, pen: SafetyRecord, deciding: Finalizer, records: Sequence[Record]) -> None:
-    """Bring a new desk to where its ledger, and these records in the order of writing, say it was."""
-    _stand_on_ledger(replica, deciding)
+def recover(replica: Replica, safety: SafetyRecord, deciding: Finalizer, records: Sequence[Record]) -> None:
+    """Load the ledger and replay the records, in write order, into a new replica."""
+    _load_ledger(replica, deciding)
     chain = replica.chain
     for record in records:
         if not isinstance(record, Kept):
             raise InvariantViolation("authority.record-is-known", record=record)
-        pen.replay(record)
+        safety.replay(record)
         for block in record.blocks:
             header = block.header
             if (
@@ -37,11 +36,11 @@ def recover(replica: Replica, pen: SafetyRecord, deciding: Finalizer, records: S
     branch = chain.better()
     if branch is not None:
         chain.follow(branch)
-    # What it said among earlier members was about lower turns.
-    replica.lap = max(replica.lap, *map(lap_of, (chain.turn, pen.signed, pen.gave_up)))
+    # Records of earlier epochs have lower turns.
+    replica.lap = max(replica.lap, *map(lap_of, (chain.turn, safety.signed, safety.gave_up)))
 
 
-def _stand_on_ledger(replica: Replica, deciding: Finalizer) -> None:
+def _load_ledger(replica: Replica, deciding: Finalizer) -> None:
     """The last decided block is the root."""
     if replica.executed == 0:
         return

@@ -1,18 +1,15 @@
-"""Why a message is refused under authority rotation: the closed list of reason codes.
-
-A message that is merely late or repeated is no offence and leaves no event.
-"""
+"""Reason codes for rejected messages. Late and duplicate messages are ignored without an event."""
 
 from typing import Final
 
 UNKNOWN_KIND: Final = "unknown-kind"
 """Not a message of this protocol."""
 STRANGER: Final = "stranger"
-"""The sender is no member."""
+"""The sender is not a member."""
 MALFORMED: Final = "malformed"
-"""A number is out of its range, or a name has not its length."""
+"""A number is out of range, or a digest has the wrong length."""
 OTHER_EPOCH: Final = "other-epoch"
-"""Said among other members than those who sit now."""
+"""The message belongs to another epoch."""
 WRONG_DIGEST: Final = "wrong-digest"
 """The header is not about this batch, or the batch names another office than the signer."""
 WRONG_SIZE: Final = "wrong-size"

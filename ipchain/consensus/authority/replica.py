@@ -1,8 +1,8 @@
-"""What one office knows, in one place, and the few deeds all its parts share: enter a lap, refuse, halt.
+"""The state of one office under authority rotation, and the actions that its parts share.
 
-The parts (`signing`, `laps`, `deciding`, `catch_up`) change these facts while they handle one input; `core` then draws
-the consequences.
-Whence: ours.
+The parts (`signing`, `lap_change`, `deciding`, `catch_up`) change the state while they handle an input; `core` then
+acts on it.
+Source: our design.
 """
 
 from collections.abc import Sequence
@@ -18,27 +18,40 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import OfficeHalted, Rejected, RoundEntered
 
 BEFORE_ALL = digest_of(("ipchain", "authority", "what lies before the first block"))
-"""The name of the block at height 0."""
+"""The digest of the block at height 0."""
 
-MOST_LET_DOWN: Final = 4
-"""After so many laps an office is passed over no longer than before: for 16 rounds of turns."""
+MAX_PENALTY: Final = 4
+"""The penalty stops growing after this many failed laps, at 16 rounds of turns."""
 
 
 class Replica:
-    """The facts of one office.
+    """The state of one office.
 
-    `lap` never falls within an epoch. `executed` is how far this office has committed, `last` the header of that block
-    while turns go on from it, None at the beginning of an epoch. `ready` is the latest lap in which an office is known
-    to take part. `failures` counts laps given up since the last decision. `progress_at` is when the chain last grew or
-    a lap began, `loaded_at` when a block with entries was last seen.
-    `let_down` says of an office in how many turns of its a lap was given up lately, and from which height on it is
-    trusted again.
-    `wants_help_of` is a note to `core`: somebody who has what this office lacks.
+    - `lap` never decreases within an epoch. `ready` is the latest lap in which each office is known to take part.
+    - `executed` is the committed height, `last` the header of that block; None at the start of an epoch.
+    - `failures` counts the laps abandoned since the last decision.
+    - `progress_at` is when the chain last grew or a lap began, `loaded_at` when a block with entries last arrived.
+    - `penalties` gives, per office, the recent laps that failed in its turn and the height at which its penalty ends.
+    - `wants_help_of` tells `core` which peer has data that this office lacks.
     """
 
     __slots__ = (
-        "_signed_last", "chain", "committee", "executed", "failures", "halted", "lap", "last", "let_down",
-        "loaded_at", "me", "progress_at", "ready", "seat", "settings", "wants_help_of",
+        "_signed_last",
+        "chain",
+        "committee",
+        "executed",
+        "failures",
+        "halted",
+        "lap",
+        "last",
+        "loaded_at",
+        "me",
+        "penalties",
+        "progress_at",
+        "ready",
+        "seat",
+        "settings",
+        "wants_help_of",
     )  # fmt: skip
 
     def __init__(self, seat: Seat, settings: AuthoritySettings) -> None:
@@ -52,18 +65,18 @@ class Replica:
         self.last: Header | None = None
         self.ready: dict[OfficeId, int] = {}
         self.failures = 0
-        self.let_down: dict[OfficeId, tuple[int, Height]] = {}
+        self.penalties: dict[OfficeId, tuple[int, Height]] = {}
         self.progress_at: Micros = 0
         self.loaded_at: Micros | None = None
         self.wants_help_of: OfficeId | None = None
         self.halted = False
         self._signed_last: list[OfficeId] = []
-        self.look_back()
+        self.load_recent_signers()
 
     # ---- members --------------------------------------------------------------------------------
 
     def committee_now(self) -> Committee:
-        """Who signs the next height."""
+        """The committee for the next height."""
         roster, settings = self.seat.roster, self.settings
         membership, epoch = roster.at(self.executed), roster.epoch_at(self.executed)
         return Committee(membership, epoch, settings.spacing, settings.first_leader)
@@ -82,11 +95,11 @@ class Replica:
 
     @property
     def in_turn(self) -> OfficeId | None:
-        """Whose turn it is; None when whoever it would be has signed too recently."""
-        return self.rightful(self.chain.blocks, self.next_turn)
+        """The signer of the next block; None if that office has signed too recently."""
+        return self.signer_of(self.chain.blocks, self.next_turn)
 
-    def rightful(self, before: Sequence[Signed], turn: int) -> OfficeId | None:
-        """Whose a turn is when these blocks stand on the last decided one."""
+    def signer_of(self, before: Sequence[Signed], turn: int) -> OfficeId | None:
+        """The signer of a turn, given the blocks after the last decided one."""
         committee, recent = self.committee, self.signers(before)
         if turn == first_of(lap_of(turn)):
             first = committee.first_signer(lap_of(turn))
@@ -96,14 +109,14 @@ class Replica:
         return committee.next_signer(last.signer, last.away, recent)
 
     def signers(self, before: Sequence[Signed]) -> Sequence[OfficeId]:
-        """Who signed the last blocks, as many as matter, the latest last."""
+        """The recent signers that matter for the spacing rule, oldest first."""
         count = self.committee.barred_for
         if not count:
             return ()
         signers = [block.header.signer for block in before[-count:]]
         return signers if len(signers) == count else [*self._signed_last, *signers]
 
-    def look_back(self) -> None:
+    def load_recent_signers(self) -> None:
         """Read from the ledger who signed its last blocks."""
         first = max(1, self.executed - len(self.committee.offices))
         decisions = (self.seat.history.decision(height) for height in range(first, self.executed + 1))
@@ -117,44 +130,43 @@ class Replica:
 
     # ---- whom to wait for -----------------------------------------------------------------------
 
-    def blame(self, office: OfficeId) -> None:
-        """A lap was given up in this office's turn: from the second time on, take it in again ever later.
+    def penalise(self, office: OfficeId) -> None:
+        """Note that a lap failed in this office's turn. From the second time on, skip it for exponentially longer.
 
-        Once may happen to anybody who stops and comes back. But an office behind a slow line says in every lap that it
-        is there, and then keeps everybody waiting again.
+        One failure may be a restart. An office with a slow link reports back in every lap and then delays it again.
         """
-        times, until = self.let_down.get(office, (0, 0))
+        times, until = self.penalties.get(office, (0, 0))
         everyone = len(self.committee.offices)
-        times = min(times + 1, MOST_LET_DOWN) if self.executed < until + (everyone << MOST_LET_DOWN) else 1
-        self.let_down[office] = times, self.executed + (everyone << times if times > 1 else 0)
+        times = min(times + 1, MAX_PENALTY) if self.executed < until + (everyone << MAX_PENALTY) else 1
+        self.penalties[office] = times, self.executed + (everyone << times if times > 1 else 0)
 
     def is_trusted(self, office: OfficeId) -> bool:
-        """False while others sign in the turn of this office, as long as they are enough."""
-        return office not in self.let_down or self.executed >= self.let_down[office][1]
+        """False while the office is penalised: the others skip it if they are enough without it."""
+        return office not in self.penalties or self.executed >= self.penalties[office][1]
 
-    # ---- shared deeds ---------------------------------------------------------------------------
+    # ---- shared actions -------------------------------------------------------------------------
 
-    def heed_clock(self, now: Micros) -> None:
-        """A clock that was set back must not make this office wait for as long as it was wrong."""
+    def clamp_times(self, now: Micros) -> None:
+        """Clamp stored times to `now`, so that a clock that was set back does not extend a timeout."""
         self.progress_at = min(self.progress_at, now)
         if self.loaded_at is not None:
             self.loaded_at = min(self.loaded_at, now)
 
     def enter(self, now: Micros, lap: int, why: str, out: list[Effect]) -> None:
-        """Be in this lap from now on."""
+        """Enter this lap."""
         self.lap = lap
         self.progress_at = now
-        self.show_turn(why, out)
+        self.trace_turn(why, out)
 
-    def show_turn(self, why: str, out: list[Effect]) -> None:
-        """For the trace: where this office is, and whom it expects to sign."""
+    def trace_turn(self, why: str, out: list[Effect]) -> None:
+        """Record the next turn and its signer in the trace."""
         out.append(Observe(RoundEntered(self.me, self.next_turn, self.in_turn, why)))
 
     def refuse(self, sender: OfficeId, message: Message, reason: str, out: list[Effect]) -> None:
-        """A peer's mistake is data."""
+        """Record a rejected message in the trace."""
         out.append(Observe(Rejected(self.me, sender, type(message).__name__, reason)))
 
     def halt(self, why: str, out: list[Effect]) -> None:
-        """Stop for good rather than go on wrongly: this office's ledger is not the consortium's."""
+        """Halt permanently, because this office's ledger differs from the consortium's."""
         self.halted = True
         out.append(Observe(OfficeHalted(self.me, why)))

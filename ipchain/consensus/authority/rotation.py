@@ -1,13 +1,12 @@
-"""Whose turn it is. Pure functions of turns and seats.
+"""Signer selection, as pure functions.
 
-Turns are numbered 1, 2, 3, ... and each belongs to one office; a block stands in its turn. Turns come in laps of
-`LAP`. Within a lap a block stands in the turn right after its parent's, and the office to sign next is the next seat
-that is neither away nor barred. The first turn of a lap belongs to a seat that follows from the number of the lap
-alone: so everybody knows who begins when the lap before was given up, whatever blocks they hold.
-Whence: MultiChain white paper (2015), mining diversity: of n offices at a share s, one that signed any of the last
-ceil(n s) - 1 blocks is barred; EIP-225 has the same rule with more than half. Laps are ours.
+Turns are numbered from 1 and grouped into laps of `LAP`. Within a lap, each block takes the turn after its parent's,
+and its signer is the next member that is neither away nor barred. The first signer of a lap depends only on the lap's
+number, so all offices agree on it after a lap change, whichever blocks they have.
+Source: MultiChain white paper (2015), mining diversity: with n offices and a share s, a signer of the last ceil(n s) -
+1 blocks is barred. EIP-225 has the same rule with a majority. Laps are our design.
 
-Not here: when a lap is given up (`laps`).
+Not here: when a lap is abandoned (`lap_change`).
 """
 
 from collections.abc import Collection, Sequence
@@ -20,10 +19,10 @@ from ipchain.identity.roster import Membership
 from ipchain.names import Digest, OfficeId
 
 LAP: Final = 1_000
-"""Turns in a lap. It only has to be longer than any chain that is built while nothing goes wrong takes to be final."""
+"""Turns in a lap. It must exceed the number of blocks needed for finality without faults."""
 
 EPOCH_LAPS: Final = 1_000
-"""How many laps a new epoch lies above the block it rests on: beyond any that the old members still reach."""
+"""The jump in lap numbers at a new epoch; the old members never get that far."""
 
 
 def lap_of(turn: int) -> int:
@@ -47,19 +46,19 @@ def turn_after(turn: int, lap: int) -> int:
 
 
 def in_a_row(members: int, spacing: Fraction) -> int:
-    """How many offices sign before one may sign again, itself included: so many have to be there, at least 1."""
+    """The number of consecutive blocks that need distinct signers; at least 1."""
     return max(1, -(-members * spacing.numerator // spacing.denominator))
 
 
 def committee_name(membership: Membership) -> Digest:
-    """What a signature calls these members: a block among others proves nothing here."""
+    """The digest of the members. Signatures include it, so they are invalid under other members."""
     return digest_of(("ipchain", "authority", membership.offices))
 
 
 class Committee:
-    """The members of one epoch, as far as turns are concerned.
+    """The members of one epoch, and the order of their turns.
 
-    `barred_for` blocks an office waits after its own. `known` are the members and those who only follow.
+    An office waits `barred_for` blocks after its own. `known` are the members and the observers.
     """
 
     __slots__ = ("_first", "barred_for", "epoch", "known", "majority", "membership", "name", "offices")
@@ -75,13 +74,13 @@ class Committee:
         self._first = membership.seat_of.get(first, 0) if first else 0
 
     def first_signer(self, lap: int) -> OfficeId:
-        """Whose the first turn of a lap is."""
+        """The signer of a lap's first turn."""
         return self.offices[(self._first + lap) % len(self.offices)]
 
     def next_signer(self, after: OfficeId, away: Collection[OfficeId], recent: Sequence[OfficeId]) -> OfficeId:
-        """Whose turn it is after this office's block. `recent` signed the last blocks, the latest last.
+        """The signer after this office. `recent` are the last signers, oldest first.
 
-        When everybody who is there has just signed, it is the turn of one who is away: the chain waits for it.
+        If all available offices are barred, it is one that is away, and the chain waits for it.
         """
         barred = self.barred(recent)
         seat = self.membership.seat_of.get(after, -1)
@@ -89,5 +88,5 @@ class Committee:
         return next((office for office in allowed if office not in away), allowed[0])
 
     def barred(self, recent: Sequence[OfficeId]) -> Sequence[OfficeId]:
-        """Who has signed too recently to sign the next block."""
+        """The offices that have signed too recently to sign the next block."""
         return recent[-self.barred_for :] if self.barred_for else ()

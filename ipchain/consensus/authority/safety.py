@@ -1,8 +1,10 @@
-"""What an office bound itself to: one block in a turn, in rising turns, and none up to a turn it gave up.
+"""The signing state of an office: one block per turn, in ascending turns, and none in a turn that it gave up.
 
-The safety kernel signs, and makes durable what a word rests on; here is what this protocol asks before it speaks. With
-every word the blocks become durable that it rests on and that were not: who signs a block can give all below it.
-Whence: ours; see `finality` for why nothing less would do.
+The safety kernel signs and persists. Each record includes the ancestors that are not yet durable, so a signer can
+supply its whole chain.
+Source: our design, justified in `finality`. The original protocols keep no such record, and can lose final blocks.
+
+Not here: the record type (`messages.Kept`).
 """
 
 from collections.abc import Sequence
@@ -19,17 +21,11 @@ from ipchain.consensus.authority.statements import (
     statement_of,
 )
 from ipchain.consensus.core import Effect, Observe, Record
-from ipchain.consensus.safety_kernel import WHOLE_TERM, Answer, Promise, SafetyKernel
+from ipchain.consensus.safety_kernel import WHOLE_TERM, Promise, SafetyKernel, Statement
 from ipchain.identity.keys import Signer
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Height, OfficeId
 from ipchain.trace import VoteCast
-
-# What a record binds its office to: one block in a turn, and none up to a turn it gave up.
-#
-# Whence: ours. The papers behind this protocol keep no such record, and their final blocks can be lost.
-#
-# Not here: the record itself (`messages.Kept`).
 
 
 def signing_term(turn: int) -> int:
@@ -48,14 +44,14 @@ def promise_of(record: Record) -> Promise[int]:
     if record.gave_up:
         (said,) = record.gave_up
         return Promise(
-            leaving_term(said.turn), (Answer(GIVE_UP, WHOLE_TERM, give_up_statement(record.committee, said)),)
+            leaving_term(said.turn), (Statement(GIVE_UP, WHOLE_TERM, give_up_statement(record.committee, said)),)
         )
     own = record.blocks[-1].header
-    return Promise(signing_term(own.turn), (Answer(SIGN, WHOLE_TERM, statement_of(record.committee, own)),))
+    return Promise(signing_term(own.turn), (Statement(SIGN, WHOLE_TERM, statement_of(record.committee, own)),))
 
 
 class SafetyRecord:
-    """`signed` is the last turn this office signed, `said` its last word on giving up, to be said again as it was."""
+    """`signed` is the last turn that this office signed; `said` is its last GiveUp, kept for resending."""
 
     __slots__ = ("_durable", "_kernel", "_signer", "said", "signed")
 
@@ -96,7 +92,7 @@ class SafetyRecord:
         return block
 
     def give_up(self, committee: Committee, chain: ForkChoice, turn: int, out: list[Effect]) -> GiveUp:
-        """Sign nothing up to this turn any more, and stand by the chain that is here."""
+        """Give up all turns up to this one, and persist the current chain."""
         said = GiveUp(committee.epoch, turn, chain.turn, chain.head)
         self._keep(committee, chain, (), (said,), out)
         self._kernel.require_durable(leaving_term(turn), GIVE_UP, WHOLE_TERM)
@@ -105,7 +101,7 @@ class SafetyRecord:
         return said
 
     def replay(self, record: Kept) -> None:
-        """A durable record, after a crash, in the order of writing."""
+        """Apply a recovered record. Call this in write order."""
         self._kernel.replay(record)
         self._remember(record.blocks)
         if record.gave_up:

@@ -1,7 +1,8 @@
-"""How authority rotation is tuned. Times are whole microseconds; nothing here is a safety matter.
+"""The settings and timeouts of authority rotation. Times are microseconds; none affects safety.
 
-Whence: MultiChain's `mining-diversity` with its default (white paper, 2015); the other figures are ours, for offices on
-several continents.
+MultiChain and Aura sign by the clock; here timers run only while work is pending.
+Source: MultiChain's `mining-diversity` with its default (white paper, 2015). The other defaults are ours, for offices
+on several continents.
 """
 
 from dataclasses import dataclass
@@ -20,7 +21,7 @@ class AuthoritySettings:
     `spacing` is the share of the offices, 0 to 1, that must sign in a row without repeating: of 10 offices at 3/10,
     each may sign one block in three. The more, the fewer may be away. `turn_timeout_us` is how long progress is waited
     for before the office whose turn it is is passed over; it grows by half with every failure, up to
-    `turn_timeout_cap_us`. `block_interval_us` is the least time between two blocks with entries, 0 for none: empty ones
+    `turn_timeout_cap_us`. `block_interval_us` is the minimum time between blocks with entries, 0 for none: empty ones
     that build on them follow at once. `block_size` is the most entries in one block, `status_interval_us` the mean time
     between two STATUS messages. `first_leader` has the first turn; None means the first seat.
     """
@@ -46,19 +47,14 @@ class AuthoritySettings:
         invariant(self.status_interval_us >= 5, "authority.status-interval", status_interval_us=self.status_interval_us)
 
 
-# When to wait, ask, pass an office over and say where one stands: pure functions of moments and settings.
-#
-# Whence: ours. MultiChain and Aura sign by the clock; here an idle network is silent, and only what waits is timed.
-
-
 TURN: Final = "turn"
 RESEND: Final = "resend"
 CATCH_UP: Final = "catch-up"
 GO_ON: Final = "go-on"
 
 
-def patience_us(failures: int, settings: AuthoritySettings) -> Micros:
-    """How long progress is waited for: half as much more for every wait in vain since a decision, up to the cap."""
+def progress_timeout_us(failures: int, settings: AuthoritySettings) -> Micros:
+    """The progress timeout, multiplied by 1.5 for each failure since the last decision, up to the cap."""
     return backoff_us(settings.turn_timeout_us, settings.turn_timeout_cap_us, failures)
 
 

@@ -1,11 +1,10 @@
-"""Signing the next block, when it is this office's turn and there is a reason.
+"""Signs the next block in this office's turn.
 
-A reason is an entry that waits, or one that is in a block and not final yet: then empty blocks follow at once, each by
-the next office in turn, until more than half have built on it. When everything is final the network is silent.
-Whence: MultiChain and EIP-225 for whose turn it is; empty blocks that follow at once are ours, since nobody should wait
-for the next filing to see the last one final.
+An office signs when an entry waits. While a block with entries is not final, the next signers add empty blocks at once,
+so that finality does not wait for another filing. Then the network is idle.
+Source: MultiChain and EIP-225 for the turns; the empty blocks are our design.
 
-Not here: who may open a lap (`laps`).
+Not here: who may open a lap (`lap_change`).
 """
 
 from collections.abc import Collection
@@ -24,11 +23,11 @@ from ipchain.trace import TURN_OVER, LeaderChosen, RoundEntered
 class BlockSigner:
     """One office's turns."""
 
-    __slots__ = ("_laps", "_pen", "_replica", "_shown", "pause")
+    __slots__ = ("_laps", "_replica", "_safety", "_shown", "pause")
 
-    def __init__(self, replica: Replica, pen: SafetyRecord, laps: LapChange) -> None:
+    def __init__(self, replica: Replica, safety: SafetyRecord, laps: LapChange) -> None:
         self._replica = replica
-        self._pen = pen
+        self._safety = safety
         self._laps = laps
         self.pause = BlockPacer()
         self._shown = 0
@@ -37,7 +36,7 @@ class BlockSigner:
         """Sign the next block, if it is this office's to sign. True when it did."""
         replica, chain = self._replica, self._replica.chain
         turn = replica.next_turn
-        if not self._pen.is_free(turn) or replica.in_turn != replica.me or not self._laps.may_open(turn):
+        if not self._safety.is_free(turn) or replica.in_turn != replica.me or not self._laps.may_open(turn):
             return False
         if turn > self._shown:
             self._shown = turn
@@ -46,10 +45,10 @@ class BlockSigner:
             out.append(Observe(LeaderChosen(replica.me, turn)))
         batch = self._entries(now, out)
         if batch is None:
-            if not chain.loaded or self._would_repeat_itself(turn) or self._is_in_vain(turn):
+            if not chain.loaded or self._would_repeat_itself(turn) or self._lacks_majority(turn):
                 return False
             batch = Batch(replica.me, now, ())
-        block = self._pen.sign(replica.committee, chain, turn, batch, self._away(turn), out)
+        block = self._safety.sign(replica.committee, chain, turn, batch, self._away(turn), out)
         chain.add(block)
         chain.follow((*chain.blocks, block))
         replica.progress_at = now
@@ -58,23 +57,23 @@ class BlockSigner:
         return True
 
     def _would_repeat_itself(self, turn: int) -> bool:
-        """True when an empty block would say nothing new: its parent is this office's own, and nobody has come back.
+        """True if an empty block would add nothing: this office signed its parent, and no office has returned.
 
-        It would bring no decision nearer, and the next one neither: a thousand of them could leave at one moment.
+        Without this check, an office could sign a whole lap of such blocks at once.
         """
         last = self._replica.chain.blocks[-1].header
         return last.signer == self._replica.me and lap_of(last.turn) == lap_of(turn) and last.away == self._away(turn)
 
-    def _is_in_vain(self, turn: int) -> bool:
-        """True when those who are left sign no block final in this lap: the sooner it is given up, the better.
+    def _lacks_majority(self, turn: int) -> bool:
+        """True if too few offices remain to finalise a block in this lap.
 
-        Two of five could else build empty blocks on one another to the end of the lap, a thousand of them.
+        Without this check, two of five offices could fill the lap with empty blocks.
         """
         committee = self._replica.committee
         return len(committee.offices) - len(self._away(turn)) < committee.majority
 
     def _away(self, turn: int) -> tuple[OfficeId, ...]:
-        """Whom the next offices pass over: who was away and has not come back, and who gave this lap up."""
+        """The offices to skip: those still away, those that gave up this lap, and penalised ones."""
         replica = self._replica
         before = replica.chain.blocks[-1].header if replica.chain.blocks else replica.last
         if self._laps.was_given_up(turn):
@@ -90,20 +89,20 @@ class BlockSigner:
             - len(gone)
             - max(replica.committee.majority, replica.committee.barred_for + 1)
         )
-        doubted = [
+        penalised = [
             one
             for one in replica.committee.offices
             if one not in gone and one != replica.me and not replica.is_trusted(one)
         ]
-        doubted.sort(key=lambda one: replica.let_down[one][0], reverse=True)
-        most_first = ({*gone, *doubted[:count]} for count in range(min(spare, len(doubted)), 0, -1))
-        return tuple(sorted(next((away for away in most_first if self._leads_on(turn, away)), gone)))
+        penalised.sort(key=lambda one: replica.penalties[one][0], reverse=True)
+        most_first = ({*gone, *penalised[:count]} for count in range(min(spare, len(penalised)), 0, -1))
+        return tuple(sorted(next((away for away in most_first if self._advances_finality(turn, away)), gone)))
 
-    def _leads_on(self, turn: int, away: Collection[OfficeId]) -> bool:
-        """True when this block makes another one final, or the next one comes from an office that helps to do so.
+    def _advances_finality(self, turn: int, away: Collection[OfficeId]) -> bool:
+        """True if this block finalises another, or its successor adds a new signer.
 
-        Each office doubts others than its colleagues do. Two of five could else take turns to the end of the lap: each
-        passes over somebody whom the other would wait for, and more than half never build on anything.
+        Offices penalise different peers. Without this check, two of five could alternate for the whole lap, each
+        skipping a peer that the other would wait for.
         """
         replica = self._replica
         committee, blocks = replica.committee, replica.chain.blocks
@@ -118,7 +117,7 @@ class BlockSigner:
         if pending.oldest_since() is None:
             return None
         for block in replica.chain.blocks:
-            # Entries may have come here after the block they are in.
+            # An entry may reach the mempool after the block that contains it.
             pending.hand_out(block.batch)
         if not self.pause.is_over(now, replica.loaded_at, settings.block_interval_us, out):
             return None

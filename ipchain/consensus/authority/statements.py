@@ -1,6 +1,6 @@
-"""What offices sign, as bytes. Each names the members among whom it is said, so that it counts nowhere else.
+"""The bytes that offices sign. They include the digest of the members, so they count in no other committee.
 
-Whence: EIP-225: the signature covers everything in a header but itself.
+Source: EIP-225: the signature covers the whole header except itself.
 """
 
 from typing import Final
@@ -18,15 +18,15 @@ GIVE_UP: Final = "give-up"
 def sign_statement(
     committee: Digest, epoch: int, height: int, turn: int, parent: Digest, batch: Digest, away: tuple[OfficeId, ...]
 ) -> bytes:
-    """This block is the one of this turn."""
+    """The signed bytes of the block of a turn."""
     return encode((SIGN, committee, epoch, height, turn, parent, batch, away))
 
 
 def statement_of(committee: Digest, header: Header) -> bytes:
-    """What the signature of a header is about."""
+    """The signed bytes of a header."""
     return sign_statement(committee, header.epoch, header.height, header.turn, header.parent, header.batch, header.away)
 
 
 def give_up_statement(committee: Digest, said: GiveUp) -> bytes:
-    """No block up to this turn any more, and this is what I hold. Nobody signs it: members do not lie."""
+    """The content of a GiveUp, for the safety kernel. It is not signed, because members are trusted."""
     return encode((GIVE_UP, committee, said.epoch, said.turn, said.held, said.head))

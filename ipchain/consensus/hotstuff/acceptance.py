@@ -1,10 +1,8 @@
-"""May this proposal join the tree? A pure function that answers with a reason code or None.
+"""Validation of a proposal before it joins the tree (HotStuff paper, section 4).
 
-Whence: HotStuff paper, section 4 (what a replica checks before it votes); checklist H-02. Checks of the body because a
-quorum that never looked would decide anything. The view needs no bound: it is proven, or the proposal refused.
+Replicas also check the body, or a quorum would decide anything. The view needs no bound, because it must be proven.
 
-Not here: whether its certificates hold (`chaining`, `pacemaker`), whether it deserves a vote (`rules`), and what
-entries mean in law, which the register answers with receipts.
+Not here: its certificates (`chaining`, `pacemaker`), the voting rule (`rules`), the legal validity of entries.
 """
 
 from ipchain.consensus.block_timing import has_begun
@@ -17,12 +15,12 @@ from ipchain.names import Digest, Micros
 
 
 def is_body_of(batch: Batch, digest: Digest, committee: Committee) -> bool:
-    """True when the batch has this digest. The batch may be anything a peer made up; this never raises."""
+    """True if the untrusted batch has this digest. Never raises."""
     return batch.proposer in committee.seat_of and is_number(batch.proposed_at) and batch.digest == digest
 
 
 def is_well_formed(message: Proposal) -> bool:
-    """True when every number and name can be encoded: only then may the node be named."""
+    """True if all numbers and digests can be encoded, so that the node can be hashed."""
     node = message.node
     return (
         is_number(node.epoch)
@@ -35,8 +33,8 @@ def is_well_formed(message: Proposal) -> bool:
 
 
 def proposal_refusal(message: Proposal, *, now: Micros, committee: Committee, block_size: int) -> str | None:
-    """Why not to accept, or None. The message is well formed and of this epoch."""
-    node, justify, timeouts, batch = message.node, message.justify, message.way_in, message.batch
+    """Return the reason to reject a well-formed proposal of this epoch, or None."""
+    node, justify, timeouts, batch = message.node, message.justify, message.entry_certificate, message.batch
     if justify.node != node.parent or justify.view >= node.view:
         return refusals.WRONG_PARENT
     if justify.view != node.view - 1 and (timeouts is None or timeouts.view != node.view - 1):

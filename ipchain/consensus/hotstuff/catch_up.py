@@ -1,13 +1,12 @@
-"""Repair after loss and absence: saying where one stands, and fetching what one missed.
+"""Catch-up after message loss or downtime: status messages and fetching of decisions.
 
-STATUS is said from time to time, so that an office coming back to an idle network learns what it missed. An office
-that makes no progress asks with it; those ahead say where they are, and one of them is asked for the rest: decisions,
-each with its proof, then the proposals that are not final yet, then what the current view rests on. An answer covers
-`PAGE` heights; whoever got them all asks for the next ones.
-Whence: checklist H-11 and H-12; the paper leaves it open.
-Bounded: one open question, one claim of every office, one page of decisions that wait.
+Replicas broadcast STATUS periodically, so that a returning office notices missed decisions in an idle network. A
+stalled replica asks for help, and then fetches from one peer that is ahead: decisions with their proofs, uncommitted
+proposals, and the proof of the current view. Each answer covers `PAGE` heights.
+Source: our design; the paper leaves it open.
+Bounded: one open request, one status per office, one page of buffered decisions.
 
-Not here: state in chunks; a laggard executes every decision it missed.
+Not here: state transfer; a lagging replica executes every decision it missed.
 """
 
 from typing import Final
@@ -29,17 +28,17 @@ OVERRULED: Final = "a quorum decided otherwise than this ledger says"
 
 
 def is_ahead(claim: Status, replica: Replica) -> bool:
-    """True when a member that says this can give what this office lacks."""
+    """True if a member with this status has something that this office lacks."""
     return claim.committed > replica.executed or claim.certified > replica.high.view or claim.view > replica.view
 
 
 def lacks_nodes(replica: Replica) -> bool:
-    """True when a quorum voted for a node that is not here: every honest one of them can give it (checklist H-12)."""
+    """True when a quorum voted for a node that is not here: every honest one of them can give it."""
     return replica.tree.find(replica.high.node) is None
 
 
 class CatchUpSession:
-    """Who claims to be where, and the one question this office has open."""
+    """The peers' reported positions, and this office's open request for decisions."""
 
     __slots__ = (
         "_asked_from", "_chaining", "_claims", "_early", "_pacemaker", "_reached", "_replica", "_voting", "asked",
@@ -57,22 +56,22 @@ class CatchUpSession:
         """Up to here the member that was asked has answered without a gap."""
         self.asked: OfficeId | None = None
 
-    # ---- saying where one stands ----------------------------------------------------------------
+    # ---- status ---------------------------------------------------------------------------------
 
     def status(self, *, asks: bool) -> Status:
-        """Where this office stands."""
+        """Build this office's status message."""
         replica = self._replica
         return Status(replica.view, replica.high.view, replica.executed, asks)
 
     def ask(self, now: Micros, out: list[Effect]) -> None:
-        """Tell everyone that this office makes no progress."""
+        """Broadcast a status that asks for help."""
         out.append(Broadcast(self.status(asks=True)))
         self._voting.propose_again(now, None, out)
 
     def ask_leaders(self, now: Micros, out: list[Effect]) -> None:
-        """Tell those who would know: the leader, and the next one, in case the leader is down or past.
+        """Ask the leader for help, and the next leader in case the first is down or replaced.
 
-        A leader itself asks everybody, for their votes. So all questions about one leader grow like n, not its square.
+        Only a leader asks all members, for their votes, so the number of requests is linear in n.
         """
         replica = self._replica
         if replica.leads:
@@ -82,8 +81,8 @@ class CatchUpSession:
         after = replica.committee.leader_of(replica.committee.last_of_window(replica.view) + 1)
         out.extend(Send(member, question) for member in (replica.leader, after) if member != replica.me)
 
-    def took_status(self, sender: OfficeId, message: Status) -> bool:
-        """True when the sender stands where this office does and wants nothing: the rule in a quiet network."""
+    def handled_idle_status(self, sender: OfficeId, message: Status) -> bool:
+        """Handle the common status of a peer that is level with this office and needs nothing. True if it was one."""
         replica = self._replica
         if (
             message.asks
@@ -97,7 +96,7 @@ class CatchUpSession:
         return True
 
     def on_status(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
-        """STATUS: help whoever asks, and fetch from whoever is ahead."""
+        """Handle a STATUS: help a sender that asks for it, and fetch from one that is ahead."""
         replica = self._replica
         if not (is_number(message.view) and is_number(message.certified) and is_number(message.committed)):
             replica.refuse(sender, message, refusals.MALFORMED, out)
@@ -109,7 +108,7 @@ class CatchUpSession:
             if now - replica.progress_at >= timing.catch_up_wait_us(replica.settings) // 2:
                 self.fetch(now, sender, out)
             else:
-                # Most likely what it knows is on its way here: look again when the messages under way have arrived.
+                # The missing messages are probably in flight, so check again later.
                 out.append(SetTimer(timing.CATCH_UP, timing.catch_up_wait_us(replica.settings)))
 
     def _help(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
@@ -125,7 +124,7 @@ class CatchUpSession:
     # ---- fetching -------------------------------------------------------------------------------
 
     def fetch(self, now: Micros, member: OfficeId, out: list[Effect], *, above: Height = 0) -> None:
-        """Ask this member for everything from here on, or from `above` a height that it has shown already."""
+        """Request everything after the ledger from this member, or after `above` if it has sent that already."""
         replica = self._replica
         self.asked = member
         self._reached = max(replica.executed, above)
@@ -135,7 +134,7 @@ class CatchUpSession:
         out.append(SetTimer(timing.CATCH_UP, timing.catch_up_wait_us(replica.settings)))
 
     def on_timer(self, now: Micros, out: list[Effect]) -> None:
-        """The member asked did not bring this office up to its claim: believe it no longer, ask the next one."""
+        """Handle a request that timed out: discard that member's status and ask the next one."""
         replica, asked = self._replica, self.asked
         self.asked = None
         if asked is not None:
@@ -150,12 +149,12 @@ class CatchUpSession:
                 return
 
     def took_proposal(self, sender: OfficeId, message: Proposal) -> None:
-        """A proposal came, perhaps in answer to the open question."""
+        """Note a proposal, which may answer the open request."""
         if sender == self.asked and message.node.height == self._reached + 1:
             self._reached += 1
 
-    def go_on(self, now: Micros, out: list[Effect]) -> None:
-        """After progress: fetch the next page from the same member, or close the question."""
+    def on_progress(self, now: Micros, out: list[Effect]) -> None:
+        """After progress, request the next page from the same member, or finish."""
         replica, asked = self._replica, self.asked
         if asked is None:
             return
@@ -168,7 +167,7 @@ class CatchUpSession:
             out.append(CancelTimer(timing.CATCH_UP))
 
     def on_catch_up(self, now: Micros, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
-        """Somebody is behind: a page of decisions; behind the last one, the way to the current view."""
+        """Send a lagging peer a page of decisions; after the last page, what leads to the current view."""
         replica = self._replica
         if not (is_number(message.view) and is_number(message.certified) and 1 <= message.first <= LARGEST):
             replica.refuse(sender, message, refusals.MALFORMED, out)
@@ -188,14 +187,14 @@ class CatchUpSession:
                 return
         if replica.high.signers and replica.high.view > message.certified:
             out.append(Send(sender, replica.high))
-        if replica.way_in is not None and replica.view > message.view:
-            out.append(Send(sender, replica.way_in))
+        if replica.entry_certificate is not None and replica.view > message.view:
+            out.append(Send(sender, replica.entry_certificate))
         self._voting.propose_again(now, sender, out)
 
     # ---- decisions of others --------------------------------------------------------------------
 
     def on_decided(self, now: Micros, sender: OfficeId, message: Decided, out: list[Effect]) -> None:
-        """A decision with its proof. It is looked at in its turn, when it is known who sat at its height."""
+        """Buffer a fetched decision. It is verified once the members at its height are known."""
         replica = self._replica
         if self.asked != sender or not self._asked_from <= message.height < self._asked_from + PAGE:
             if message.height > replica.executed:
@@ -209,10 +208,10 @@ class CatchUpSession:
         """True while the next decision waits here."""
         return self._replica.executed + 1 in self._early
 
-    def carry_out(self, now: Micros, out: list[Effect]) -> None:
-        """Commit the decisions that were fetched, each in its turn."""
+    def commit_ready(self, now: Micros, out: list[Effect]) -> None:
+        """Verify and commit the fetched decisions in order."""
         replica = self._replica
-        while self.has_more and not self._chaining.is_held_up:
+        while self.has_more and not self._chaining.awaits_execution:
             message = self._early.pop(replica.executed + 1)
             refusal = self._refusal(message)
             if refusal is not None:
@@ -220,7 +219,7 @@ class CatchUpSession:
                 self._early.clear()
                 return
             if message.proof.nodes[0].parent != replica.tree.root.name:
-                # Never go on from a ledger that a quorum does not share.
+                # Halt if the ledger differs from that of a quorum.
                 replica.halt(OVERRULED, out)
                 return
             self._chaining.commit(now, message.batch, message.proof, out)
@@ -235,5 +234,5 @@ class CatchUpSession:
             proof, message.height, batch.digest, committee.membership, replica.verifier
         ):
             return refusals.BAD_CERTIFICATE
-        # The digest leaves the entries' signatures out; the ledger must not.
+        # The digest does not cover the entries' signatures, so check them separately.
         return None if replica.seat.pending.acceptable(batch, message.height) else refusals.UNACCEPTABLE

@@ -1,11 +1,9 @@
-"""Are these signatures a quorum, and does this chain prove a decision? Pure functions over certificates.
+"""Verification of certificates and commit proofs (HotStuff paper, section 4.2 and algorithm 4).
 
-A proof shows what it says to anybody who knows the members: light clients use `verify_commit_proof` on the proof beside
-a block.
-Whence: HotStuff paper, section 4.2 (quorum certificates), algorithm 4 (when a node is final), checklist H-13.
-Structure is checked before anything is encoded or verified, so no number or name can make these raise.
+Verifying needs only the list of members; light clients call `verify_commit_proof` on a block's proof. The functions
+check the structure first, so malformed input cannot make them raise.
 
-Not here: what a certificate leads to (`chaining`, `pacemaker`).
+Not here: the effects of a certificate (`chaining`, `pacemaker`).
 """
 
 from collections.abc import Sequence
@@ -21,11 +19,11 @@ from ipchain.identity.roster import Membership
 from ipchain.names import Digest, Height, OfficeId
 
 BEFORE_ALL: Final[Digest] = digest_of(("ipchain", "hotstuff", "the root before the first node"))
-"""The name of the node at height 0."""
+"""The digest of the node at height 0."""
 
 
 def beginning_of(epoch: int, view: int, node: Digest) -> QuorumCertificate:
-    """What the first proposal of an epoch rests on: a decided node, which needs no votes any more."""
+    """The unsigned certificate of the decided node on which an epoch's first proposal builds."""
     return QuorumCertificate(epoch, view, node, (), ())
 
 
@@ -48,7 +46,7 @@ def quorum_certificate_holds(
 
 
 def timeout_certificate_holds(certificate: TimeoutCertificate, committee: Committee, verifier: Verifier) -> bool:
-    """True when a quorum gave up this view, and `high` is the highest certificate they knew (H-I10).
+    """True when a quorum gave up this view, and `high` is the highest certificate they knew.
 
     Whether `high` itself holds is not looked at here.
     """
@@ -104,7 +102,7 @@ def _is_node(node: Node) -> bool:
 
 
 def _are_quorum(signers: Sequence[OfficeId], membership: Membership) -> bool:
-    """Members in rising order, so each once, and enough of them."""
+    """True if these are a quorum of members, in ascending order and without duplicates."""
     seats = [membership.seat_of.get(office, -1) for office in signers]
     if len(seats) < byzantine_quorum(len(membership)) or seats[0] < 0:
         return False
@@ -112,5 +110,5 @@ def _are_quorum(signers: Sequence[OfficeId], membership: Membership) -> bool:
 
 
 def is_number(number: int) -> bool:
-    """True for what any field may hold: larger ones cannot even be encoded."""
+    """True if the number is in the range that can be encoded."""
     return 0 <= number <= LARGEST

@@ -1,10 +1,10 @@
-"""How the tree grows, and what a certificate leads to: a lock, decisions, a new view.
+"""Grows the tree and applies certificates: they move the lock, commit nodes and start views.
 
-A replica learns certificates from proposals, votes, timeouts and colleagues alike, and draws the same from each. Nodes
-above the last decision wait in the tree; heights are those of the ledger, and a node without entries takes one too.
-Whence: HotStuff paper, algorithm 4 (`update`, `onCommit`); checklist H-05, H-13 to H-15.
+A certificate has the same effect whether it comes from a proposal, votes, a timeout or catch-up. Uncommitted nodes wait
+in the tree. Every node takes one ledger height, even an empty one.
+Source: HotStuff paper, algorithm 4 (`update`, `onCommit`).
 
-Not here: who votes for what (`voting`), decisions fetched with their proofs (`catch_up`).
+Not here: `voting`, and fetched decisions (`catch_up`).
 """
 
 from typing import Final
@@ -19,28 +19,25 @@ from ipchain.names import Digest, Height, Micros
 from ipchain.trace import QuorumReached
 
 EPOCH_STRIDE: Final = 1_000_000
-"""How far the views of a new epoch begin above the node it rests on: beyond any that the old members still reach."""
+"""The jump in view numbers at a new epoch; the old members never get that far."""
 
 
 class Chaining:
-    """The tree and the certificates on it. `carry_out` turns what is final into decisions."""
+    """The tree and the certificates on it. `commit_ready` turns what is final into decisions."""
 
-    __slots__ = ("_final", "_replica", "under_way")
+    __slots__ = ("_final", "_replica", "unexecuted")
 
     def __init__(self, replica: Replica) -> None:
         self._replica = replica
         self._final: tuple[Height, Branch, QuorumCertificate] | None = None
         """Up to which height everything is final, the certified end of the chain that makes it so, its certificate."""
-        self.under_way: Batch | None = None
-        """What was decided while this input is handled: the office executes it when it is done."""
+        self.unexecuted: Batch | None = None
+        """The decision made during this input, which the office has not executed yet."""
 
     # ---- certificates ----------------------------------------------------------------------------
 
     def learn(self, now: Micros, certificate: QuorumCertificate, out: list[Effect]) -> bool:
-        """Take in a certificate, from wherever it comes. False when it does not hold.
-
-        One that is not higher than the highest known changes nothing, and is not looked at.
-        """
+        """Apply a certificate. Returns False if it is invalid; one that is not the highest so far is ignored."""
         replica = self._replica
         if certificate.view <= replica.high.view:
             return True
@@ -65,13 +62,13 @@ class Chaining:
         if final is not None and final.height > (self._final[0] if self._final else replica.executed):
             self._final = (final.height, branch, certificate)
 
-    def vouches(self, certificate: QuorumCertificate, parent: Branch) -> bool:
-        """True when this certificate, which names this node, holds. One seen before is not checked again."""
+    def certifies(self, certificate: QuorumCertificate, parent: Branch) -> bool:
+        """True if this certificate for this node is valid. A known one is not verified again."""
         replica = self._replica
         return certificate in (parent.certificate, replica.high) or replica.holds(certificate)
 
     def grow(self, proposal: Proposal, parent: Branch) -> Branch:
-        """Put a node in its place; both it and its certificate were checked."""
+        """Add a verified node with a verified certificate to the tree."""
         replica = self._replica
         if parent.certificate is None:
             self._certify(parent, proposal.justify)
@@ -83,22 +80,22 @@ class Chaining:
     # ---- decisions -------------------------------------------------------------------------------
 
     @property
-    def is_held_up(self) -> bool:
-        """True after a decision: the office has to execute it first, since it may change who sits here.
+    def awaits_execution(self) -> bool:
+        """True until the office has executed the last decision, which may change the members.
 
-        An empty one may, too: with it time goes on, and a vote on members may be over.
+        Even an empty block may do so, because its time can end a vote on membership.
         """
-        return self.under_way is not None
+        return self.unexecuted is not None
 
     @property
     def has_more(self) -> bool:
         """True while something final is not committed."""
         return self._final is not None and self._final[0] > self._replica.executed
 
-    def carry_out(self, now: Micros, out: list[Effect]) -> None:
+    def commit_ready(self, now: Micros, out: list[Effect]) -> None:
         """Commit what is final, in the order of heights."""
         replica = self._replica
-        while self._final is not None and self.under_way is None:
+        while self._final is not None and self.unexecuted is None:
             height, end, certificate = self._final
             if height <= replica.executed:
                 self._final = None
@@ -114,7 +111,7 @@ class Chaining:
         replica.executed = node.height
         replica.tree.move_root(node.name, node.height, node.view)
         replica.progress_at = now
-        self.under_way = batch
+        self.unexecuted = batch
         if batch.entries:
             replica.failures = 0
         out.append(Observe(QuorumReached(replica.me, node.view, node.height, batch.digest.hex(), certificate.signers)))
@@ -124,15 +121,15 @@ class Chaining:
 
     @property
     def members_changed(self) -> bool:
-        """True when other members sit by now than those whose votes are counted here."""
+        """True if the ledger's members differ from the current committee."""
         return self._replica.seat.roster.newest is not self._replica.committee.membership
 
-    def heed_members(self, now: Micros, out: list[Effect]) -> bool:
-        """After a decision was executed: begin an epoch when it changed the members. True when it did (H-15).
+    def check_epoch(self, now: Micros, out: list[Effect]) -> bool:
+        """Begin a new epoch if the executed decision changed the members. Returns True if so.
 
-        Whatever the old members voted on above that height is void; its entries wait in the mempools again.
+        Proposals of the old members above that height are dropped, and their entries return to the mempool.
         """
-        self.under_way = None
+        self.unexecuted = None
         if not self.members_changed:
             return False
         replica = self._replica
@@ -144,7 +141,7 @@ class Chaining:
         return True
 
     def begin_epoch(self, height: Height, view: int, node: Digest) -> None:
-        """Other members vote on what follows this decided node, which they need no votes for."""
+        """Start the new members' epoch from this decided node."""
         replica = self._replica
         first = view + EPOCH_STRIDE
         replica.beginning = replica.high = beginning_of(replica.committee.epoch, first, node)

@@ -1,9 +1,9 @@
 """The replicas as HotStuff counts them: seats, quorums, and who leads which view.
 
 One office leads a window of views. With a new leader in every view and votes that only the next one collects, one
-silent member among four breaks every chain of three views, and nothing ever gets final (checklist H-17); here a leader
+silent member among four breaks every chain of three views, and nothing ever gets final; here a leader
 has room for whole chains, and collects the votes for its own proposals.
-Whence: HotStuff paper, section 3 (n = 3f + 1) and 4.4 (leaders); quorum sizes from `consensus/quorum.py`, so that they
+Source: HotStuff paper, section 3 (n = 3f + 1) and 4.4 (leaders); quorum sizes from `consensus/quorum.py`, so that they
 also hold where the number of members is not 3f + 1.
 
 Not here: weights.
@@ -54,5 +54,5 @@ class Committee:
 
 
 def committee_name(membership: Membership, chain: int) -> Digest:
-    """What every vote names: who agrees, and how long a chain they take for final."""
+    """The digest of members and chain length that every vote includes."""
     return digest_of(("ipchain", "hotstuff", "committee", chain, membership.offices))

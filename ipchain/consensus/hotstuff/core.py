@@ -1,16 +1,15 @@
-"""One HotStuff replica behind the one interface (Yin, Malkhi, Reiter, Golan Gueta & Abraham, PODC 2019).
+"""The HotStuff core of one office (Yin, Malkhi, Reiter, Golan Gueta & Abraham, PODC 2019).
 
-This file says which part handles which message, and what follows when a message changed something: what is final is
-committed, the leader proposes, an office that is behind asks for help, a leader without progress is given up.
+This module dispatches messages to its parts. After each change it commits, proposes, asks for help or times out.
 
 | part | paper |
 | `rules`, `three_chain`, `two_chain` | algorithms 1 and 4; Jolteon |
-| `voting`, `ballot`, `acceptance` | algorithm 4, generic path |
+| `voting`, `vote_collector`, `acceptance` | algorithm 4, generic path |
 | `chaining`, `tree` | algorithm 4, `update` and `onCommit` |
-| `pacemaker`, `timing` | 4.4 and algorithm 5, left open there |
-| `safety`, `catch_up`, `recovery` | durable votes, and repair after loss and crashes, left open there |
+| `pacemaker`, `settings` | 4.4 and algorithm 5, left open there |
+| `safety`, `catch_up`, `recovery` | durable votes, message loss and crashes, left open there |
 
-Not here: threshold signatures, client sessions and replies, state in chunks.
+Not here: threshold signatures, client sessions and replies, state transfer.
 """
 
 from collections.abc import Callable, Sequence
@@ -42,13 +41,13 @@ from ipchain.consensus.safety_kernel import drop_effects_after_halt
 from ipchain.names import Micros, OfficeId
 
 REPAIR = frozenset((Status, CatchUp, Decided))
-"""What those may say, too, who only read: an observer that was away has to catch up like everybody else."""
+"""Messages that observers may send too, because they also have to catch up."""
 
 TIMERS = (BATCH, timing.VIEW, timing.RESEND, STATUS, timing.CATCH_UP, timing.GO_ON)
 
 
 class HotStuffCore:
-    """One office's replica. The seat's records and ledger decide whether it starts anew or goes on."""
+    """One office's replica. It resumes from the recovered records and the ledger."""
 
     __slots__ = (
         "_asked_at",
@@ -85,14 +84,14 @@ class HotStuffCore:
     # ---- the four inputs ------------------------------------------------------------------------
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came. Votes that are only to be counted rarely get here (see `fast_path`)."""
-        if type(message) is Status and self._catch_up.took_status(sender, message):
+        """Handle a message. Most votes take the `fast_path` instead."""
+        if type(message) is Status and self._catch_up.handled_idle_status(sender, message):
             return NOTHING
         replica = self._replica
         if replica.halted:
             return NOTHING
         out: list[Effect] = []
-        self._heed_members(now, out)
+        self._check_epoch(now, out)
         handler = self._handlers.get(type(message))
         if handler is None:
             replica.refuse(sender, message, refusals.UNKNOWN_KIND, out)
@@ -104,25 +103,25 @@ class HotStuffCore:
         return out or NOTHING
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """Of the votes for a proposal all but one change nothing: those go no further."""
-        return self._voting.ballot.fast_path(fallback)
+        """Count votes directly: only one vote per proposal completes the quorum."""
+        return self._voting.collector.fast_path(fallback)
 
     def request(self, now: Micros) -> Sequence[Effect]:
-        """The mempool gained work, or other members sit: propose, or begin to wait for the leader to do so."""
+        """Handle new entries or new members: propose, or start the view timer."""
         replica = self._replica
         if replica.halted or (self._view_timer_runs and not replica.leads and not self._chaining.members_changed):
             return NOTHING
         return self._settled(now, [])
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """The office is up, for the first time or again; again, it repeats its last words and asks what it missed."""
+        """Start. After a restart, resend the last messages and ask for missed decisions."""
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = now
         again = bool(replica.seat.recovered) or replica.executed > 0
-        replica.show_leader("restart" if again else "start", out)
+        replica.trace_leader("restart" if again else "start", out)
         if again:
-            replica.safety.show_again(out)
+            replica.safety.trace_again(out)
             self._pacemaker.remember_own(now, out)
             self._pacemaker.resend(out)
             self._voting.vote_again(out)
@@ -130,7 +129,7 @@ class HotStuffCore:
         return self._settled(now, out)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out."""
+        """Handle an expired timer."""
         replica = self._replica
         if replica.halted:
             return NOTHING
@@ -139,10 +138,10 @@ class HotStuffCore:
             self._voting.pause.on_timer()
         elif timer == timing.VIEW:
             self._view_timer_runs = False
-            self._look_at_progress(now, out)
+            self._check_progress(now, out)
         elif timer == timing.RESEND:
             self._pacemaker.resend_timer_runs = False
-            if self._something_waits:
+            if self._has_pending_work:
                 self._pacemaker.resend(out)
         elif timer == STATUS:
             out.append(Broadcast(self._catch_up.status(asks=False)))
@@ -153,7 +152,7 @@ class HotStuffCore:
 
     @property
     def status(self) -> CoreStatus:
-        """What this replica is doing now. A halted one follows nobody."""
+        """The current status. A halted replica has no leader."""
         replica = self._replica
         if replica.halted:
             return CoreStatus("halted", replica.view, None, replica.executed)
@@ -162,14 +161,14 @@ class HotStuffCore:
         return CoreStatus("leader" if replica.leads else "replica", replica.view, replica.leader, replica.executed)
 
     def _on_proposal(self, now: Micros, sender: OfficeId, message: Proposal, out: list[Effect]) -> None:
-        """A new one of the leader, or an old one for a laggard."""
+        """Handle the leader's proposal, or an old one during catch-up."""
         self._voting.on_proposal(now, sender, message, out)
         self._catch_up.took_proposal(sender, message)
 
     # ---- certificates that travel alone ----------------------------------------------------------
 
     def _on_certificate(self, now: Micros, sender: OfficeId, message: QuorumCertificate, out: list[Effect]) -> None:
-        """The last certificate of a chain, which no proposal carries; or one for a laggard."""
+        """Handle a certificate without a proposal: the last of a chain, or one sent for catch-up."""
         replica = self._replica
         if not self._chaining.learn(now, message, out):
             other = message.epoch != replica.committee.epoch
@@ -180,34 +179,34 @@ class HotStuffCore:
     def _on_timeout_certificate(
         self, now: Micros, sender: OfficeId, message: TimeoutCertificate, out: list[Effect]
     ) -> None:
-        """The proof that a leader was given up, for a laggard."""
+        """Handle a timeout certificate without a proposal."""
         replica = self._replica
         if message.view >= replica.view and not self._pacemaker.learn(now, message, out):
             other = message.epoch != replica.committee.epoch
             replica.refuse(sender, message, refusals.OTHER_EPOCH if other else refusals.BAD_CERTIFICATE, out)
 
-    # ---- what follows ---------------------------------------------------------------------------
+    # ---- after an input --------------------------------------------------------------------------
 
-    def _heed_members(self, now: Micros, out: list[Effect]) -> None:
-        if self._chaining.heed_members(now, out):
+    def _check_epoch(self, now: Micros, out: list[Effect]) -> None:
+        if self._chaining.check_epoch(now, out):
             self._pacemaker.begin_epoch()
-            self._voting.ballot.close()
+            self._voting.collector.close()
 
     def _settled(self, now: Micros, out: list[Effect]) -> Sequence[Effect]:
-        self._heed_members(now, out)
+        self._check_epoch(now, out)
         self._settle(now, out)
         return out or NOTHING
 
     def _settle(self, now: Micros, out: list[Effect]) -> None:
-        """Draw every consequence of what just changed."""
+        """Do everything that the last input has made possible."""
         replica = self._replica
-        self._catch_up.carry_out(now, out)
-        self._chaining.carry_out(now, out)
+        self._catch_up.commit_ready(now, out)
+        self._chaining.commit_ready(now, out)
         more = True
         while more and not replica.halted and self._voting.propose(now, out):
-            # An office that is alone needs nobody's vote, and can go on as soon as it has executed what it decided.
-            self._chaining.carry_out(now, out)
-            more = not self._chaining.is_held_up
+            # A sole member needs no votes, and continues as soon as it has executed its decision.
+            self._chaining.commit_ready(now, out)
+            more = not self._chaining.awaits_execution
         alone = not more and replica.safety.is_free(replica.view)
         if replica.halted:
             drop_effects_after_halt(out, TIMERS)
@@ -217,34 +216,34 @@ class HotStuffCore:
             member, replica.wants_help_of = replica.wants_help_of, None
             if self._catch_up.asked is None and lacks_nodes(replica):
                 self._catch_up.fetch(now, member, out)
-        if self._chaining.is_held_up and (alone or self._chaining.has_more or self._catch_up.has_more):
+        if self._chaining.awaits_execution and (alone or self._chaining.has_more or self._catch_up.has_more):
             out.append(SetTimer(timing.GO_ON, 0))
-        self._catch_up.go_on(now, out)
+        self._catch_up.on_progress(now, out)
         self._watch_progress(now, out)
 
     # ---- progress -------------------------------------------------------------------------------
 
     @property
-    def _something_waits(self) -> bool:
-        """True while an entry, or a proposal with entries, is not final here. Otherwise silence is no fault."""
+    def _has_pending_work(self) -> bool:
+        """True while an entry or a proposal with entries is uncommitted. Otherwise the leader may be silent."""
         replica = self._replica
         return replica.tree.loaded > 0 or replica.seat.pending.oldest_since() is not None
 
     def _watch_progress(self, now: Micros, out: list[Effect]) -> None:
-        """Let a timer run while something waits; it looks at moments only when it fires."""
+        """Run the timer while work is pending. The elapsed time is checked only when it fires."""
         replica = self._replica
-        if replica.me not in replica.committee.seat_of or not self._something_waits:
+        if replica.me not in replica.committee.seat_of or not self._has_pending_work:
             return
         if self._pacemaker.has_given_up:
             self._pacemaker.watch(out)
         elif not self._view_timer_runs:
             self._view_timer_runs = True
-            out.append(SetTimer(timing.VIEW, timing.patience_us(replica.failures, replica.settings) // 2))
+            out.append(SetTimer(timing.VIEW, timing.progress_timeout_us(replica.failures, replica.settings) // 2))
 
-    def _look_at_progress(self, now: Micros, out: list[Effect]) -> None:
-        """Look how long nothing went on, and act on it."""
+    def _check_progress(self, now: Micros, out: list[Effect]) -> None:
+        """Wait, ask for help or time out, depending on the time since the last progress."""
         replica = self._replica
-        if self._pacemaker.has_given_up or not self._something_waits:
+        if self._pacemaker.has_given_up or not self._has_pending_work:
             return
         base = replica.progress_at
         oldest = replica.seat.pending.oldest_since()
@@ -252,9 +251,9 @@ class HotStuffCore:
             # The leader may pause between two proposals with entries.
             pause_ends = 0 if replica.loaded_at is None else replica.loaded_at + replica.settings.block_interval_us
             base = max(base, oldest, min(pause_ends, now))
-        wait_us = timing.patience_us(replica.failures, replica.settings)
+        wait_us = timing.progress_timeout_us(replica.failures, replica.settings)
         asked = self._asked_at is not None and self._asked_at >= base
-        step, next_look_us = next_step(now - base, wait_us, asked=asked)
+        step, next_check_us = next_step(now - base, wait_us, asked=asked)
         if step is TimeoutStep.GIVE_UP:
             self._pacemaker.give_up(now, replica.committee.last_of_window(replica.view), out)
             return
@@ -262,4 +261,4 @@ class HotStuffCore:
             self._asked_at = now
             self._catch_up.ask_leaders(now, out)
         self._view_timer_runs = True
-        out.append(SetTimer(timing.VIEW, next_look_us))
+        out.append(SetTimer(timing.VIEW, next_check_us))

@@ -1,12 +1,11 @@
-"""What replicas say to one another, and the certificates they carry.
+"""HotStuff's messages and certificates.
 
-A node is one place in the tree of proposals; its name is the digest of its canonical bytes, and covers its parent's.
-Every vote bears its sender's signature, so that the votes of a quorum are a certificate others can check.
-Whence: HotStuff paper (arXiv 1803.05069), section 4.2 and algorithms 4 and 5; TIMEOUT and its certificate from Jolteon
-(arXiv 2106.10362), since the paper leaves the pacemaker open. Status and catching up are ours.
-The limits in the types are enforced where bytes are decoded; the core checks again what it uses.
+A node is an element of the tree of proposals. Its name is its digest, which covers its parent's. Every vote is signed,
+so a quorum of votes is a verifiable certificate. Decoding enforces the limits in the types; the core checks them again.
+Source: HotStuff paper (arXiv 1803.05069), section 4.2 and algorithms 4 and 5; TIMEOUT and its certificate from Jolteon
+(arXiv 2106.10362). Status and catch-up are our design.
 
-Not here: threshold signatures (a certificate lists its signatures), client requests and replies, chunks of state.
+Not here: threshold signatures (a certificate lists its signatures), client requests and replies, state transfer.
 """
 
 from functools import cached_property
@@ -41,12 +40,12 @@ class Node(Struct, frozen=True, array_like=True, dict=True, tag=180):
 
     @cached_property
     def name(self) -> Digest:
-        """What votes and children call it. It covers every ancestor."""
+        """The digest of the node. It covers every ancestor."""
         return digest_of(self)
 
 
 # ---- certificates: a quorum of signatures -------------------------------------------------------
-# Signers stand in the order of their codes, each once; `signatures` in the same order.
+# Signers are distinct and sorted by code; `signatures` has the same order.
 
 
 class QuorumCertificate(Struct, frozen=True, array_like=True, gc=False, tag=181):
@@ -77,10 +76,10 @@ class TimeoutCertificate(Struct, frozen=True, array_like=True, gc=False, tag=182
 
 
 class CommitProof(Struct, frozen=True, array_like=True, gc=False, tag=183):
-    """The proof of a decision, for anybody who knows the members.
+    """The proof of a decision.
 
-    `nodes` lead from the decided one to the certified end of its chain; the last `chain` of them have views in a row.
-    One certificate is enough: whoever voted for the last node had checked the certificates below it.
+    `nodes` lead from the decided node to the certified end of its chain; the last `chain` of them have consecutive
+    views. One certificate is enough, because the voters of the last node verified the earlier ones.
     """
 
     chain: Count
@@ -94,8 +93,8 @@ class CommitProof(Struct, frozen=True, array_like=True, gc=False, tag=183):
 class Proposal(Struct, frozen=True, array_like=True, gc=False, tag=170):
     """The leader of a view adds a node to the one that `justify` certifies. The signature is its vote for the node.
 
-    `timeouts` holds the TC by which the view was entered, or nothing when `justify` is of the view before. Anybody
-    may hand a proposal on.
+    `timeouts` holds the TC by which the view was entered, or nothing when `justify` is of the view before. Any peer
+    may forward a proposal.
     """
 
     node: Node
@@ -105,7 +104,7 @@ class Proposal(Struct, frozen=True, array_like=True, gc=False, tag=170):
     batch: Batch
 
     @property
-    def way_in(self) -> TimeoutCertificate | None:
+    def entry_certificate(self) -> TimeoutCertificate | None:
         """The TC by which the view was entered, if it was one."""
         return self.timeouts[0] if self.timeouts else None
 
@@ -132,7 +131,7 @@ class Timeout(Struct, frozen=True, array_like=True, gc=False, tag=172):
 
 
 class Status(Struct, frozen=True, array_like=True, gc=False, tag=173):
-    """Where the sender stands. `asks` is True when it makes no progress and wants what it may have missed."""
+    """The sender's position. `asks` is True if it is stalled and wants a retransmission."""
 
     view: Count
     certified: Count
@@ -141,7 +140,7 @@ class Status(Struct, frozen=True, array_like=True, gc=False, tag=173):
 
 
 class CatchUp(Struct, frozen=True, array_like=True, gc=False, tag=174):
-    """To one member that is ahead: decisions from `first` on, please, and what leads on to the current view."""
+    """Requests the decisions from `first` on, and the proposals and certificates up to the current view."""
 
     view: Count
     certified: Count

@@ -1,4 +1,7 @@
-"""HotStuff as the catalogue tells of it."""
+"""HotStuff's entry in the catalogue, its learner and its message table.
+
+Source: HotStuff paper, section 4.2; Jolteon for timeouts. A proposal also counts as its leader's vote.
+"""
 
 from typing import Final
 
@@ -29,13 +32,9 @@ from ipchain.consensus.model import Certificate, Model
 from ipchain.consensus.quorum import byzantine_quorum, faulty_at_most, weak_certificate
 from ipchain.names import Height, OfficeId, Signature
 
-# A replica of HotStuff that has forgotten what it said: it follows proven decisions, serves them, and never votes.
-#
-# Not here: how it does so (`consensus.listening`).
-
 
 def _question(first: Height) -> Message:
-    # View and certificate beyond any there is: it wants decisions, and nothing of how things stand between votes.
+    # The maximum view and certificate request decisions only.
     return CatchUp(LARGEST, LARGEST, first)
 
 
@@ -47,26 +46,21 @@ def _decision_of(message: Message) -> Decision | None:
     return (message.height, message.batch, message.proof) if isinstance(message, Decided) else None
 
 
-WORDS: Final = LearnerMessages(_question, _first_of, Decided, _decision_of, verify_commit_proof)
+LEARNER_MESSAGES: Final = LearnerMessages(_question, _first_of, Decided, _decision_of, verify_commit_proof)
 
 
 class HotStuffLearner(ProofLearner):
-    """Asks and answers in the words of HotStuff."""
+    """A learner (`consensus.learner`) that uses HotStuff's messages."""
 
     def __init__(self, seat: Seat) -> None:
-        super().__init__(seat, WORDS)
-
-
-# What the messages of HotStuff say, for those who compare or forge them. A leader's proposal is its vote.
-#
-# Whence: HotStuff paper (arXiv 1803.05069), section 4.2; Jolteon (arXiv 2106.10362) for timeouts.
+        super().__init__(seat, LEARNER_MESSAGES)
 
 
 _VIEW: Final = ("view",)
 _NODE: Final = ("node",)
 _SIGNATURE: Final = ("signature",)
 
-SPEECH: Final = MessageTable(
+MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
     words={
         Proposal: MessageKind(
@@ -91,7 +85,7 @@ SPEECH: Final = MessageTable(
     },
     questions={VOTE: Question((1, 2), "double-vote"), TIMEOUT: Question((1, 2), "double-vote")},
     among=lambda settings, members: committee_name(members, RULES[settings.variant].chain),
-    # It knows of no certificate, it says: what a replica may say that has just begun.
+    # Claim no certificate, like a new replica.
     campaign=lambda status, _me, among: Timeout(
         among.epoch, status.round, beginning_of(among.epoch, 0, BEFORE_ALL), Signature(bytes(64))
     ),
@@ -104,7 +98,7 @@ def _signers(proof: CommitProof) -> tuple[OfficeId, ...]:
 
 
 def _next_epoch(_settings: HotStuffSettings, height: Height) -> Height:
-    """The very next: what the old members proposed above it is void, and its entries are proposed again."""
+    """New members decide the next block. Later proposals of the old members are dropped and made again."""
     return height + 1
 
 
@@ -120,7 +114,7 @@ HOTSTUFF: Final = Model(
     messages=lambda members: 7 * (members - 1),
     messages_rule="7(n-1)",
     delays=7,
-    busy_delays=2,  # a proposal rests on the votes for the last one
+    busy_delays=2,  # a proposal depends on the votes for the last one
     round_word="view",
     settings=HotStuffSettings,
     seat=HotStuffCore,
@@ -133,6 +127,6 @@ HOTSTUFF: Final = Model(
         GaveUp,  # no vote up to its view any more
     ),
     next_epoch=_next_epoch,
-    message_table=SPEECH,
+    message_table=MESSAGE_TABLE,
     caution="HotStuff holds while fewer than a third of the offices lie or fail; beyond that it may stop or break.",
 )

@@ -1,17 +1,13 @@
-"""Giving a leader up, and agreeing on it: TIMEOUT and its certificate.
+"""The pacemaker replaces a leader through TIMEOUT messages and their certificate.
 
-A replica that sees no progress gives up the whole window of the leader, not one view of it: what it promises is to vote
-in no view up to the window's last. So a silent leader costs one wait, whatever the window.
+A replica without progress times out the leader's whole window of views, so a silent leader costs one timeout. It sends
+TIMEOUT only to the next leader, which attaches the certificate to its proposal; that takes a linear number of messages.
+If this fails, the replica broadcasts the TIMEOUT and every replica builds the certificate.
+Source: HotStuff paper, algorithm 5 (`onNextSyncView`), which leaves view synchronisation open; relaying by the next
+leader from Cogsworth (arXiv 1909.05204); broadcast, joining and the certificate from Jolteon, section 3.2.
+Bounded: the latest TIMEOUT of each member.
 
-It tells the next leader alone, who makes the certificate and hands it on with its proposal: a leader that fails costs a
-number of messages that grows like n, not like its square. Only when that leads nowhere, because the next leader is down
-too or a message was lost, everybody hears it, and makes the certificate for itself.
-Whence: HotStuff paper, algorithm 5 (`onNextSyncView`), which leaves open how replicas come to the same view; relaying
-by the next leader from Cogsworth (arXiv 1909.05204); TIMEOUT to everybody, joining and the certificate from Jolteon,
-section 3.2; checklist H-08 to H-10.
-Bounded: one TIMEOUT of each member, the latest.
-
-Not here: when to wait and how long (`timing`), proposing in the new view (`voting`).
+Not here: the timeouts (`settings`), and proposals in the new view (`voting`).
 """
 
 from ipchain.consensus.core import Broadcast, Effect, Observe, Send, SetTimer
@@ -29,10 +25,10 @@ from ipchain.trace import Contradicted
 class Pacemaker:
     """The latest TIMEOUT of every member, by seat, and what they lead to.
 
-    `untold` is True while others do not know the certificate that this office made to lead the current view.
+    `unannounced` is True while others do not know the certificate that this office made to lead the current view.
     """
 
-    __slots__ = ("_chaining", "_heard", "_latest", "_repeats", "_replica", "resend_timer_runs", "untold")
+    __slots__ = ("_chaining", "_heard", "_latest", "_repeats", "_replica", "resend_timer_runs", "unannounced")
 
     def __init__(self, replica: Replica, chaining: Chaining) -> None:
         self._replica = replica
@@ -41,23 +37,23 @@ class Pacemaker:
         self._heard: dict[int, int] = {}
         self._repeats = 0
         self.resend_timer_runs = False
-        self.untold = False
+        self.unannounced = False
 
     def begin_epoch(self) -> None:
-        """Other members sit now: what the old ones gave up is past."""
+        """Drop the timeouts of the previous epoch."""
         self._latest.clear()
         self._heard.clear()
 
     # ---- giving up -------------------------------------------------------------------------------
 
     def give_up(self, now: Micros, view: int, out: list[Effect]) -> None:
-        """Give up every view up to this one, and tell whoever leads the next (checklist H-09)."""
+        """Time out all views up to this one, and tell the next leader."""
         replica = self._replica
         committee = replica.committee
         seat = committee.seat_of.get(replica.me)
         if seat is None:
             return
-        timeout = replica.safety.give_up(committee, view, replica.high, replica.way_in, out)
+        timeout = replica.safety.give_up(committee, view, replica.high, replica.entry_certificate, out)
         self._repeats = 0
         next_leader = committee.leader_of(view + 1)
         if next_leader != replica.me:
@@ -71,7 +67,7 @@ class Pacemaker:
         return self._replica.safety.gave_up >= self._replica.view
 
     def resend(self, out: list[Effect]) -> None:
-        """The TIMEOUT has had no effect yet: say it to everybody."""
+        """Broadcast a TIMEOUT that has had no effect yet."""
         timeout = self._replica.safety.timeout
         if timeout is not None and self.has_given_up:
             self._repeats += 1
@@ -79,7 +75,7 @@ class Pacemaker:
             self._resend_later(out)
 
     def watch(self, out: list[Effect]) -> None:
-        """Something waits again while this office has given up: see to it that it says so from time to time."""
+        """Start the resend timer, because work is pending after a timeout."""
         if not self.resend_timer_runs:
             self._resend_later(out)
 
@@ -89,7 +85,7 @@ class Pacemaker:
         out.append(SetTimer(timing.RESEND, timing.resend_wait_us(self._repeats, replica.failures, replica.settings)))
 
     def show(self, to: OfficeId, out: list[Effect]) -> None:
-        """One's own TIMEOUT, for a member that may have missed it."""
+        """Send this office's TIMEOUT to a member that may have missed it."""
         timeout = self._replica.safety.timeout
         if timeout is not None and self.has_given_up:
             out.append(Send(to, timeout))
@@ -104,7 +100,7 @@ class Pacemaker:
     # ---- gathering -------------------------------------------------------------------------------
 
     def on_timeout(self, now: Micros, sender: OfficeId, message: Timeout, out: list[Effect]) -> None:
-        """TIMEOUT: joined when f + 1 members say so, followed when a quorum does."""
+        """Handle a TIMEOUT. Join f + 1 members that sent one, and enter the next view with a quorum."""
         replica = self._replica
         committee, view = replica.committee, message.view
         if not (view >= 1 and is_number(view) and is_number(message.high.view)):
@@ -114,13 +110,13 @@ class Pacemaker:
             replica.refuse(sender, message, refusals.OTHER_EPOCH, out)
             return
         if view != committee.last_of_window(view):
-            # Nobody honest gives up half a window. Who joined would be led from view to view, one at a time.
+            # Honest members time out whole windows. Joining a partial one would advance one view at a time.
             replica.refuse(sender, message, refusals.MALFORMED, out)
             return
         seat = committee.seat_of[sender]
         if view < replica.view:
             if self._heard.get(seat, 0) < view and committee.leader_of(view + 1) == replica.me:
-                self._heard[seat] = view  # its first word on this view, to the next leader: the TC is on its way to it
+                self._heard[seat] = view  # its first TIMEOUT for this view; the TC is in flight
             else:
                 out.append(Send(sender, Status(replica.view, replica.high.view, replica.executed, asks=False)))
             return
@@ -175,21 +171,21 @@ class Pacemaker:
             tuple(one.signature for one in said),
         )
         replica.enter(now, timeout.view + 1, certificate, out)
-        self.untold = replica.leads
+        self.unannounced = replica.leads
 
     # ---- certificates ----------------------------------------------------------------------------
 
     def tell(self, out: list[Effect]) -> None:
-        """This office has led others into its view, but has nothing to propose: the certificate goes by itself."""
-        if self.untold:
-            self.untold = False
-            if self._replica.way_in is not None:
-                out.append(Broadcast(self._replica.way_in))
+        """Broadcast the timeout certificate alone, because this leader has nothing to propose."""
+        if self.unannounced:
+            self.unannounced = False
+            if self._replica.entry_certificate is not None:
+                out.append(Broadcast(self._replica.entry_certificate))
 
     def learn(self, now: Micros, certificate: TimeoutCertificate, out: list[Effect]) -> bool:
-        """Take in a TC, from wherever it comes. False when it does not hold."""
+        """Apply a timeout certificate. Returns False if it is invalid."""
         replica = self._replica
-        if certificate == replica.way_in:
+        if certificate == replica.entry_certificate:
             return True
         if (
             certificate.epoch != replica.committee.epoch

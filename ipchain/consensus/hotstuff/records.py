@@ -1,14 +1,13 @@
-"""What a replica must never forget, each durable before the word that depends on it leaves.
+"""HotStuff's durable records. Each is persisted before the message that depends on it is sent.
 
-| record | durable before |
-| Accepted | the proposal or the vote for it; the lock it stood by goes with it (checklist H-06) |
-| GaveUp | TIMEOUT; from then on no vote up to its view (checklist H-09); how this office got so far goes with it |
+| record | durable before | also contains |
+| Accepted | the proposal or the vote for it | the lock |
+| GaveUp | TIMEOUT; from then on no vote up to its view | the certificate that started the view |
 
-The body of a node is durable before its vote: a certificate then means that f + 1 honest members can give it, also
-after all of them lost their power at once.
-Whence: HotStuff paper, section 4.2, which assumes memory that survives; here it is made so.
+A node's body is durable before the vote, so f + 1 honest members can supply a certified node even after all crashed.
+Source: HotStuff paper, section 4.2, which assumes that memory survives.
 
-Not here: dropping old records; `recovery` skips those that no longer matter.
+Not here: deleting old records; `recovery` skips obsolete ones.
 """
 
 from typing import Annotated
@@ -18,7 +17,7 @@ from msgspec import Meta, Struct
 from ipchain.consensus.core import Record
 from ipchain.consensus.hotstuff.messages import Proposal, Timeout, TimeoutCertificate
 from ipchain.consensus.hotstuff.statements import TIMEOUT, VOTE, timeout_statement, vote_statement
-from ipchain.consensus.safety_kernel import WHOLE_TERM, Answer, Promise
+from ipchain.consensus.safety_kernel import WHOLE_TERM, Promise, Statement
 from ipchain.names import Digest
 
 
@@ -32,9 +31,9 @@ class Accepted(Struct, frozen=True, array_like=True, gc=False, tag=184):
 
 
 class GaveUp(Struct, frozen=True, array_like=True, gc=False, tag=185):
-    """Own TIMEOUT. `timeouts` holds the TC by which the view was entered, or nothing.
+    """This office's TIMEOUT. `timeouts` holds the TC that started the view, if any.
 
-    Others may not have it, and gave up earlier views: without it nothing would lead them to where this office votes.
+    Peers in earlier views may need that TC to reach this one.
     """
 
     committee: Digest
@@ -62,9 +61,9 @@ def promise_of(record: Record) -> Promise[int] | None:
         case Accepted(committee, proposal):
             view = proposal.node.view
             statement = vote_statement(committee, view, proposal.node.name)
-            return Promise(voting_term(view), (Answer(VOTE, WHOLE_TERM, statement),))
+            return Promise(voting_term(view), (Statement(VOTE, WHOLE_TERM, statement),))
         case GaveUp(committee, timeout):
             statement = timeout_statement(committee, timeout.view, timeout.high.view)
-            return Promise(leaving_term(timeout.view), (Answer(TIMEOUT, WHOLE_TERM, statement),))
+            return Promise(leaving_term(timeout.view), (Statement(TIMEOUT, WHOLE_TERM, statement),))
         case _:
             return None

@@ -1,10 +1,9 @@
-"""From durable records back to a replica: what it voted for, what it gave up, where its ledger ends.
+"""Rebuilds a replica from its ledger and its durable votes and timeouts.
 
-A restarted replica must never say anything else than before about the same view, and must be able to give every node it
-voted for.
-Whence: the records of `records`; the paper assumes memory that survives.
+A restarted replica must not contradict its earlier messages, and must be able to supply every node it voted for.
+Source: our design; the paper assumes that memory survives.
 
-Not here: votes of others, which are asked for again, and nodes it did not vote for, which are fetched.
+Not here: the peers' votes and other nodes, which are requested again.
 """
 
 from collections.abc import Sequence
@@ -19,20 +18,20 @@ from ipchain.errors import InvariantViolation
 
 
 def recover(replica: Replica, chaining: Chaining, records: Sequence[Record]) -> None:
-    """Bring a new replica to where its ledger, and these records in the order of writing, say it was."""
-    _stand_on_ledger(replica, chaining)
+    """Load the ledger and replay the records, in write order, into a new replica."""
+    _load_ledger(replica, chaining)
     for record in records:
         if not isinstance(record, Accepted | GaveUp):
             raise InvariantViolation("hotstuff.record-is-known", record=record)
         replica.safety.replay(record)
         if isinstance(record, GaveUp):
-            _recall_way_in(replica, record)
+            _restore_view(replica, record)
         elif record.proposal.node.epoch == replica.committee.epoch:
-            _recall(replica, chaining, record.proposal)
+            _restore_proposal(replica, chaining, record.proposal)
 
 
-def _stand_on_ledger(replica: Replica, chaining: Chaining) -> None:
-    """The last decided node is the root, and what proved it the highest certificate so far."""
+def _load_ledger(replica: Replica, chaining: Chaining) -> None:
+    """Make the last decided node the root, and its certificate the highest one."""
     if replica.executed == 0:
         return
     _batch, proof = replica.seat.history.decision(replica.executed)
@@ -46,27 +45,27 @@ def _stand_on_ledger(replica: Replica, chaining: Chaining) -> None:
         replica.beginning = None
         replica.high = proof.certificate
         replica.tree.begin(Branch(node.name, node.height, node.view, None, None))
-    replica.stand_in(replica.high.view + 1, None)
+    replica.restore_view(replica.high.view + 1, None)
 
 
-def _recall_way_in(replica: Replica, record: GaveUp) -> None:
-    """Be again where a quorum had led this office before it gave up: others may need to be shown the way."""
+def _restore_view(replica: Replica, record: GaveUp) -> None:
+    """Restore the view and its timeout certificate, which peers may still need."""
     timeout = record.timeout
     if timeout.epoch != replica.committee.epoch:
         return
-    for way_in in record.timeouts:
-        if way_in.view >= replica.view:
+    for entry_certificate in record.timeouts:
+        if entry_certificate.view >= replica.view:
             if timeout.high.view > replica.high.view:
                 replica.high = timeout.high
-            replica.stand_in(way_in.view + 1, way_in)
+            replica.restore_view(entry_certificate.view + 1, entry_certificate)
 
 
-def _recall(replica: Replica, chaining: Chaining, proposal: Proposal) -> None:
-    """Its certificates were checked before the vote."""
+def _restore_proposal(replica: Replica, chaining: Chaining, proposal: Proposal) -> None:
+    """Restore an accepted proposal. Its certificates were verified before the vote."""
     if proposal.justify.view > replica.high.view:
         replica.high = proposal.justify
     if proposal.node.view > replica.view:
-        replica.stand_in(proposal.node.view, proposal.way_in)
+        replica.restore_view(proposal.node.view, proposal.entry_certificate)
     parent = replica.tree.find(proposal.node.parent)
     if parent is not None:
         chaining.grow(proposal, parent)

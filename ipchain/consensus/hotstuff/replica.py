@@ -1,8 +1,8 @@
-"""What one replica knows, in one place, and the few deeds all its parts share: enter a view, refuse, halt.
+"""The state of a HotStuff replica, and the actions that its parts share.
 
-The parts (`chaining`, `voting`, `pacemaker`, `catch_up`) change these facts while they handle one input; `core` then
-draws the consequences: commit, propose, ask for help, give a leader up.
-Whence: HotStuff paper, algorithm 4: `vheight`, `block_lock`, `block_exec`, `qc_high`.
+The parts (`chaining`, `voting`, `pacemaker`, `catch_up`) change the state while they handle an input. `core` then
+commits, proposes, asks for help or times out.
+Source: HotStuff paper, algorithm 4: `vheight`, `block_lock`, `block_exec`, `qc_high`.
 """
 
 from ipchain.consensus.core import Effect, Message, Observe, Seat
@@ -19,19 +19,20 @@ from ipchain.trace import TURN_OVER, Contradicted, LeaderChosen, OfficeHalted, R
 
 
 class Replica:
-    """The facts of one replica.
+    """The state of one replica.
 
-    `view` never falls; `leader` leads it. `high` is the highest certificate known, whether or not its node is here.
-    `way_in` is the TC by which the view was entered, None after a QC. `executed` is how far this office has committed,
-    `failures` how many leaders led nowhere since, also those whom this office did not see fail. `progress_at` is when a
-    view was entered or a node committed last, `loaded_at` when a proposal with entries was last seen.
-    `beginning` is the certificate without votes that the first proposal of the epoch rests on; None once that is past.
-    `wants_help_of` is a note to `core`: somebody who has what this replica lacks.
+    - `view` never decreases; `leader` leads it. `entry_certificate` is the TC that started it, None after a QC.
+    - `high` is the highest known certificate, even if its node is missing.
+    - `executed` is the committed height. `failures` counts the leaders that failed since, seen here or not.
+    - `progress_at` is the time of the last new view or commit, `loaded_at` that of the last proposal with entries.
+    - `beginning` is the unsigned certificate at the start of the epoch; None afterwards.
+    - `wants_help_of` tells `core` which peer has data that this replica lacks.
     """
 
     __slots__ = (
         "beginning",
         "committee",
+        "entry_certificate",
         "executed",
         "failures",
         "halted",
@@ -48,7 +49,6 @@ class Replica:
         "verifier",
         "view",
         "wants_help_of",
-        "way_in",
     )
 
     def __init__(self, seat: Seat, settings: HotStuffSettings) -> None:
@@ -63,7 +63,7 @@ class Replica:
         self.safety = SafetyRecord(seat.signer, Lock(0, BEFORE_ALL))
         self.beginning: QuorumCertificate | None = beginning_of(0, 0, BEFORE_ALL)
         self.high: QuorumCertificate = self.beginning
-        self.way_in: TimeoutCertificate | None = None
+        self.entry_certificate: TimeoutCertificate | None = None
         self.view = 1
         self.leader: OfficeId = self.committee.leader_of(1)
         self.failures = 0
@@ -73,7 +73,7 @@ class Replica:
         self.halted = False
 
     def committee_now(self) -> Committee:
-        """Who votes on the next height."""
+        """The committee for the next height."""
         roster, settings = self.seat.roster, self.settings
         return Committee(
             roster.at(self.executed),
@@ -89,7 +89,7 @@ class Replica:
         return self.leader == self.me
 
     def holds(self, certificate: QuorumCertificate) -> bool:
-        """True when a quorum voted so, or when it is the decided node that the epoch begins with."""
+        """True if the certificate is valid, or is the one that starts the epoch."""
         committee = self.committee
         if certificate.epoch != committee.epoch:
             return False
@@ -99,55 +99,55 @@ class Replica:
             certificate, committee.membership, committee.name, self.verifier.about(self.executed + 1)
         )
 
-    def enter(self, now: Micros, view: int, way_in: TimeoutCertificate | None, out: list[Effect]) -> None:
-        """Be in this view from now on, because the one before is certified or given up by a quorum (H-I8)."""
+    def enter(self, now: Micros, view: int, entry_certificate: TimeoutCertificate | None, out: list[Effect]) -> None:
+        """Enter this view after a QC or TC for the previous one."""
         before, led = self.view, self.leads
         self.view = view
-        self.way_in = way_in
+        self.entry_certificate = entry_certificate
         self.progress_at = now
-        if way_in is not None:
-            self.failures = max(self.failures + 1, self._turns_in_vain(view))
+        if entry_certificate is not None:
+            self.failures = max(self.failures + 1, self._failed_leaders(view))
         leader = self.committee.leader_of(view)
         if leader != self.leader:
             self.leader = leader
-            why = "given up" if way_in else TURN_OVER
+            why = "given up" if entry_certificate else TURN_OVER
             if led:
                 out.append(Observe(SteppedDown(self.me, before, why)))
-            self.show_leader(why, out)
+            self.trace_leader(why, out)
 
-    def _turns_in_vain(self, view: int) -> int:
-        """Turns to lead between the last decision and this view.
+    def _failed_leaders(self, view: int) -> int:
+        """The number of leaders between the last decision and this view.
 
-        Who was away while others gave leader after leader up must wait as long as they do, or it gives up a leader
-        whom all others follow, and may be the one who is missing for a quorum.
+        A replica that missed their failures must still use the same timeout as its peers. Otherwise it would abandon a
+        leader that may need its vote.
         """
         committee = self.committee
         return max(0, (view - self.tree.root.view - committee.chain) // committee.window)
 
-    def stand_in(self, view: int, way_in: TimeoutCertificate | None) -> None:
-        """Be in this view after a restart."""
+    def restore_view(self, view: int, entry_certificate: TimeoutCertificate | None) -> None:
+        """Restore this view after a restart."""
         self.view = view
-        self.failures = self._turns_in_vain(view)
-        self.way_in = way_in
+        self.failures = self._failed_leaders(view)
+        self.entry_certificate = entry_certificate
         self.leader = self.committee.leader_of(view)
 
-    def show_leader(self, why: str, out: list[Effect]) -> None:
-        """For the trace: whom this office follows."""
+    def trace_leader(self, why: str, out: list[Effect]) -> None:
+        """Record the current leader in the trace."""
         out.append(Observe(RoundEntered(self.me, self.view, self.leader, why)))
         if self.leads:
             out.append(Observe(LeaderChosen(self.me, self.view)))
 
     def refuse(self, sender: OfficeId, message: Message, reason: str, out: list[Effect]) -> None:
-        """A peer's mistake is data."""
+        """Record a rejected message in the trace."""
         out.append(Observe(Rejected(self.me, sender, type(message).__name__, reason)))
 
     def accuse(
         self, against: OfficeId, phase: str, view: int, first: Digest, second: Digest, out: list[Effect]
     ) -> None:
-        """The member signed two different statements; both signatures were checked."""
+        """Record that the member signed two conflicting statements. Both signatures are verified."""
         out.append(Observe(Contradicted(self.me, against, phase, view, 0, first.hex(), second.hex())))
 
     def halt(self, why: str, out: list[Effect]) -> None:
-        """Stop for good rather than go on wrongly: this office's ledger is not the consortium's."""
+        """Halt permanently, because this office's ledger differs from the consortium's."""
         self.halted = True
         out.append(Observe(OfficeHalted(self.me, why)))

@@ -1,10 +1,9 @@
-"""What the variants of HotStuff differ in, and nothing else: three questions about a branch.
+"""The three rules in which the variants of HotStuff differ: vote, lock and commit.
 
-`three_chain` and `two_chain` answer them side by side, so that the variants can be compared line by line. The machinery
-around them is the same: one vote in a view, certificates, leaders, timeouts, repair.
-They are never mixed: votes name the variant they were cast under (`statements`).
+`three_chain` and `two_chain` implement them and can be compared line by line. All other code is shared. Votes include
+their variant (`statements`), so variants cannot be mixed.
 
-Not here: what a proposal must look like under any variant (`acceptance`).
+Not here: the checks common to both (`acceptance`).
 """
 
 from collections.abc import Mapping

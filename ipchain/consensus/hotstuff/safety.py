@@ -1,9 +1,9 @@
-"""What a replica bound itself to: one vote in a view, in rising views, and none in a view it gave up.
+"""The voting state of a replica: one vote per view, in ascending views, and none in a view that it timed out.
 
-The safety kernel signs, and makes durable what a signature rests on; here is what this protocol asks before it votes.
-Whence: HotStuff paper, algorithm 4 (`vheight`, `block_lock`); checklist H-03, H-06 and H-09.
+The safety kernel signs and persists.
+Source: HotStuff paper, algorithm 4 (`vheight`, `block_lock`).
 
-Not here: which node deserves a vote (`rules`).
+Not here: which node may get a vote (`rules`).
 """
 
 from ipchain.consensus.core import Effect, Observe
@@ -19,10 +19,9 @@ from ipchain.trace import NodeProposed, VoteCast
 
 
 class SafetyRecord:
-    """The last vote of this office, its lock, and the views it gave up; durable wherever a word rests on it.
+    """The last vote, the lock and the last timeout of this office.
 
-    `lock` never falls (H-I3). It votes in no view up to `gave_up`; `timeout` is its last TIMEOUT, to be sent again as
-    it was.
+    `lock` never decreases. The office votes in no view up to `gave_up`. `timeout` is kept for resending.
     """
 
     __slots__ = ("_kernel", "_recalled", "_signer", "gave_up", "lock", "timeout", "voted_for", "voted_view")
@@ -47,7 +46,7 @@ class SafetyRecord:
             self.lock = Lock(view, node)
 
     def sign_vote(self, committee: Committee, view: int, node: Digest) -> Signature:
-        """The signature on a vote. It may leave behind its record only (`bind`)."""
+        """Sign a vote. It may be sent only after `bind` has persisted it."""
         return self._kernel.sign(voting_term(view), VOTE, WHOLE_TERM, vote_statement(committee.name, view, node))
 
     def bind(self, committee: Committee, proposal: Proposal, out: list[Effect]) -> None:
@@ -56,28 +55,28 @@ class SafetyRecord:
         self._kernel.persist(Accepted(committee.name, proposal, self.lock.view, self.lock.node), out)
         self._kernel.require_durable(voting_term(node.view), VOTE, WHOLE_TERM)
         self.voted_view, self.voted_for = node.view, node.name
-        self._show_vote(proposal, out)
+        self._trace_vote(proposal, out)
 
     def give_up(
         self,
         committee: Committee,
         view: int,
         high: QuorumCertificate,
-        way_in: TimeoutCertificate | None,
+        entry_certificate: TimeoutCertificate | None,
         out: list[Effect],
     ) -> Timeout:
-        """Vote in no view up to this one any more. `way_in` led into the current one."""
+        """Vote in no view up to this one any more. `entry_certificate` led into the current one."""
         term = leaving_term(view)
         statement = timeout_statement(committee.name, view, high.view)
         timeout = Timeout(committee.epoch, view, high, self._kernel.sign(term, TIMEOUT, WHOLE_TERM, statement))
-        self._kernel.persist(GaveUp(committee.name, timeout, (way_in,) if way_in else ()), out)
+        self._kernel.persist(GaveUp(committee.name, timeout, (entry_certificate,) if entry_certificate else ()), out)
         self._kernel.require_durable(term, TIMEOUT, WHOLE_TERM)
         self.gave_up, self.timeout = view, timeout
-        self._show_timeout(timeout, out)
+        self._trace_timeout(timeout, out)
         return timeout
 
     def replay(self, record: Accepted | GaveUp) -> None:
-        """A durable record, after a crash, in the order of writing."""
+        """Apply a recovered record. Call this in write order."""
         self._kernel.replay(record)
         if isinstance(record, Accepted):
             node = record.proposal.node
@@ -89,15 +88,15 @@ class SafetyRecord:
 
     # ---- for the trace ---------------------------------------------------------------------------
 
-    def show_again(self, out: list[Effect]) -> None:
-        """After a restart: a crash may have come between a record and its event, and the word is sent again."""
+    def trace_again(self, out: list[Effect]) -> None:
+        """Trace the last vote again after a restart: a crash may have come between its record and its event."""
         if self._recalled is not None:
-            self._show_vote(self._recalled, out)
+            self._trace_vote(self._recalled, out)
             self._recalled = None
         if self.timeout is not None:
-            self._show_timeout(self.timeout, out)
+            self._trace_timeout(self.timeout, out)
 
-    def _show_vote(self, proposal: Proposal, out: list[Effect]) -> None:
+    def _trace_vote(self, proposal: Proposal, out: list[Effect]) -> None:
         node, me = proposal.node, self._signer.office
         name = node.name.hex()
         if proposal.batch.proposer == me:
@@ -106,5 +105,5 @@ class SafetyRecord:
             out.append(Observe(NodeProposed(me, node.view, node.height, batch, name, parent, certified)))
         out.append(Observe(VoteCast(me, VOTE, node.view, 0, name)))
 
-    def _show_timeout(self, timeout: Timeout, out: list[Effect]) -> None:
+    def _trace_timeout(self, timeout: Timeout, out: list[Effect]) -> None:
         out.append(Observe(VoteCast(self._signer.office, TIMEOUT, timeout.view, 0, str(timeout.high.view))))

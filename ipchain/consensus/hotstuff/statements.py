@@ -2,7 +2,7 @@
 
 The kind is part of the bytes, so that no signature counts for another kind; so is the name of the committee, so that a
 vote counts among the members it was cast among, and under the variant it was cast under.
-Whence: HotStuff paper, section 3 (`tsign`), and Jolteon, figure 2, for timeouts.
+Source: HotStuff paper, section 3 (`tsign`), and Jolteon, figure 2, for timeouts.
 """
 
 from functools import lru_cache
@@ -17,8 +17,7 @@ VOTE: Final = "vote"
 TIMEOUT: Final = "timeout"
 
 
-# Every voter signs these very bytes and everybody checks them: where many replicas live in one process, one of
-# them encodes for all.
+# All voters sign and verify the same bytes, so replicas in one process share the encoding.
 @lru_cache(maxsize=1024)
 def vote_statement(committee: Digest, view: int, node: Digest) -> bytes:
     """What a vote says, the proposer's own included; the same bytes for every voter."""

@@ -1,6 +1,6 @@
 """The rules of the paper: certified, locked, final, one view after the other.
 
-Whence: HotStuff paper, algorithm 1 (`safeNode`) and algorithm 4 (`update`).
+Source: HotStuff paper, algorithm 1 (`safeNode`) and algorithm 4 (`update`).
 """
 
 from ipchain.consensus.hotstuff.messages import Proposal

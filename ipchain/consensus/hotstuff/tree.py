@@ -1,6 +1,6 @@
 """The tree of proposals above the last decided node, and the few questions the rules ask about it.
 
-Whence: HotStuff paper, section 4.2 (branches), and algorithm 4 for what a node's `justify` links to: a parent is always
+Source: HotStuff paper, section 4.2 (branches), and algorithm 4 for what a node's `justify` links to: a parent is always
 the node that the child's certificate names, so every inner node of a branch is certified.
 Bounded: one node for each view since the last decision, and those a certificate asks for; `MOST_ORPHANS` besides.
 
@@ -25,9 +25,9 @@ class Lock(NamedTuple):
 
 
 class Branch:
-    """A node in its place: the end of the branch that leads to it. The root has neither parent nor proposal.
+    """A node in the tree, and the branch that ends with it. The root has neither parent nor proposal.
 
-    `certificate` is a certificate for it that was checked here, None before.
+    `certificate` is its verified certificate, if one is known.
     """
 
     __slots__ = ("certificate", "height", "name", "parent", "proposal", "view")
@@ -87,7 +87,7 @@ class Tree:
         return None
 
     def add(self, proposal: Proposal, parent: Branch) -> Branch:
-        """Put a node in its place."""
+        """Add a node below its parent."""
         node = proposal.node
         branch = Branch(node.name, node.height, node.view, parent, proposal)
         self._by_name[node.name] = branch
@@ -121,7 +121,7 @@ class Tree:
         return any(proposal.node.parent == name for proposal in self._orphans.values())
 
     def claim(self, parent: Digest) -> Iterator[Proposal]:
-        """The proposals that waited for this node; they wait no longer."""
+        """Remove and return the orphans that waited for this node."""
         for proposal in [one for one in self._orphans.values() if one.node.parent == parent]:
             del self._orphans[proposal.node.name]
             yield proposal

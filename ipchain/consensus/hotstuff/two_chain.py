@@ -1,6 +1,6 @@
 """The rules of DiemBFT v4 and Jolteon: certified, final; one view fewer, bought with stricter votes after a timeout.
 
-Whence: Jolteon and Ditto (arXiv 2106.10362), figure 2; Diem's safety rules for the two-chain (checklist H-16).
+Source: Jolteon and Ditto (arXiv 2106.10362), figure 2; Diem's safety rules for the two-chain.
 """
 
 from ipchain.consensus.hotstuff.messages import Proposal
@@ -14,7 +14,7 @@ class TwoChain:
 
     def may_vote(self, branch: Branch, proposal: Proposal, lock: Lock) -> bool:
         """Its certificate is of the view before, or the highest that a quorum knew when it gave up the view before."""
-        view, justify, timeouts = branch.view, proposal.justify, proposal.way_in
+        view, justify, timeouts = branch.view, proposal.justify, proposal.entry_certificate
         if view == justify.view + 1:
             return True
         return timeouts is not None and view == timeouts.view + 1 and justify.view >= timeouts.high.view

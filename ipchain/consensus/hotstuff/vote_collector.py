@@ -1,6 +1,6 @@
 """The votes for one's own proposal, counted once and checked at the quorum.
 
-Whence: HotStuff paper, algorithm 4 (`onReceiveVote`); checklist H-07.
+Source: HotStuff paper, algorithm 4 (`onReceiveVote`).
 Counting is the hottest path of a leader: all but one of the votes for a proposal change nothing. So a vote is stored by
 seat, and signatures are looked at when the counter reaches the quorum, all over one statement.
 Bounded: one vote of each member for one proposal.
@@ -19,8 +19,8 @@ from ipchain.consensus.hotstuff.statements import PURPOSE
 from ipchain.identity.keys import Verifier
 from ipchain.names import Digest, Micros, OfficeId, Signature
 
-NOBODY: Final = Digest(b"")
-"""The node of a vote that was struck out: it is none, and its place stays taken."""
+INVALID_NODE: Final = Digest(b"")
+"""Marks a vote with an invalid signature. It matches no node, and blocks a second vote of that member."""
 
 
 class VoteCollector:
@@ -30,7 +30,7 @@ class VoteCollector:
 
     def __init__(self) -> None:
         self.view = -1
-        self.node = NOBODY
+        self.node = INVALID_NODE
         self.count = 0
         self.quorum = 0
         self.votes: list[Vote | None] = []
@@ -56,7 +56,7 @@ class VoteCollector:
     def certificate(
         self, statement: bytes, verifier: Verifier
     ) -> tuple[QuorumCertificate | None, tuple[OfficeId, ...]]:
-        """The certificate, if enough votes are right; and whose were not. Those are struck out for good."""
+        """Return the certificate if enough votes are valid, and the members whose invalid votes were discarded."""
         committee = self._committee
         places = [vote is not None and vote.node == self.node for vote in self.votes]
         signers = tuple(compress(committee.offices, places))
@@ -66,15 +66,12 @@ class VoteCollector:
             return QuorumCertificate(committee.epoch, self.view, self.node, signers, signatures), ()
         liars = tuple(signers[place] for place in wrong)
         for office in liars:
-            self.votes[committee.seat_of[office]] = Vote(committee.epoch, self.view, NOBODY, Signature(b""))
+            self.votes[committee.seat_of[office]] = Vote(committee.epoch, self.view, INVALID_NODE, Signature(b""))
         self.count -= len(liars)
         return None, liars
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """What counts a vote that changes nothing, and gives every other message to `fallback`, untouched.
-
-        The hot path: `fallback` would have done the same with the vote, only later.
-        """
+        """Return a handler that counts votes below the quorum and passes all other messages to `fallback`."""
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
             if type(message) is Vote and message.node == self.node and message.view == self.view:

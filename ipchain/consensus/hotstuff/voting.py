@@ -1,11 +1,10 @@
-"""Proposing, voting and collecting votes: the generic path of every view.
+"""Proposing, voting and collecting votes.
 
-A leader proposes when it has entries, or when entries below are not final yet: then an empty node carries them on at
-once, and a whole chain goes by without waiting for more work. When nothing is left to carry on, the last certificate is
-told by itself and the network is silent.
-Whence: HotStuff paper, algorithm 4 (`onPropose`, `onReceiveProposal`, `onReceiveVote`); checklist H-02 to H-07, H-10.
+A leader proposes when it has entries. While earlier entries are uncommitted, it proposes empty nodes at once to
+complete their chain. Then it broadcasts the last certificate alone, and the network is idle.
+Source: HotStuff paper, algorithm 4 (`onPropose`, `onReceiveProposal`, `onReceiveVote`).
 
-Not here: which node deserves a vote (`rules`), what certificates lead to (`chaining`).
+Not here: the voting rule (`rules`), and the effects of certificates (`chaining`).
 """
 
 from ipchain.consensus.block_timing import BlockPacer, is_recent
@@ -26,9 +25,9 @@ from ipchain.trace import Rejected
 
 
 class Voting:
-    """One replica's proposals and votes. `untold` is True while others do not know the highest certificate from it."""
+    """One replica's proposals and votes. `unannounced` is True until it has sent its newest certificate."""
 
-    __slots__ = ("_chaining", "_handed_out", "_pacemaker", "_replica", "ballot", "pause", "untold")
+    __slots__ = ("_chaining", "_handed_out", "_pacemaker", "_replica", "collector", "pause", "unannounced")
 
     def __init__(self, replica: Replica, chaining: Chaining, pacemaker: Pacemaker) -> None:
         self._replica = replica
@@ -37,8 +36,8 @@ class Voting:
         self.pause = BlockPacer()
         self._handed_out: Digest | None = None
         """The end of the branch whose entries the mempool counts as handed out."""
-        self.ballot = VoteCollector()
-        self.untold = False
+        self.collector = VoteCollector()
+        self.unannounced = False
 
     # ---- the leader ------------------------------------------------------------------------------
 
@@ -59,7 +58,9 @@ class Voting:
         committee, view = replica.committee, replica.view
         node = Node(committee.epoch, parent.height + 1, view, parent.name, batch.digest)
         signature = replica.safety.sign_vote(committee, view, node.name)
-        proposal = Proposal(node, replica.high, (replica.way_in,) if replica.way_in else (), signature, batch)
+        proposal = Proposal(
+            node, replica.high, (replica.entry_certificate,) if replica.entry_certificate else (), signature, batch
+        )
         self._handed_out = node.name
         self._chaining.grow(proposal, parent)
         replica.safety.bind(committee, proposal, out)
@@ -70,11 +71,11 @@ class Voting:
     def _collect(self, now: Micros, proposal: Proposal, out: list[Effect]) -> None:
         """Open the ballot with one's own vote."""
         replica = self._replica
-        self._pacemaker.untold = False
+        self._pacemaker.unannounced = False
         node = proposal.node
         own = Vote(node.epoch, node.view, node.name, proposal.signature)
-        self.ballot.open(replica.committee, replica.committee.seat_of[replica.me], own)
-        self.untold = False
+        self.collector.open(replica.committee, replica.committee.seat_of[replica.me], own)
+        self.unannounced = False
         self._count(now, out)
 
     def _entries(self, now: Micros, parent: Branch, chain: tuple[Proposal, ...], out: list[Effect]) -> Batch | None:
@@ -85,13 +86,13 @@ class Voting:
             return None
         anew = self._handed_out != parent.name
         if anew:
-            # Another branch than this office filled last: what died with it is new again, what lives is not (H-14).
+            # The branch has changed: entries of the abandoned one become available, those of the new one do not.
             pending.take_back()
             self._handed_out = parent.name
-            if self._chaining.under_way is not None:
-                pending.hand_out(self._chaining.under_way)
+            if self._chaining.unexecuted is not None:
+                pending.hand_out(self._chaining.unexecuted)
         for proposal in chain:
-            # Entries of others may have come here after the proposal they are in.
+            # An entry may reach the mempool after the proposal that contains it.
             if anew or proposal.batch.proposer != replica.me:
                 pending.hand_out(proposal.batch)
         if not self.pause.is_over(now, replica.loaded_at, settings.block_interval_us, out):
@@ -102,33 +103,33 @@ class Voting:
         return batch
 
     def tell(self, out: list[Effect]) -> None:
-        """No proposal carries the certificate this office made: tell it by itself."""
-        if self.untold:
-            self.untold = False
+        """Broadcast the newest certificate alone, because no proposal carries it."""
+        if self.unannounced:
+            self.unannounced = False
             out.append(Broadcast(self._replica.high))
         self._pacemaker.tell(out)
 
     def on_vote(self, now: Micros, sender: OfficeId, message: Vote, out: list[Effect]) -> None:
-        """A vote that is more than one to count (see `Ballot.fast_path`)."""
-        replica, ballot = self._replica, self.ballot
+        """Handle a vote that `VoteCollector.fast_path` passed on."""
+        replica, collector = self._replica, self.collector
         if not (is_number(message.view) and len(message.node) == 32):
             replica.refuse(sender, message, refusals.MALFORMED, out)
             return
         if message.epoch != replica.committee.epoch:
             replica.refuse(sender, message, refusals.OTHER_EPOCH, out)
             return
-        if message.view != ballot.view:
-            if message.view >= replica.view and ballot.is_open:
+        if message.view != collector.view:
+            if message.view >= replica.view and collector.is_open:
                 replica.refuse(sender, message, refusals.NOT_COLLECTED, out)
             return
         seat = replica.committee.seat_of[sender]
-        held = ballot.votes[seat]
+        held = collector.votes[seat]
         if held is None:
-            ballot.votes[seat] = message
-            if not ballot.is_open:
+            collector.votes[seat] = message
+            if not collector.is_open:
                 return
-            if message.node == ballot.node:
-                ballot.count += 1
+            if message.node == collector.node:
+                collector.count += 1
                 self._count(now, out)
             else:
                 replica.refuse(sender, message, refusals.NOT_COLLECTED, out)
@@ -146,21 +147,21 @@ class Voting:
 
     def _count(self, now: Micros, out: list[Effect]) -> None:
         """Make the certificate when enough votes are right."""
-        replica, ballot = self._replica, self.ballot
-        if ballot.count < ballot.quorum:
+        replica, collector = self._replica, self.collector
+        if collector.count < collector.quorum:
             return
-        statement = vote_statement(replica.committee.name, ballot.view, ballot.node)
-        certificate, liars = ballot.certificate(statement, replica.verifier)
+        statement = vote_statement(replica.committee.name, collector.view, collector.node)
+        certificate, liars = collector.certificate(statement, replica.verifier)
         out.extend(Observe(Rejected(replica.me, office, Vote.__name__, refusals.BAD_SIGNATURE)) for office in liars)
         if certificate is not None:
-            ballot.close()
-            self.untold = True
+            collector.close()
+            self.unannounced = True
             self._chaining.learn(now, certificate, out)
 
     # ---- the others ------------------------------------------------------------------------------
 
     def on_proposal(self, now: Micros, sender: OfficeId, message: Proposal, out: list[Effect]) -> None:
-        """A proposal, from its leader or handed on by anybody: put it in the tree, and vote if it deserves it."""
+        """Handle a proposal from any peer: add it to the tree, and vote if the rules allow."""
         replica = self._replica
         if not is_well_formed(message):
             replica.refuse(sender, message, refusals.MALFORMED, out)
@@ -193,7 +194,7 @@ class Voting:
                 ready.extend((child, branch) for child in replica.tree.claim(branch.name))
 
     def _refusal(self, now: Micros, message: Proposal, out: list[Effect]) -> str | None:
-        """Why this proposal may not join the tree. Its certificates are learned on the way: they hold by themselves."""
+        """Return the reason to reject a proposal. Its valid certificates are applied in any case."""
         replica, tree = self._replica, self._replica.tree
         node = message.node
         refusal = proposal_refusal(
@@ -209,7 +210,7 @@ class Voting:
             replica.accuse(leader, VOTE, node.view, other.name, node.name, out)
             if replica.high.node != node.name and not tree.is_awaited(node.name):
                 return refusals.SECOND_PROPOSAL
-        if message.way_in is not None and not self._pacemaker.learn(now, message.way_in, out):
+        if message.entry_certificate is not None and not self._pacemaker.learn(now, message.entry_certificate, out):
             return refusals.BAD_CERTIFICATE
         if not self._chaining.learn(now, message.justify, out):
             return refusals.BAD_CERTIFICATE
@@ -218,13 +219,13 @@ class Voting:
     def _join(
         self, now: Micros, sender: OfficeId, message: Proposal, parent: Branch, out: list[Effect]
     ) -> Branch | None:
-        """Put a proposal in its place behind its parent. None when it may not stand there."""
+        """Add a proposal below its parent; None if it is invalid there."""
         replica = self._replica
         node = message.node
         if node.height != parent.height + 1 or message.justify.view != parent.view:
             replica.refuse(sender, message, refusals.WRONG_PARENT, out)
             return None
-        if not self._chaining.vouches(message.justify, parent):
+        if not self._chaining.certifies(message.justify, parent):
             replica.refuse(sender, message, refusals.BAD_CERTIFICATE, out)
             return None
         if not replica.seat.pending.acceptable(message.batch, node.height):
@@ -233,13 +234,13 @@ class Voting:
         branch = self._chaining.grow(message, parent)
         if message.batch.entries:
             replica.loaded_at = now
-        # An old proposal may be what others build on, so it joins the tree; a new vote would make its time count.
+        # Others may build on an old proposal, so it joins the tree. A vote would endorse its timestamp.
         if is_recent(message.batch.proposed_at, now):
             self._vote(branch, message, out)
         return branch
 
     def _vote(self, branch: Branch, message: Proposal, out: list[Effect]) -> None:
-        """Vote once in a view, for what the rules allow (checklist H-03, H-04)."""
+        """Vote once in a view, for what the rules allow."""
         replica, safety = self._replica, self._replica.safety
         if (
             branch.view == replica.view
@@ -264,9 +265,9 @@ class Voting:
             self._send_vote(safety.voted_view, safety.voted_for, out)
 
     def propose_again(self, now: Micros, to: OfficeId | None, out: list[Effect]) -> None:
-        """This office's proposal in the current view, for one member or, with None, for all.
+        """Resend this view's proposal to one member, or to all with None.
 
-        Not once it gave the view up: after a crash it might be the first time that anybody hears it.
+        Do not resend after a timeout: after a crash, that might be its first transmission.
         """
         replica, safety = self._replica, self._replica.safety
         counts = safety.voted_view == replica.view > safety.gave_up
@@ -276,7 +277,7 @@ class Voting:
         if branch is None or branch.proposal is None:
             return
         out.append(Broadcast(branch.proposal) if to is None else Send(to, branch.proposal))
-        if not self.ballot.is_open:
+        if not self.collector.is_open:
             self._collect(now, branch.proposal, out)  # after a restart
 
     def _is_signed(self, office: OfficeId, view: int, node: Digest, signature: bytes) -> bool:

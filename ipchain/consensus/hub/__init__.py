@@ -1,8 +1,8 @@
-"""The central hub: one office orders everything, and the others copy it.
+"""The central hub: one office orders all entries, and the others copy its ledger.
 
-The baseline that every ledger must be compared with: a central time-stamping authority as in RFC 3161 (Adams, Cain,
-Pinkas and Zuccherato, 2001), which signs what came when, and whom everybody trusts. As long as the hub is up, nothing
-is faster or simpler. While it is down nothing is decided, and if it lies nobody can stop it.
+This is the baseline for every distributed ledger: a trusted time-stamping authority as in RFC 3161 (Adams, Cain, Pinkas
+and Zuccherato, 2001). It is the fastest and simplest model, but it stops while the hub is down and has no defence
+against a dishonest hub.
 
-Read in this order: `messages`, `seals`, `ordering` (the hub), `following` (everybody else), `core`.
+Read in this order: `messages`, `seals`, `orderer` (the hub), `follower` (all others), `core`.
 """

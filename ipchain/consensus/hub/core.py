@@ -1,9 +1,8 @@
-"""Who is the hub, and which core an office gets under it (a central authority as in RFC 3161).
+"""Chooses the core of each office under a central hub (RFC 3161).
 
-The settings name the hub, or it is the first seat of the founding members; it stays the hub for ever.
+The hub is named in the settings, or is the first founding member. It never changes.
 
-Not here: what the hub does (`ordering`), what the others do (`following`), and handing the hub over to another office
-when members change.
+Not here: the hub (`orderer`) and the other offices (`follower`).
 """
 
 from ipchain.consensus.core import Core, Seat
@@ -22,12 +21,12 @@ def hub_of(founders: Membership, settings: HubSettings) -> OfficeId:
     return founders.offices[0] if named is None else named
 
 
-def take_seat(seat: Seat, settings: HubSettings) -> Core:
+def core_for(seat: Seat, settings: HubSettings) -> Core:
     """The core of this office: the one that orders, or one that copies."""
     hub = hub_of(seat.roster.at(0), settings)
     return Orderer(seat, settings) if seat.me == hub else HubFollower(seat, settings, hub)
 
 
-def listen(seat: Seat) -> Core:
-    """The core of an office that has forgotten what it said: it copies, and if it was the hub nobody orders."""
+def learner_core(seat: Seat) -> Core:
+    """The core of an office that has lost its safety records. It only copies, even if it was the hub."""
     return HubFollower(seat, HubSettings(), None)

@@ -1,12 +1,11 @@
-"""Everybody else's side: copy what the hub decided, in its order, and fetch what was missed.
+"""An office other than the hub: it applies the hub's decisions in order and fetches missed ones.
 
-A decision is believed for its seal, whoever passes it on. Links may lose and reorder: a decision that came too early
-is kept until those before it are there, and what does not come by itself is asked for, first of the hub and then of
-the others in turn.
-Whence: RFC 3161, section 2.2, for what is checked; fetching is ours.
-Bounded: two pages of decisions that came early.
+Any peer may forward a decision, because the seal proves it. Early decisions are buffered. Missing ones are requested
+from the hub, then from the other offices in turn.
+Source: RFC 3161, section 2.2, for the checks; fetching is our design.
+Bounded: two pages of buffered decisions.
 
-Not here: deciding anything. While the hub is down, everybody waits.
+Not here: deciding. All offices wait while the hub is down.
 """
 
 from collections.abc import Sequence
@@ -14,8 +13,7 @@ from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe, Seat, Send, SetTimer
-from ipchain.consensus.hub import orderer as pages
-from ipchain.consensus.hub import refusals
+from ipchain.consensus.hub import orderer, refusals
 from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Standing
 from ipchain.consensus.hub.orderer import ROUND
 from ipchain.consensus.hub.seals import seal_holds
@@ -29,9 +27,8 @@ ASK: Final = "ask"
 class HubFollower:
     """The core of an office that is not the hub.
 
-    `hub` None makes it a listener: an office that has forgotten its own words. It does not know who the hub is,
-    believes every member's seal, never says what it holds, and goes on asking.
-    `_known` is how far the ledger is known to have come, `_asked_up_to` the last height of a page that is on its way.
+    With `hub` None it is a learner: it accepts any member's seal, never acknowledges, and keeps polling. `_known` is
+    the highest known height, `_asked_up_to` the last height of the requested page.
     """
 
     __slots__ = (
@@ -64,11 +61,11 @@ class HubFollower:
         return out
 
     def request(self, _now: Micros) -> Sequence[Effect]:
-        """The hub heard of it too, and the office says it again until it is on the ledger."""
+        """Do nothing: the office itself relays its entries to the hub."""
         return NOTHING
 
     def receive(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """Decisions, how far the hub is, and questions of others."""
+        """Handle a decision, the hub's height, or a peer's request."""
         if sender not in self._seat.roster.at(self._seat.history.height) or sender == self._me:
             return refusals.refused(self._me, sender, message, refusals.STRANGER)
         match message:
@@ -77,12 +74,12 @@ class HubFollower:
             case Standing():
                 return self._on_standing(sender, message)
             case Missed():
-                return pages.send_decisions(self._seat, sender, message)
+                return orderer.send_decisions(self._seat, sender, message)
             case _:
                 return refusals.refused(self._me, sender, message, refusals.UNKNOWN_KIND)
 
     def timeout(self, _now: Micros, _timer: str) -> Sequence[Effect]:
-        """What was missed has not come by itself, or not from the office that was asked: ask the next one."""
+        """Ask the next office for the decisions that are still missing."""
         self._ask_timer_runs = False
         self._asked_up_to = 0
         height = self._seat.history.height
@@ -115,7 +112,7 @@ class HubFollower:
         return out
 
     def _refusal(self, message: Ordered) -> str:
-        """Why a decision is not to be believed; nothing when it is."""
+        """Return the reason to reject a decision, if there is one."""
         seal, batch = message.seal, message.batch
         if not 1 <= seal.height <= LARGEST:
             return refusals.MALFORMED
@@ -126,11 +123,11 @@ class HubFollower:
         membership = self._seat.roster.at(seal.height - 1)
         if not seal_holds(seal, seal.height, seal.digest, membership, self._seat.verifier):
             return refusals.BAD_SIGNATURE
-        # The digest leaves the entries' signatures out; the ledger must not.
+        # The digest does not cover the entries' signatures, so check them separately.
         return "" if self._seat.pending.acceptable(batch, seal.height) else refusals.UNACCEPTABLE
 
     def _on_held_already(self, message: Ordered, held: Height) -> Sequence[Effect]:
-        """Come twice; or the hub gave one height away twice, which is the lie nobody here can stop."""
+        """Handle a decision for a known height: a duplicate, or an equivocation of the hub."""
         seal = message.seal
         mine, _ = self._seat.history.decision(seal.height)
         if mine.digest != seal.digest:
@@ -149,7 +146,7 @@ class HubFollower:
         self._known = max(self._known, message.height)
         out: list[Effect] = []
         if held < message.height:
-            # The hub is up, so ask it, whoever is being asked.
+            # The hub is up, so ask it even if a request to another office is open.
             self._turn = 0
             self._ask(held, out)
         else:
@@ -159,13 +156,13 @@ class HubFollower:
     # ---- what is missing ------------------------------------------------------------------------
 
     def _go_on(self, held: Height, out: list[Effect]) -> None:
-        """Ask for the next page, say that everything is here, or see later whether the gap has closed by itself."""
+        """Request the next page, acknowledge, or set a timer to check the gap again."""
         if 0 < self._asked_up_to <= held:
             # A whole page came: there may be more.
             self._ask(held, out)
         elif self._hub and held >= self._known:
             self._turn = 0
-            # Behind the blocks in the list: what the hub hears is durable.
+            # This follows the commits in the list, so it acknowledges durable blocks only.
             out.append(Send(self._hub, Held(held)))
         elif not self._ask_timer_runs:
             self._ask_timer_runs = True

@@ -1,7 +1,7 @@
-"""What the hub and the others say to one another, the seal that proves a decision, what the hub must not forget.
+"""The messages, the seal and the durable record of the central hub.
 
-Whence: RFC 3161, section 2.4.2, for the seal: a token names what was stamped, its serial number and its authority.
-The limits in the types are enforced where bytes are decoded; the cores check again what they use.
+Source: RFC 3161, section 2.4.2: a token names the stamped data, its serial number and its authority.
+Decoding enforces the limits in the types; the cores check them again.
 """
 
 from typing import Annotated, Final
@@ -18,7 +18,7 @@ HeightField = Annotated[int, Meta(ge=0, le=LARGEST)]
 
 
 class Seal(Struct, frozen=True, array_like=True, gc=False, tag=196):
-    """The hub's signature under a decision: this batch, at this height. Lies beside the block as its proof."""
+    """The hub's signature on a batch and its height. It is stored as the block's proof."""
 
     height: HeightField
     digest: Annotated[Digest, Meta(min_length=32, max_length=32)]
@@ -27,7 +27,7 @@ class Seal(Struct, frozen=True, array_like=True, gc=False, tag=196):
 
 
 class Ordered(Struct, frozen=True, array_like=True, gc=False, tag=191):
-    """A decision of the hub. Whoever passes it on is not trusted, the seal is."""
+    """A sealed decision of the hub. Any peer may forward it."""
 
     batch: Batch
     seal: Seal
@@ -40,7 +40,7 @@ class Held(Struct, frozen=True, array_like=True, gc=False, tag=192):
 
 
 class Standing(Struct, frozen=True, array_like=True, gc=False, tag=193):
-    """From the hub, to whom it has not heard from: so far has the ledger come."""
+    """The hub's height, sent to offices that have not acknowledged it."""
 
     height: HeightField
 
@@ -52,11 +52,11 @@ class Missed(Struct, frozen=True, array_like=True, gc=False, tag=194):
 
 
 class GivenAway(Struct, frozen=True, array_like=True, gc=False, tag=195):
-    """A record of the hub: this height belongs to this batch, and to no other one once somebody has heard of it."""
+    """The hub's record that it has assigned this height to this batch."""
 
     height: HeightField
     digest: Annotated[Digest, Meta(min_length=32, max_length=32)]
 
 
 HubMessage = Ordered | Held | Standing | Missed
-"""Everything that is said under a hub; hosts decode with it."""
+"""All messages of this protocol; hosts decode with it."""

@@ -1,24 +1,19 @@
-"""The central hub as the catalogue tells of it."""
+"""The central hub's entry in the catalogue, and its message table (RFC 3161)."""
 
 from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.consensus.hub.core import listen, take_seat
+from ipchain.consensus.hub.core import core_for, learner_core
 from ipchain.consensus.hub.messages import GivenAway, Held, Missed, Ordered, Seal, Standing
 from ipchain.consensus.hub.seals import PURPOSE, seal_holds, sealed_by, statement
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable, Question
 from ipchain.consensus.model import Certificate, Model
 
-# What is said under a hub, for those who compare or forge it.
-#
-# Whence: RFC 3161: a seal says that this batch stands at this height.
-
-
 _ORDERED: Final = "ordered"
 
-SPEECH: Final = MessageTable(
+MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
     words={
         Ordered: MessageKind(
@@ -49,14 +44,14 @@ HUB: Final = Model(
     delays=0,
     round_word="term",
     settings=HubSettings,
-    seat=take_seat,
+    seat=core_for,
     certificate=Certificate(Seal, seal_holds, sealed_by),
-    # Every decision is told to everybody, so whoever answers has heard of them.
+    # Every decision is broadcast, so one peer's answer is enough.
     restart_quorum=lambda members: min(1, members - 1),
-    learner=listen,
+    learner=learner_core,
     learner_messages=(Missed, Ordered),
-    safety_records=(GivenAway,),  # a height is given away once
-    message_table=SPEECH,
-    caution="Everything rests on the hub: while it is down nothing is decided, while it is cut off it decides alone, "
+    safety_records=(GivenAway,),  # a height is assigned once
+    message_table=MESSAGE_TABLE,
+    caution="Everything depends on the hub: while it is down nothing is decided, while it is cut off it decides alone, "
     "and if it lies nobody can stop it.",
 )

@@ -1,12 +1,12 @@
-"""The hub's side: it takes what waits, puts it in order, and sees to it that everybody hears of it.
+"""The hub: it orders waiting entries and distributes the decisions.
 
-A decision is final as soon as it is durable at the hub: the height, given away once, and the block. Nothing about it
-leaves before. Members say how far they hold the ledger; whoever is silent is reminded, so an idle network with
-everybody up is quiet.
-Whence: RFC 3161, section 2.1, for the duties of the one who stamps; reminding is ours.
-Bounded: one height for each member.
+A decision is final, and is sent, once its record and block are durable at the hub. Members acknowledge their height.
+The hub reminds those that do not, so a healthy idle network sends nothing. Every office serves missed decisions,
+because the seal proves them.
+Source: RFC 3161, section 2.1, for the duties of the authority; reminders are our design.
+Bounded: one height per member.
 
-Not here: a second hub that takes over. That would be another protocol (`raft`).
+Not here: failover to a second hub, which would be another protocol (`raft`).
 """
 
 from collections.abc import Sequence
@@ -37,10 +37,6 @@ from ipchain.errors import invariant
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import LeaderChosen, QuorumReached, RoundEntered, VoteCast
 
-# What was decided, for whoever missed it: the hub gives it, and so does every other office that holds it.
-#
-# Whence: ours. A seal proves a decision whoever passes it on, so nobody has to wait for the hub to return.
-
 
 def send_decisions(seat: Seat, to: OfficeId, question: Missed) -> Sequence[Effect]:
     """A page of decisions from the height that was asked for; nothing when there are none."""
@@ -60,7 +56,7 @@ ROUND: Final = 0
 
 
 class Orderer:
-    """The core of the office that is the hub. Raises InvariantViolation when its ledger is shorter than its word."""
+    """The core of the hub. Raises InvariantViolation if its ledger is shorter than its records require."""
 
     __slots__ = ("_batch_timer_runs", "_held", "_me", "_ordered_at", "_reminder_runs", "_seat", "_settings")
 
@@ -81,7 +77,7 @@ class Orderer:
         return CoreStatus("leader", ROUND, self._me, self._seat.history.height)
 
     def start(self, _now: Micros) -> Sequence[Effect]:
-        """In charge at once. After a crash nobody's word of what it holds is remembered: ask them all."""
+        """Start leading. Acknowledgements are lost in a crash, so ask all members again."""
         height = self._seat.history.height
         why = "restart" if height or self._seat.recovered else "start"
         out: list[Effect] = [
@@ -100,7 +96,7 @@ class Orderer:
         return out or NOTHING
 
     def receive(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """How far a member is, or what it missed."""
+        """Handle an acknowledgement or a request for missed decisions."""
         if sender not in self._seat.roster.at(self._seat.history.height) or sender == self._me:
             return refusals.refused(self._me, sender, message, refusals.STRANGER)
         match message:
@@ -112,7 +108,7 @@ class Orderer:
                 return refusals.refused(self._me, sender, message, refusals.UNKNOWN_KIND)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """The next block is due, or somebody may have missed one."""
+        """Order the next block, or send reminders."""
         out: list[Effect] = []
         if timer == BATCH:
             self._batch_timer_runs = False
@@ -134,7 +130,7 @@ class Orderer:
             decision = ordered(height, batch, self._seat.signer)
             name = batch.digest.hex()
             out.append(Observe(QuorumReached(self._me, ROUND, height, name, (self._me,))))
-            # Both are durable before anybody hears of it: the hub must never give a height away twice.
+            # Record and block are durable before the broadcast, so the hub never assigns a height twice.
             out.append(Persist(GivenAway(height, batch.digest)))
             out.append(Commit(height, batch, decision.seal))
             out.append(Observe(VoteCast(self._me, "order", ROUND, height, name)))
@@ -144,12 +140,12 @@ class Orderer:
         if height > self._seat.history.height:
             self._will_remind(out)
         if due > now and self._seat.pending.oldest_since() is not None:
-            # What just went into a block waits no more once the office has carried it out; looking again costs little.
+            # Ordered entries leave the mempool only after execution, so this check may be unnecessary, but it is cheap.
             self._batch_timer_runs = True
             out.append(SetTimer(BATCH, due - now))
 
     def _compare_with_ledger(self, last: Record) -> None:
-        """The last height it gave away is on its ledger, or the crash came between the two records and nobody heard."""
+        """Check that the last assigned height is on the ledger, unless a crash came between record and block."""
         assert isinstance(last, GivenAway), last
         held = self._seat.history.height
         invariant(last.height <= held + 1, "hub.ledger-covers-its-word", given=last.height, ledger=held)
@@ -166,7 +162,7 @@ class Orderer:
         return NOTHING
 
     def _remind(self, height: Height, out: list[Effect]) -> None:
-        """Tell whoever has not said that it holds the whole ledger how far that is."""
+        """Send the current height to every office that has not acknowledged it."""
         peers = self._seat.roster.at(height).peers_of(self._me)
         behind = [peer for peer in peers if self._held.get(peer, 0) < height]
         out.extend(Send(peer, Standing(height)) for peer in behind)

@@ -1,7 +1,4 @@
-"""Why a message is refused under a hub: the closed list of reason codes.
-
-A decision that comes twice is no offence and leaves no event.
-"""
+"""Reason codes for rejected messages. Duplicate decisions are ignored without an event."""
 
 from typing import Final
 
@@ -12,7 +9,7 @@ from ipchain.trace import Rejected
 UNKNOWN_KIND: Final = "unknown-kind"
 """Not a message for this office under this protocol."""
 STRANGER: Final = "stranger"
-"""The sender is no member."""
+"""The sender is not a member."""
 MALFORMED: Final = "malformed"
 """A number is out of its range."""
 NOT_THE_HUB: Final = "not-the-hub"
@@ -44,5 +41,5 @@ ALL: Final = frozenset(
 
 
 def refused(me: OfficeId, sender: OfficeId, message: Message, reason: str) -> tuple[Effect]:
-    """A peer's mistake is data."""
+    """Record a rejected message in the trace."""
     return (Observe(Rejected(me, sender, type(message).__name__, reason)),)

@@ -1,8 +1,8 @@
-"""The seal: what the hub signs, and whether it did. Pure functions.
+"""Signing and verification of the hub's seal.
 
-Whence: RFC 3161, section 2.2: whoever gets a token checks the signature, and that it is about what was sent in.
+Source: RFC 3161, section 2.2: the receiver of a token checks the signature and the stamped data.
 
-Not here: which office is the hub. A seal names it, and who knows the consortium compares.
+Not here: which office is the hub. The caller compares it with the office in the seal.
 """
 
 from typing import Final
@@ -18,7 +18,7 @@ PURPOSE: Final = "hub"
 
 
 def statement(height: Height, batch: Digest) -> bytes:
-    """What the hub signs: this batch stands at this height."""
+    """The bytes that the hub signs: a batch digest and its height."""
     return encode(("ordered", height, batch))
 
 
@@ -39,5 +39,5 @@ def seal_holds(seal: Seal, height: Height, batch: Digest, membership: Membership
 
 
 def sealed_by(seal: Seal) -> tuple[OfficeId, ...]:
-    """The one office whose word a decision rests on."""
+    """The office that signed the seal."""
     return (seal.hub,)

@@ -1,6 +1,6 @@
-"""How a central hub is tuned. All times are whole microseconds; nothing here is a safety matter.
+"""The central hub's settings. Times are microseconds; none affects safety.
 
-Whence: ours; the figures suit offices on several continents.
+Source: the defaults are ours, for offices on several continents.
 """
 
 from dataclasses import dataclass
@@ -11,11 +11,10 @@ from ipchain.names import SECOND, Micros, OfficeId
 
 @dataclass(frozen=True, slots=True)
 class HubSettings:
-    """Every office of a consortium must be given the same settings.
+    """Every office of a consortium must have the same settings.
 
-    `first_leader` is the hub, for ever; None means the first seat. `block_interval_us` is the least time between two
-    blocks, 0 for none; `block_size` the most entries in one. `reminder_us` is how long the hub waits for the word that
-    a block has arrived before it asks after it, and a member for what it asked for.
+    `first_leader` is the hub; None means the first member. `block_interval_us` is the minimum time between blocks,
+    `block_size` the most entries in one. `reminder_us` is the timeout for acknowledgements and requested decisions.
     """
 
     block_interval_us: Micros = 1 * SECOND

@@ -1,1 +1,1 @@
-"""Practical Byzantine fault tolerance (Castro & Liskov, OSDI 1999), behind the one interface."""
+"""Practical Byzantine fault tolerance (Castro & Liskov, OSDI 1999). `member` lists the parts."""

@@ -1,10 +1,9 @@
-"""May a backup accept this PRE-PREPARE? A pure function that answers with a reason code or None.
+"""Validation of a PRE-PREPARE (PBFT paper, section 4.2).
 
-Whence: PBFT paper, section 4.2; checks of the body because a quorum that never looked would commit anything.
-View, window and order of arrival are judged before (`normal_case`); a digest demanded by a NEW-VIEW counts as
-accepted already, so `accepted` covers it (section 4.4).
+Backups also check the body, or a quorum would commit anything. `normal_case` has already checked view and window. A
+digest that a NEW-VIEW requires counts as accepted (section 4.4).
 
-Not here: whether the entries make sense in law, which the register answers with receipts.
+Not here: the legal validity of entries, which the register decides.
 """
 
 from collections.abc import Callable
@@ -19,7 +18,7 @@ from ipchain.names import Digest, Height, Micros, OfficeId
 
 
 def is_body_of(batch: Batch, digest: Digest, committee: Committee) -> bool:
-    """True when the batch has this digest. The batch may be anything a peer made up; this never raises."""
+    """True if the untrusted batch has this digest. Never raises."""
     return batch.proposer in committee.seat_of and 0 <= batch.proposed_at <= LARGEST and batch.digest == digest
 
 
@@ -35,10 +34,10 @@ def pre_prepare_refusal(
     is_signed: Callable[[PrePrepare], bool],
     acceptable: Callable[[Batch, Height], bool],
 ) -> str | None:
-    """Why not to accept, or None. The message is of the active view and inside the window.
+    """Return the reason to reject the message, or None. It is of the active view and inside the window.
 
-    `accepted` is the digest accepted before for this view and sequence, if any. A null request is proposed only where
-    an epoch ends, or this backup may be about to learn that it does: `may_be_null`.
+    `accepted` is the digest already accepted for this view and sequence, if any. `may_be_null` allows a null request;
+    it is True when the epoch may be ending.
     """
     batch = message.batch
     if sender != primary:
@@ -47,7 +46,7 @@ def pre_prepare_refusal(
         return refusals.OTHER_DIGEST
     if batch.proposer != primary:
         return refusals.WRONG_PROPOSER
-    # What a NEW-VIEW demands may be old: a quorum found it timely then.
+    # A batch that a NEW-VIEW requires may be old: a quorum checked its time earlier.
     if not has_begun(batch.proposed_at, now) or (accepted is None and not is_recent(batch.proposed_at, now)):
         return refusals.WRONG_TIME
     if message.digest != batch.digest:

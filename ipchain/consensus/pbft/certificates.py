@@ -1,13 +1,10 @@
-"""Are these signatures a quorum? Pure functions over certificates.
+"""Verification of certificates (PBFT paper, sections 4.2 and 4.3).
 
-A certificate proves what it says to anybody who knows the members: light clients use
-`verify_commit_certificate` on the proof beside a block.
-Whence: PBFT paper, section 4.2 (quorum certificates) and 4.3 (the proof of a checkpoint).
-Structure is checked before anything is encoded or verified, so no number or name can make these raise.
+Verifying needs only the list of members; light clients call `verify_commit_certificate` on a block's proof. The
+functions check the structure first, so malformed input cannot make them raise. A sequence number is a block height, and
+a certificate is checked with the keys of that height or later.
 
-The sequence of a decision is the height of its block, so a certificate is checked with the keys of its height or since.
-
-Not here: who the members are (`committee`, `epochs`).
+Not here: membership (`committee`, `epochs`).
 """
 
 from collections.abc import Sequence
@@ -30,7 +27,7 @@ from ipchain.identity.roster import Membership
 from ipchain.names import Digest, Height, OfficeId
 
 
-@lru_cache(maxsize=1024)  # the replicas of one process all take the same step
+@lru_cache(maxsize=1024)  # replicas in one process compute the same digests
 def next_state_digest(previous: Digest, sequence: int, batch: Digest) -> Digest:
     """The state digest after executing one more batch: equal digests mean equal ledgers."""
     return digest_of((previous, sequence, batch))
@@ -106,7 +103,7 @@ def checkpoint_certificate_holds(certificate: CheckpointCertificate, committee: 
 
 
 def are_distinct_members(signers: Sequence[OfficeId], at_least: int, committee: Committee) -> bool:
-    """True when these are members in rising order, so each once, and enough of them."""
+    """True if these are enough members, in ascending order and without duplicates."""
     seats = [committee.seat_of.get(office, -1) for office in signers]
     if len(seats) < at_least or any(seat < 0 for seat in seats):
         return False
@@ -123,11 +120,10 @@ def _is_number(number: int) -> bool:
     return 0 <= number <= LARGEST
 
 
-class RememberingVerifier:
-    """A verifier that does not check twice what it lately found right.
+class CachingVerifier:
+    """A verifier with a cache of between `most` and 2 * `most` valid signatures.
 
-    Certificates of one view change repeat the same signatures many times over. It remembers between
-    `most` and 2 * `most` signatures; wrong ones are never remembered.
+    The certificates of one view change repeat the same signatures many times.
     """
 
     __slots__ = ("_inner", "_most", "_new", "_old")
@@ -154,10 +150,10 @@ class RememberingVerifier:
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """One by one, because any of them may be remembered."""
+        """Verify one by one, because any signature may be cached."""
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
-        """Itself while no key has changed since; old proofs are rare, and nothing is remembered of them."""
+        """Return this verifier if no key has changed since that height, else an uncached one."""
         inner = self._inner.about(height)
         return self if inner is self._inner else inner

@@ -1,9 +1,8 @@
-"""The replicas as PBFT counts them: seats, quorums, and who is primary of which view.
+"""PBFT's members: seat numbers, quorum sizes and the primary of each view.
 
-Whence: PBFT paper, section 4 (`p = v mod |R|`) and 4.1; quorum sizes from `consensus/quorum.py`, so that they also
-hold where the number of members is not 3f + 1.
+Source: PBFT paper, section 4 (`p = v mod |R|`) and 4.1. The sizes from `consensus.quorum` also hold if n is not 3f + 1.
 
-Not here: weights; and which members belong to which epoch (`ipchain.office.epochs`).
+Not here: weights, and the members of each epoch (`ipchain.office.epochs`).
 """
 
 from collections.abc import Iterable, Mapping
@@ -20,16 +19,16 @@ STATE_BEFORE_ALL: Final[Digest] = digest_of(("ipchain", "pbft", "state before th
 """The state digest at sequence 0."""
 
 NO_CHECKPOINT: Final = CheckpointCertificate(0, STATE_BEFORE_ALL, (), ())
-"""The stable checkpoint everybody starts from; it needs no proof."""
+"""The initial stable checkpoint; it needs no proof."""
 
 
 class Committee:
-    """The members of one epoch with its quorum sizes.
+    """The members of one epoch, with its quorum sizes.
 
-    `first_leader` is the primary of the first view, if it is a member; else the member in seat 0 is. `beginning` is the
-    checkpoint that the epoch starts from: whoever votes in it has executed that far, so it needs no signatures.
-    `quorum` members contain an honest majority of any other quorum; among `weak` members one is honest.
-    `prepares_needed` PREPAREs beside the PRE-PREPARE make a request prepared: 2f when n = 3f + 1 (section 4.2).
+    `first_leader` is the primary of the first view if it is a member, else seat 0 is. `beginning` is the epoch's first
+    checkpoint; all its voters have executed that far, so it needs no signatures. Two sets of `quorum` members share an
+    honest one; `weak` members include an honest one. A request is prepared with the PRE-PREPARE and `prepares_needed`
+    PREPAREs: 2f when n = 3f + 1 (section 4.2).
     """
 
     __slots__ = (

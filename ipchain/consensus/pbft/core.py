@@ -1,10 +1,8 @@
-"""One office under PBFT, whoever agrees on the blocks (Castro & Liskov, OSDI 1999).
+"""The PBFT core of one office, across membership changes (Castro & Liskov, OSDI 1999).
 
-As long as it is a member it is a replica (`member`), else it follows (`follower`). When the last block of an epoch is
-executed, the replica of that epoch is given up and another one takes its place: with an empty log, in the first view of
-the new epoch, from the state that every member has then. What an office signed binds it through all epochs.
-
-Whence: the paper has the same replicas for ever; checklist P-80.
+The office runs a replica (`member`) or an observer (`follower`). After the last block of an epoch, a new instance
+replaces it: with an empty log, in the first view of the new epoch. The safety kernel stays the same in all epochs. The
+paper has fixed members.
 
 Not here: when an epoch ends (`epochs`), tentative execution, proactive recovery.
 """
@@ -28,22 +26,20 @@ from ipchain.names import Micros, OfficeId
 
 
 class PbftCore:
-    """The office's part in the present epoch. The seat's records and ledger decide whether it starts anew or goes on.
+    """Delegates to `part`, the member or follower of the current epoch.
 
-    `part` is a member or a follower; `receive` leads straight to it until an end of the epoch is in sight,
-    so it is another one from then on.
-    `_base` is a stable checkpoint at or below the ledger's end, so that a later epoch need not digest the whole ledger
-    again.
+    `receive` calls it directly, and is rebound once the end of the epoch is known. `_base` is a stable checkpoint
+    within the ledger, so that a later epoch need not hash the whole ledger again.
     """
 
-    __slots__ = ("_base", "_deal", "_reading", "_safety", "_seat", "_settings", "part", "receive")
+    __slots__ = ("_base", "_dispatch", "_reads", "_safety", "_seat", "_settings", "part", "receive")
 
     def __init__(self, seat: Seat, settings: PbftSettings) -> None:
         offices = len(seat.roster.at(0).everyone)
         self._seat = seat
         self._settings = replace(settings, checkpoint_interval=interval_for(settings, offices))
         self._safety: SafetyKernel[int] = SafetyKernel(seat.signer, PURPOSE, 0, promise_of)
-        self._reading = ReadOnlyRequests(seat, catch_up_wait_us(settings))
+        self._reads = ReadOnlyRequests(seat, catch_up_wait_us(settings))
         recovered = tuple(seat.recovered)
         for record in recovered:
             self._safety.replay(record)
@@ -52,19 +48,19 @@ class PbftCore:
         self._base = max(
             (one for one in kept if one.sequence <= began), key=lambda one: one.sequence, default=NO_CHECKPOINT
         )
-        self.part: PbftMember | PbftFollower = self._take_part(recovered)
-        self._deal: Receive = self.part.receive
+        self.part: PbftMember | PbftFollower = self._part_for_epoch(recovered)
+        self._dispatch: Receive = self.part.receive
         self._look_ahead()
 
     # ---- inputs ----------------------------------------------------------------------------------
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """The office is up, for the first time or again."""
+        """Handle a start or restart."""
         return self.part.start(now)
 
     def request(self, now: Micros) -> Sequence[Effect]:
-        """The mempool gained work, or the ledger other members."""
-        if self.receive is not self._deal and self.part.is_over:
+        """Handle new entries in the mempool, or a membership change on the ledger."""
+        if self.receive is not self._dispatch and self.part.is_over:
             return [*self._change(now), *self.part.request(now)]
         effects = self.part.request(now)
         if self.part.ends:
@@ -72,59 +68,59 @@ class PbftCore:
         return effects
 
     def _look_ahead(self) -> None:
-        """After a change of members is executed, `request` is called: from then on see whether it is time for them."""
-        self.receive: Receive = self._receive_if_in_time if self.part.ends else self._deal
+        """Once a membership change is executed, check for the end of the epoch before each message."""
+        self.receive: Receive = self._receive_if_in_time if self.part.ends else self._dispatch
 
     def _receive_if_in_time(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         if self.part.is_over:
-            return [*self._change(now), *self._deal(now, sender, message)]
-        return self._deal(now, sender, message)
+            return [*self._change(now), *self._dispatch(now, sender, message)]
+        return self._dispatch(now, sender, message)
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """That of the present epoch; in later ones `receive` has a sieve behind it."""
+        """Return the fast path of the current epoch. In later epochs, `receive` includes one."""
         return with_fast_path(self.part, fallback)
 
     def confirm(self, now: Micros, reference: str) -> Sequence[Effect]:
-        """As `ipchain.consensus.core.Confirms` says; by asking the members."""
+        """Start a linearizable read (`ipchain.consensus.core.Confirms`)."""
         if self.part.is_over:
             return [*self._change(now), *self.part.confirm(now, reference)]
         return self.part.confirm(now, reference)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out. One of an epoch that is over has nothing more to say."""
+        """Handle an expired timer, unless its epoch is over."""
         return self._change(now) if self.part.is_over else self.part.timeout(now, timer)
 
     @property
     def status(self) -> CoreStatus:
-        """What this office is doing now."""
+        """The current role, view, primary and committed height."""
         return self.part.status
 
     # ---- from epoch to epoch ---------------------------------------------------------------------
 
-    def _take_part(self, records: Sequence[Record]) -> PbftMember | PbftFollower:
+    def _part_for_epoch(self, records: Sequence[Record]) -> PbftMember | PbftFollower:
         seat, settings = self._seat, self._settings
         height = seat.history.height
         members = seat.roster.at(height)
         if seat.me not in members:
-            return PbftFollower(seat, self._reading, catch_up_wait_us(settings))
+            return PbftFollower(seat, self._reads, catch_up_wait_us(settings))
         began = seat.roster.since(height)
         if began > 0:
             self._base = CheckpointCertificate(began, state_digest_at(seat.history, self._base, began), (), ())
         committee = Committee(members, settings.first_leader, seat.roster.epoch_at(height), self._base)
-        return PbftMember(seat, settings, committee, self._safety, self._reading, records)
+        return PbftMember(seat, settings, committee, self._safety, self._reads, records)
 
     def _change(self, now: Micros) -> list[Effect]:
-        """Others agree on the next block: give up the old part, and take the new one."""
+        """Replace the member or follower of the finished epoch with that of the next."""
         before = self.part
         early = before.give_up()
         self._base = before.base or self._base
         self._seat.pending.take_back()
-        self.part = self._take_part(())
-        self._deal = with_fast_path(self.part, self.part.receive)
+        self.part = self._part_for_epoch(())
+        self._dispatch = with_fast_path(self.part, self.part.receive)
         self._look_ahead()
         effects: list[Effect] = [CancelTimer(timer) for timer in before.timers]
         effects += self.part.take_over(now, is_behind=before.is_behind)
         if isinstance(self.part, PbftMember):  # a follower takes one decision at a time
             for sender, message in early:
-                effects += self._deal(now, sender, message)
+                effects += self._dispatch(now, sender, message)
         return effects

@@ -1,17 +1,15 @@
-"""When other members agree, and how their messages are told from those of the members before.
+"""Epoch boundaries: when new members take over, and how their messages are told apart.
 
-A replica votes on up to 2K sequences at once, so a quorum is forming for later blocks while the block that changes the
-members is executed. Whoever votes above that window has executed the change. So an epoch ends with the window: at a
-checkpoint, between K and 2K sequences after the change. A quiet ledger would take long to get there, so the primary
-fills what is left with null requests.
+A replica votes on up to 2K sequences at once, so later blocks are in progress while a membership change is executed. A
+replica that votes above that window has executed the change. An epoch therefore ends at a checkpoint between K and 2K
+sequences after the change. The primary fills the remaining sequences with null requests.
 
-A sequence belongs to one epoch, and so does a view: those of a new epoch begin at a multiple of `EPOCH_STRIDE`. Every
-statement that is signed names one of the two. A vote of an office that was expelled is about a sequence that was
-decided without it, also when it is admitted again.
+Each sequence and each view belongs to one epoch; an epoch's first view is a multiple of `EPOCH_STRIDE`. Every signed
+statement contains one of the two, so an expelled office's vote never counts, even after its readmission.
 
-Whence: the paper has the same replicas for ever; checklist P-80. `ipchain.office.epochs` has the side of the ledger.
+Source: our design; the paper has fixed members. `ipchain.office.epochs` has the ledger's side.
 
-Not here: handing over from one epoch to the next (`core`).
+Not here: the switch between epochs (`core`).
 """
 
 from typing import Final
@@ -21,11 +19,11 @@ from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.names import Height
 
 EPOCH_STRIDE: Final = 1_000_000_000
-"""How far the first views of two epochs lie apart: more than ever change in one."""
+"""The distance between the first views of two epochs; no epoch has this many view changes."""
 
 
 def next_epoch(settings: PbftSettings, height: Height) -> Height:
-    """The first block that members agree on who were decided in the block at `height`."""
+    """The first block decided by the new members after a change at `height`."""
     return settled_up_to(settings.checkpoint_interval, height - 1) + 1
 
 
@@ -39,9 +37,9 @@ def settled_up_to(interval: int, height: Height) -> Height:
 
 
 def interval_for(settings: PbftSettings, offices: int) -> int:
-    """K for a network of so many offices: the stated interval, or the largest part of it that its messages bear.
+    """K for this many offices: the largest divisor of the configured interval with which messages fit a frame.
 
-    It has to divide the stated one, so that epochs end at checkpoints; and it stays while members come and go.
+    It must be a divisor so that epochs end at checkpoints. Membership changes do not alter it.
     """
     most = largest_checkpoint_interval(offices)
     stated = settings.checkpoint_interval

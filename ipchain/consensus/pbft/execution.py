@@ -1,12 +1,11 @@
-"""Executing decisions in their order, and the checkpoints that follow.
+"""In-order execution of decisions, and checkpoints (PBFT paper, sections 4.2 and 4.3).
 
-A decision is a batch with its commit certificate, from whatever view. Sequence and ledger height are the same
-number; decisions wait here until every lower one is executed.
-Whence: PBFT paper, section 4.2 (execution order) and 4.3 (checkpoints).
-The office makes a block durable when it carries out `Commit`, so a CHECKPOINT below it speaks of durable state.
-Bounded: at most `window` + one page of waiting decisions.
+A decision is a batch with a commit certificate of any view. It waits here until all lower sequences are executed. The
+office persists a block when it executes `Commit`, so a later CHECKPOINT describes durable state. A checkpoint is stable
+once a quorum has signed the same digest; then the window advances and the log below it is dropped.
+Bounded: `window` plus one page of decisions; votes for two checkpoints, and one higher checkpoint per member.
 
-Not here: the register that executes entries, which is the office's.
+Not here: the register (`ipchain.office`); state transfer (see `catch_up`).
 """
 
 from operator import le
@@ -25,14 +24,6 @@ from ipchain.errors import invariant
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.trace import CheckpointStable
-
-# Checkpoints: votes on state digests, and when one is stable.
-#
-# Whence: PBFT paper, section 4.3. A checkpoint is stable when a quorum signed the same digest; then the window
-# moves and the log below it goes.
-# Bounded: votes for the two checkpoints of the window, and of each member one checkpoint above it.
-#
-# Not here: fetching state in chunks; a laggard fetches decisions (`catch_up`) and executes them.
 
 
 class Checkpoints:
@@ -82,7 +73,7 @@ OVERRULED = "a quorum decided otherwise than this ledger says"
 
 
 class Execution:
-    """Decisions wait here for their turn; `state_digest` is the running digest over what was executed."""
+    """Buffers decisions and executes them in order. `state_digest` covers everything executed."""
 
     __slots__ = ("_replica", "checkpoints", "state_digest", "waiting")
 
@@ -93,9 +84,9 @@ class Execution:
         self.state_digest: Digest = replica.committee.beginning.digest
 
     def resume(self, base: CheckpointCertificate) -> None:
-        """Compute the running digest again from the ledger, after a restart.
+        """Recompute the state digest from the ledger after a restart.
 
-        `base` is a stable checkpoint this office had executed and compared, or the one everybody starts from.
+        `base` is the initial checkpoint, or a stable one that this office has executed and compared.
         """
         replica = self._replica
         self.state_digest = base.digest
@@ -104,29 +95,29 @@ class Execution:
             self._step(height, batch)
 
     def decide(self, sequence: int, batch: Batch, certificate: CommitCertificate, out: list[Effect]) -> None:
-        """Take a proven decision. One for a height that was executed must say the same."""
+        """Accept a proven decision. If its height is already executed, it must match the ledger."""
         replica = self._replica
         if sequence > replica.executed:
             self.waiting[sequence] = (batch, certificate)
             return
-        # It is on the ledger by now: nobody executes a block and enters another view at one stroke.
+        # The block is on the ledger by now: no single input both executes a block and enters another view.
         executed, _ = replica.seat.history.decision(sequence)
         if executed.digest != certificate.digest:
             replica.halt(OVERRULED, out)
 
     def run(self, now: Micros, out: list[Effect]) -> bool:
-        """Execute what is next, without gap, as far as decisions are there. True when something was."""
+        """Execute consecutive buffered decisions. Returns True if there were any."""
         replica = self._replica
         before = replica.executed
         while not replica.halted and (decision := self.waiting.get(replica.executed + 1)) is not None:
-            if replica.executed >= replica.settled and not self._may_go_on():
+            if replica.executed >= replica.settled and not self._may_execute_next():
                 break
             del self.waiting[replica.executed + 1]
             self._execute(now, replica.executed + 1, *decision, out)
         return replica.executed > before
 
-    def _may_go_on(self) -> bool:
-        """False until the office has executed enough for this replica to know whose decision the next one is."""
+    def _may_execute_next(self) -> bool:
+        """False until the office has executed enough to know the members of the next decision."""
         replica = self._replica
         replica.look_ahead()
         if replica.executed < replica.settled:
@@ -140,13 +131,13 @@ class Execution:
         replica = self._replica
         self._step(sequence, batch)
         if sequence == replica.low and self.state_digest != replica.stable.digest:
-            # Never continue on a state a quorum does not share (checklist P-32).
+            # Never continue on a state a quorum does not share.
             replica.halt(DIVERGED, out)
             return
         replica.executed = sequence
         out.append(Commit(sequence, batch, certificate))
         if batch.entries or replica.last is not None:
-            # A null request serves nobody, except where an epoch ends.
+            # A null request counts as progress only at the end of an epoch.
             replica.progress_at = now
             if batch.entries and replica.active:
                 replica.changes_since_progress = 0
@@ -156,9 +147,9 @@ class Execution:
             self.announce(sequence, out)
 
     def _rotates_after(self, certificate: CommitCertificate) -> bool:
-        """True when this decision was the last of its primary's turn, for everybody who is in its view.
+        """True if this decision ends its primary's turn.
 
-        What a view carried over was some earlier primary's: it ends no turn again. Nobody follows a lone member.
+        A decision carried over from an earlier view ends no turn, and a sole member never rotates.
         """
         replica, every = self._replica, self._replica.settings.rotate_after
         if (
@@ -178,7 +169,7 @@ class Execution:
             self.checkpoints.own[sequence] = self.state_digest
 
     def announce(self, sequence: int, out: list[Effect]) -> None:
-        """Tell the others this office's state at a checkpoint it executed."""
+        """Broadcast this office's CHECKPOINT."""
         replica = self._replica
         digest = self.checkpoints.own[sequence]
         vote = Checkpoint(
@@ -190,7 +181,7 @@ class Execution:
             self.stabilise(certificate, out)
 
     def announce_again(self, out: list[Effect]) -> None:
-        """Repeat what is not stable yet: where too many CHECKPOINTs were lost the window stays full, in every view."""
+        """Repeat unstable CHECKPOINTs. If too many are lost, the window stays full in every view."""
         for sequence in sorted(self.checkpoints.own):
             if sequence > self._replica.low:
                 self.announce(sequence, out)
@@ -218,13 +209,13 @@ class Execution:
         elif held is not None:
             replica.accuse(sender, CHECKPOINT, 0, sequence, held.digest, message.digest, out)
         elif sequence > replica.high:
-            # Others have moved on: fetch what they decided (checklist P-33).
+            # Others have moved on: fetch what they decided.
             replica.wants_help = self.checkpoints.saw_above(seat, sequence) or replica.wants_help
         elif (certificate := self.checkpoints.add(seat, message)) is not None:
             self.stabilise(certificate, out)
 
     def on_certificate(self, now: Micros, sender: OfficeId, message: CheckpointCertificate, out: list[Effect]) -> None:
-        """The proof of a stable checkpoint, for a laggard."""
+        """Handle the proof of a stable checkpoint."""
         replica = self._replica
         if message.sequence <= replica.low:
             return
@@ -242,10 +233,10 @@ class Execution:
         if sequence <= replica.executed and self.checkpoints.own.get(sequence) != certificate.digest:
             replica.halt(DIVERGED, out)
             return
-        # The proof must outlive a crash: P and the votes below it are dropped now (checklist P-31).
+        # The proof must outlive a crash: P and the votes below it are dropped now.
         replica.safety.persist(StableKept(certificate), out)
         out.append(Observe(CheckpointStable(replica.me, sequence, certificate.digest.hex())))
-        replica.rest_on(certificate)
+        replica.set_stable(certificate)
         replica.slots.drop_up_to(sequence)
         replica.bodies.drop_up_to(sequence)
         replica.prepared = {held: proof for held, proof in replica.prepared.items() if held > sequence}
@@ -256,7 +247,7 @@ class Execution:
         self._is_bounded()
 
     def _is_bounded(self) -> None:
-        """What a replica keeps is limited by its window (checklist P-I14); at each checkpoint this is looked at."""
+        """True if the replica's memory is within the limits of its window. Checked at each checkpoint."""
         replica, window = self._replica, self._replica.settings.window
         kept = (len(replica.slots.by_sequence), len(replica.prepared), len(self.waiting), len(replica.bodies))
         most = (window, window, window + PAGE, MOST_PER_SEQUENCE * window)

@@ -1,14 +1,11 @@
-"""A NEW-VIEW that would be too large names its VIEW-CHANGEs by digest; who lacks one asks for it.
+"""A large NEW-VIEW lists its VIEW-CHANGEs by digest, and receivers request those that they lack.
 
-V holds a quorum of VIEW-CHANGEs, each with a certificate for everything its sender prepared, each of those with the
-signatures of a quorum: it grows with the square of the members, and soon beyond what a frame can carry. Nearly
-everybody has those VIEW-CHANGEs already. So a large NEW-VIEW travels in brief and is put together again where it
-arrives; from then on it is judged, made durable and shown like any other.
-Whence: Castro's thesis, section 3.2.4, where NEW-VIEW always carries digests.
-Bounded: of every member one such message, with at most one VIEW-CHANGE for each member.
+V grows with the square of the members and soon exceeds a frame, while most replicas already have the VIEW-CHANGEs. The
+receiver reassembles the message and then handles it like any other NEW-VIEW.
+Source: Castro's thesis, section 3.2.4, where NEW-VIEW always carries digests.
+Bounded: one such message per member, each with at most one VIEW-CHANGE per member.
 
-Not here: what a NEW-VIEW must say (`view_change`), and VIEW-CHANGEs that are too large by themselves, which the window
-rules out (`travelling.largest_checkpoint_interval`).
+Not here: the content of a NEW-VIEW (`view_change`), and the size of one VIEW-CHANGE (`message_sizes`).
 """
 
 from ipchain.consensus.core import Effect, Send
@@ -29,7 +26,7 @@ from ipchain.names import Digest, Micros, OfficeId
 
 
 class LargeNewView:
-    """NEW-VIEWs that came in brief from each member, with the VIEW-CHANGEs found for them so far."""
+    """Each member's abbreviated NEW-VIEW, with the VIEW-CHANGEs collected for it so far."""
 
     __slots__ = ("_changer", "_found", "_replica")
 
@@ -39,7 +36,7 @@ class LargeNewView:
         self._found: dict[OfficeId, tuple[NewViewInBrief, dict[Digest, ViewChange]]] = {}
 
     def on_brief(self, now: Micros, sender: OfficeId, message: NewViewInBrief, out: list[Effect]) -> None:
-        """Put it together from what is held here; ask its sender for the rest."""
+        """Reassemble a NEW-VIEW from stored VIEW-CHANGEs, and request the missing ones from its sender."""
         replica = self._replica
         if replica.is_past(message.view):
             return
@@ -65,10 +62,10 @@ class LargeNewView:
         if missing:
             out.append(Send(sender, ViewChangesWanted(message.view, missing)))
         else:
-            self._put_together(now, sender, out)
+            self._reassemble(now, sender, out)
 
     def on_wanted(self, now: Micros, sender: OfficeId, message: ViewChangesWanted, out: list[Effect]) -> None:
-        """Give the VIEW-CHANGEs that this office's own NEW-VIEW rests on."""
+        """Send the requested VIEW-CHANGEs of the current NEW-VIEW."""
         shown = self._replica.new_view
         if shown is None or shown.view != message.view:
             return
@@ -76,13 +73,13 @@ class LargeNewView:
         out.extend(Send(sender, ViewChangeGiven(one)) for one in shown.view_changes if digest_of(one) in wanted)
 
     def on_given(self, now: Micros, sender: OfficeId, message: ViewChangeGiven, out: list[Effect]) -> None:
-        """One of those that were asked for. It bears its office's signature, whoever gives it."""
+        """Handle a requested VIEW-CHANGE. It is signed by its author, so any peer may send it."""
         replica, given = self._replica, message.view_change
         brief, found = self._found.get(sender, (None, {}))
         if brief is None:
             replica.refuse(sender, message, refusals.NOT_WANTED, out)
             return
-        # Only what is sound can be digested.
+        # Validate before hashing.
         if view_change_refusal(given, replica.committee, replica.settings, replica.certificates):
             replica.refuse(sender, message, refusals.BAD_VIEW_CHANGE, out)
             return
@@ -92,13 +89,13 @@ class LargeNewView:
             return
         found[digest] = given
         if len(found) == len(brief.view_changes):
-            self._put_together(now, sender, out)
+            self._reassemble(now, sender, out)
 
-    def _put_together(self, now: Micros, sender: OfficeId, out: list[Effect]) -> None:
+    def _reassemble(self, now: Micros, sender: OfficeId, out: list[Effect]) -> None:
         brief, found = self._found.pop(sender)
         view_changes = tuple(found[digest] for digest in brief.view_changes)
         whole = NewView(brief.view, view_changes, brief.carried, brief.signature)
         self._changer.on_new_view(now, sender, whole, out)
         if self._replica.is_past(brief.view):
-            # Entered: what others say of this view or an earlier one is of no use any more.
+            # The view has started, so drop partial messages for it and for earlier views.
             self._found = {member: held for member, held in self._found.items() if held[0].view > brief.view}

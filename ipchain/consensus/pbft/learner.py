@@ -1,8 +1,6 @@
-"""A replica of PBFT that has forgotten what it said: it follows proven decisions, serves them, and never votes.
+"""The PBFT learner: a replica that has lost its safety records fetches and serves decisions, and never votes.
 
-Not in the paper, which takes a replica that lost its state for a faulty one until it is recovered.
-
-Not here: how it does so (`consensus.listening`).
+Not here: the logic shared with other protocols (`consensus.learner`).
 """
 
 from collections.abc import Sequence
@@ -16,7 +14,7 @@ from ipchain.names import Height, Micros, OfficeId
 
 
 def _question(first: Height) -> Message:
-    # View and checkpoint beyond any there is: it wants decisions, and no proof of how things stand between votes.
+    # The maximum view and checkpoint request decisions only, without proofs of either.
     return CatchUp(LARGEST, True, LARGEST, first)
 
 
@@ -28,20 +26,20 @@ def _decision_of(message: Message) -> Decision | None:
     return (message.sequence, message.batch, message.certificate) if isinstance(message, Decided) else None
 
 
-WORDS: Final = LearnerMessages(_question, _first_of, Decided, _decision_of, proves_decision)
+LEARNER_MESSAGES: Final = LearnerMessages(_question, _first_of, Decided, _decision_of, proves_decision)
 
 
 class PbftLearner(ProofLearner):
-    """Asks and answers in the words of PBFT."""
+    """A learner that uses PBFT's messages."""
 
     def __init__(self, seat: Seat) -> None:
-        super().__init__(seat, WORDS)
+        super().__init__(seat, LEARNER_MESSAGES)
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """Decisions, questions for them, and members that make no progress: those learn that there is more to ask for.
+        """Handle decisions and requests, and tell a stalled member that more decisions exist.
 
-        Nobody else may be left to tell them. The members of an epoch part as soon as they have executed its last block,
-        and who has no vote in the next one never speaks of itself.
+        No other office may be left to do so: members leave an epoch after its last block, and those without a vote in
+        the next one send no status.
         """
         if not isinstance(message, Status):
             return super().receive(now, sender, message)

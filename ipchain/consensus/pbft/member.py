@@ -1,18 +1,17 @@
-"""One PBFT replica, for as long as the same members agree (Castro & Liskov, OSDI 1999).
+"""One PBFT replica during one epoch (Castro & Liskov, OSDI 1999).
 
-This file says which part handles which message, and what follows when a message changed something: decisions
-are executed in order, the primary proposes, an office that is behind asks for help, a view that makes no
-progress is left.
+This module dispatches messages to its parts. After each change it executes decisions, proposes, asks for help or leaves
+a stalled view.
 
 | part | paper |
 | `normal_case`, `voting`, `slots` | 4.2 normal case |
-| `execution`, `checkpoints` | 4.2 execution, 4.3 checkpoints |
-| `view_changer`, `view_change`, `carrying` | 4.4 view change |
-| `patience`, `timing` | 4.5.2 liveness |
-| `reading` | 5.1.3 read-only requests |
-| `catch_up`, `recovery` | repair after loss, absence and crashes; the paper leaves it open |
+| `execution` | 4.2 execution, 4.3 checkpoints |
+| `view_changer`, `view_change`, `new_view` | 4.4 view change |
+| `view_timer`, `settings` | 4.5.2 liveness |
+| `read_only` | 5.1.3 read-only requests |
+| `catch_up`, `recovery` | message loss, downtime and crashes; the paper leaves them open |
 
-Not here: other members after this epoch (`core`).
+Not here: the change to the next epoch (`core`).
 """
 
 from collections.abc import Callable, Sequence
@@ -73,23 +72,23 @@ from ipchain.consensus.safety_kernel import SafetyKernel, drop_effects_after_hal
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import LeaderChosen, RoundEntered
 
-OF_ANYBODY: Final = frozenset((Status, CatchUp, Decided, ReadRequest))
-"""Of every office in the network, member or not: to ask, and to give what is proven, takes no vote."""
+OPEN_TO_OBSERVERS: Final = frozenset((Status, CatchUp, Decided, ReadRequest))
+"""Messages that non-members may send too: requests, and data with its own proof."""
 
 
 class PbftMember:
-    """One office's replica in one epoch. `records` and the ledger decide whether it starts anew or goes on."""
+    """One office's replica in one epoch. It resumes from `records` and the ledger."""
 
     __slots__ = (
-        "_carrying",
         "_catch_up",
         "_changer",
         "_execution",
         "_handlers",
+        "_new_view_contents",
         "_normal",
-        "_patience",
-        "_reading",
+        "_reads",
         "_replica",
+        "_view_timer",
     )
     timers: Final = (
         BATCH,
@@ -107,7 +106,7 @@ class PbftMember:
         settings: PbftSettings,
         committee: Committee,
         safety: SafetyKernel[int],
-        reading: ReadOnlyRequests,
+        reads: ReadOnlyRequests,
         records: Sequence[Record],
     ) -> None:
         replica = Replica(seat, settings, committee, safety)
@@ -116,13 +115,13 @@ class PbftMember:
         self._execution = Execution(replica)
         self._execution.resume(base)
         voting = Voting(replica, self._execution)
-        self._carrying = NewViewContents(replica, voting)
-        self._normal = NormalCase(replica, voting, self._carrying)
-        self._changer = ViewChanger(replica, self._execution, self._carrying)
-        unfolding = LargeNewView(replica, self._changer)
-        self._catch_up = CatchUpSession(replica, self._execution, self._carrying)
-        self._reading = reading
-        self._patience = ViewTimer(replica, self._changer, self._catch_up)
+        self._new_view_contents = NewViewContents(replica, voting)
+        self._normal = NormalCase(replica, voting, self._new_view_contents)
+        self._changer = ViewChanger(replica, self._execution, self._new_view_contents)
+        large_new_view = LargeNewView(replica, self._changer)
+        self._catch_up = CatchUpSession(replica, self._execution, self._new_view_contents)
+        self._reads = reads
+        self._view_timer = ViewTimer(replica, self._changer, self._catch_up)
         self._handlers: dict[type, Callable[..., None]] = {
             PrePrepare: self._normal.on_pre_prepare,
             Prepare: self._normal.on_prepare,
@@ -131,14 +130,14 @@ class PbftMember:
             CheckpointCertificate: self._execution.on_certificate,
             ViewChange: self._changer.on_view_change,
             NewView: self._changer.on_new_view,
-            NewViewInBrief: unfolding.on_brief,
-            ViewChangesWanted: unfolding.on_wanted,
-            ViewChangeGiven: unfolding.on_given,
+            NewViewInBrief: large_new_view.on_brief,
+            ViewChangesWanted: large_new_view.on_wanted,
+            ViewChangeGiven: large_new_view.on_given,
             Status: self._catch_up.on_status,
             CatchUp: self._catch_up.on_catch_up,
             Decided: self._catch_up.on_decided,
-            BatchWanted: self._carrying.on_batch_wanted,
-            BatchGiven: self._carrying.on_batch_given,
+            BatchWanted: self._new_view_contents.on_batch_wanted,
+            BatchGiven: self._new_view_contents.on_batch_given,
             ReadRequest: self._on_read_request,
             ReadReply: self._on_read_reply,
         }
@@ -146,8 +145,8 @@ class PbftMember:
     # ---- the four inputs ------------------------------------------------------------------------
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came. Votes that are only to be counted rarely get here (see `fast_path`)."""
-        if type(message) is Status and self._catch_up.took_status(sender, message):
+        """Handle a message. Most votes take the `fast_path` instead."""
+        if type(message) is Status and self._catch_up.handled_idle_status(sender, message):
             return NOTHING
         replica = self._replica
         if replica.halted:
@@ -159,45 +158,45 @@ class PbftMember:
         if handler is None:
             replica.refuse(sender, message, refusals.UNKNOWN_KIND, out)
         elif sender not in replica.committee.seat_of and not (
-            type(message) in OF_ANYBODY and sender in replica.everyone
+            type(message) in OPEN_TO_OBSERVERS and sender in replica.everyone
         ):
-            self._normal.on_stranger(sender, message, out)
+            self._normal.on_non_member(sender, message, out)
         else:
             handler(now, sender, message, out)
-            # Whatever changes a fact that something follows from leaves one of these traces.
+            # Every change that needs further action shows in one of these.
             if out or replica.wants_help or self._changer.has_news or self._execution.waiting:
                 self._settle(now, out)
         return out or NOTHING
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """Of the 2(n - 1) votes a replica gets for one decision all but two change nothing: those go no further."""
+        """Count votes directly: only two of the 2(n - 1) votes for a decision complete a quorum."""
         return self._replica.slots.fast_path(fallback)
 
     def request(self, now: Micros) -> Sequence[Effect]:
-        """The mempool gained work: propose it, or begin to wait for the primary to do so."""
+        """Handle new entries in the mempool: propose them, or start the view timer."""
         replica = self._replica
         if replica.seat.roster.newest is not replica.newest:
-            replica.look_ahead()  # the ledger brought other members
+            replica.look_ahead()  # the members have changed
         if replica.leads or replica.last is not None:
             return self._settled(now, [])
-        # Every input is settled to the end, so this news concerns nothing of a backup but its timer.
+        # A backup has no work left from earlier inputs, so only its timer is affected.
         if replica.halted or (
-            self._patience.runs and replica.changes_since_progress == self._patience.changes and replica.active
+            self._view_timer.runs and replica.changes_since_progress == self._view_timer.changes and replica.active
         ):
             return NOTHING
         out: list[Effect] = []
-        self._patience.watch(out)
+        self._view_timer.watch(out)
         return out or NOTHING
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """The office is up, for the first time or again; again, it repeats its last words and asks what it missed."""
+        """Start. After a restart, resend the last messages and ask for missed decisions."""
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = replica.entered_at = now
         again = bool(replica.seat.recovered) or replica.executed > 0
         if replica.active:
             self._show_view("restart" if again else "start", out)
-            self._carrying.vote_again(out)
+            self._new_view_contents.vote_again(out)
         else:
             self._changer.remember_own()
             self._changer.resend(now, out)
@@ -207,7 +206,7 @@ class PbftMember:
         return self._settled(now, out)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out."""
+        """Handle an expired timer."""
         replica = self._replica
         if replica.halted:
             return NOTHING
@@ -215,7 +214,7 @@ class PbftMember:
         if timer == BATCH:
             self._normal.pause.on_timer()
         elif timer == timing.VIEW_CHANGE:
-            self._patience.on_timer(now, out)
+            self._view_timer.on_timer(now, out)
         elif timer == timing.RESEND:
             self._changer.resend(now, out)
             replica.wants_help = not replica.active
@@ -228,12 +227,12 @@ class PbftMember:
         elif timer == timing.GO_ON:
             replica.look_ahead()
         else:  # READ
-            self._reading.ask_again(self._may_be_final, out)
+            self._reads.ask_again(self._may_be_final, out)
         return self._settled(now, out)
 
     @property
     def status(self) -> CoreStatus:
-        """What this replica is doing now. A halted one follows nobody."""
+        """The current status. A halted replica has no leader."""
         replica = self._replica
         if replica.halted:
             role = "halted"
@@ -246,16 +245,16 @@ class PbftMember:
     # ---- read-only requests ---------------------------------------------------------------------
 
     def confirm(self, now: Micros, reference: str) -> Sequence[Effect]:
-        """Find out whether the own copy has everything final."""
+        """Start a linearizable read."""
         out: list[Effect] = []
-        self._reading.ask(now, reference, self._may_be_final, out)
+        self._reads.ask(now, reference, self._may_be_final, out)
         return self._settled(now, out)
 
     @property
     def _may_be_final(self) -> int:
-        """Nothing above this sequence is decided anywhere with this office's COMMIT."""
+        """The highest sequence that may have been decided with this office's COMMIT."""
         replica = self._replica
-        # A new view carries over whatever was decided before it; between two views nobody knows what it will be.
+        # A new view carries over all earlier decisions; between views they are not known yet.
         open_ = replica.highest_accepted if replica.active else max(replica.prepared, default=0)
         return max(replica.executed, replica.low, open_)
 
@@ -266,25 +265,25 @@ class PbftMember:
         out.append(Send(sender, ReadReply(message.number, self._may_be_final)))
 
     def _on_read_reply(self, now: Micros, sender: OfficeId, message: ReadReply, out: list[Effect]) -> None:
-        self._reading.on_reply(sender, message)
+        self._reads.on_reply(sender, message)
         self._confirm_read(out)
 
     def _confirm_read(self, out: list[Effect]) -> None:
-        """What the last block of an epoch answers has to be asked of its successors too."""
+        """Complete reads. After the last block of an epoch, the new members must confirm them too."""
         replica = self._replica
-        if self._reading.questions and replica.executed != replica.last:
-            self._reading.settle(replica.executed, out)
+        if self._reads.questions and replica.executed != replica.last:
+            self._reads.settle(replica.executed, out)
 
     # ---- from epoch to epoch --------------------------------------------------------------------
 
     @property
     def ends(self) -> bool:
-        """True when other members are settled, and this epoch will be over."""
+        """True once a membership change has fixed the end of this epoch."""
         return self._replica.last is not None
 
     @property
     def is_over(self) -> bool:
-        """True when the last block of the epoch is executed: the next one is other members' affair."""
+        """True once the last block of the epoch is executed."""
         replica = self._replica
         return replica.executed == replica.last and not replica.halted
 
@@ -300,20 +299,20 @@ class PbftMember:
         return stable if stable.sequence <= self._replica.executed else None
 
     def give_up(self) -> Sequence[tuple[OfficeId, Message]]:
-        """Count nothing any more. Returns what came early for the next epoch."""
+        """End this epoch, and return the buffered messages of the next one."""
         self._replica.slots.close()
         self._replica.slots.by_sequence.clear()
         return self._normal.take_early(self._replica.committee.first_view + EPOCH_STRIDE)
 
     def take_over(self, now: Micros, *, is_behind: bool) -> Sequence[Effect]:
-        """Begin where the members before have ended; `is_behind`: others are further, perhaps."""
+        """Start at the end of the previous epoch. `is_behind` says that peers may be ahead."""
         replica = self._replica
         replica.progress_at = replica.entered_at = now
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         self._show_view("new members", out)
         if is_behind:
             self._catch_up.ask(now, out)
-        self._reading.begin_epoch(self._may_be_final, out)
+        self._reads.begin_epoch(self._may_be_final, out)
         return self._settled(now, out)
 
     def _show_view(self, why: str, out: list[Effect]) -> None:
@@ -322,7 +321,7 @@ class PbftMember:
         if replica.leads:
             out.append(Observe(LeaderChosen(replica.me, replica.view)))
 
-    # ---- what follows ---------------------------------------------------------------------------
+    # ---- after an input --------------------------------------------------------------------------
 
     def _settled(self, now: Micros, out: list[Effect]) -> Sequence[Effect]:
         if self._replica.halted:
@@ -331,17 +330,17 @@ class PbftMember:
         return out or NOTHING
 
     def _settle(self, now: Micros, out: list[Effect]) -> None:
-        """Draw every consequence of what just changed."""
+        """Do everything that the last input has made possible."""
         replica = self._replica
         while not replica.halted:
             if replica.leave_why:
                 why, replica.leave_why = replica.leave_why, ""
                 self._changer.leave(now, replica.view + 1, why, out)
             if self._changer.has_news:
-                self._changer.draw_consequences(now, out)
+                self._changer.advance(now, out)
             if replica.view_changed:
                 replica.view_changed = False
-                self._patience.runs = False  # leaving and entering cancel it
+                self._view_timer.runs = False  # leaving and entering cancel it
                 if replica.active:
                     for sender, message in self._normal.take_early(replica.view):
                         self._handlers[type(message)](now, sender, message, out)
@@ -353,14 +352,14 @@ class PbftMember:
         if replica.halted:
             drop_effects_after_halt(out, self.timers)
             return
-        if self._reading.questions:
+        if self._reads.questions:
             self._confirm_read(out)
         if replica.executed == replica.last or (replica.held_back and replica.executed > replica.seat.history.height):
-            # Go on when the office has executed what was decided now: then it knows who decides what follows.
+            # Continue once the office has executed these decisions, which determine the next members.
             out.append(SetTimer(timing.GO_ON, 0))
         if self._catch_up.asked is not None:
-            self._catch_up.go_on(self._catch_up.asked, out)
+            self._catch_up.on_progress(self._catch_up.asked, out)
         if replica.wants_help:
             self._catch_up.seek_help(now, out)
-        if not self._patience.runs or replica.changes_since_progress != self._patience.changes:
-            self._patience.watch(out)
+        if not self._view_timer.runs or replica.changes_since_progress != self._view_timer.changes:
+            self._view_timer.watch(out)

@@ -1,10 +1,9 @@
-"""How large the messages of a view change get, and how they travel nevertheless.
+"""Keeps the messages of a view change within the frame limits (docs/wire.md).
 
-A frame holds so many bytes and values (docs/wire.md). VIEW-CHANGEs and NEW-VIEWs are the only messages that grow with
-the members and with the window, so here both are kept within it: a large NEW-VIEW travels in brief, and a consortium
-of many members has a smaller window, so that every VIEW-CHANGE fits.
+Only VIEW-CHANGE and NEW-VIEW grow with both members and window. A large NEW-VIEW is abbreviated, and a large consortium
+gets a smaller window so that every VIEW-CHANGE fits.
 
-Not here: putting together what came in brief (`in_brief`).
+Not here: reassembly (`large_new_view`).
 """
 
 from typing import Final
@@ -14,11 +13,11 @@ from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.encoding import digest_of
 
 MOST_SIGNATURES: Final = 1_900
-"""In a NEW-VIEW that is sent as it is. With so many it always fits a frame, whatever the number of members."""
+"""The most signatures in an unabbreviated NEW-VIEW. This many always fit a frame."""
 
 MOST_VALUES: Final = 8_000
 MOST_BYTES: Final = 240_000
-"""What the certificates of one VIEW-CHANGE may come to, as the wire counts."""
+"""The size limit for the certificates of one VIEW-CHANGE on the wire."""
 
 
 def largest_checkpoint_interval(members: int) -> int:
@@ -31,8 +30,8 @@ def largest_checkpoint_interval(members: int) -> int:
     return max(1, certificates // 2)
 
 
-def as_it_travels(message: ViewChange | NewView) -> ViewChange | NewView | NewViewInBrief:
-    """The message itself, or the same in brief when it is a NEW-VIEW that no frame would hold."""
+def abbreviate_if_large(message: ViewChange | NewView) -> ViewChange | NewView | NewViewInBrief:
+    """Return the message, abbreviated if it is a NEW-VIEW that exceeds a frame."""
     if isinstance(message, ViewChange) or signatures_in(message) <= MOST_SIGNATURES:
         return message
     names = tuple(digest_of(view_change) for view_change in message.view_changes)

@@ -1,8 +1,8 @@
-"""What replicas say to one another, and the certificates they carry.
+"""PBFT's messages and certificates.
 
-Every vote bears its sender's signature, so that a quorum of votes is a certificate others can check.
-Whence: PBFT paper, sections 4.2 to 4.4; STATUS and retransmission from Castro's thesis, section 5.2.
-The limits in the types are enforced where bytes are decoded; the core checks again what it uses.
+Every vote is signed, so a quorum of votes is a verifiable certificate. Decoding enforces the limits in the types; the
+core checks them again.
+Source: PBFT paper, sections 4.2 to 4.4; STATUS and retransmission from Castro's thesis, section 5.2.
 
 Not here: client requests and replies, which are entries and certificates of the ledger (`ipchain.office`).
 """
@@ -72,7 +72,7 @@ class Checkpoint(Struct, frozen=True, array_like=True, gc=False, tag=43):
 
 
 # ---- certificates: a quorum of signatures over one statement ------------------------------------
-# Signers stand in the order of their codes, each once; `signatures` in the same order.
+# Signers are distinct and sorted by code; `signatures` has the same order.
 
 
 class PreparedCertificate(Struct, frozen=True, array_like=True, gc=False, tag=60):
@@ -87,7 +87,7 @@ class PreparedCertificate(Struct, frozen=True, array_like=True, gc=False, tag=60
 
 
 class CommitCertificate(Struct, frozen=True, array_like=True, gc=False, tag=61):
-    """COMMIT signatures of a quorum: the proof of a decision, for anybody who knows the members."""
+    """COMMIT signatures of a quorum: the proof of a decision."""
 
     view: Count
     sequence: Count
@@ -136,7 +136,7 @@ class NewView(Struct, frozen=True, array_like=True, gc=False, tag=45):
 
 
 class NewViewInBrief(Struct, frozen=True, array_like=True, gc=False, tag=51):
-    """The same NEW-VIEW where it would be too large: V as the digests of its VIEW-CHANGEs, in their order."""
+    """An abbreviated NEW-VIEW: V holds the digests of its VIEW-CHANGEs, in order."""
 
     view: Count
     view_changes: Annotated[tuple[DigestField, ...], Meta(max_length=MOST_MEMBERS)]
@@ -145,14 +145,14 @@ class NewViewInBrief(Struct, frozen=True, array_like=True, gc=False, tag=51):
 
 
 class ViewChangesWanted(Struct, frozen=True, array_like=True, gc=False, tag=52):
-    """The sender lacks these VIEW-CHANGEs of the NEW-VIEW it was shown in brief."""
+    """Requests these VIEW-CHANGEs of an abbreviated NEW-VIEW."""
 
     view: Count
     digests: Annotated[tuple[DigestField, ...], Meta(max_length=MOST_MEMBERS)]
 
 
 class ViewChangeGiven(Struct, frozen=True, array_like=True, gc=False, tag=53):
-    """One of those that were wanted; it bears the signature of the office it is of."""
+    """A requested VIEW-CHANGE, signed by its author."""
 
     view_change: ViewChange
 
@@ -161,7 +161,7 @@ class ViewChangeGiven(Struct, frozen=True, array_like=True, gc=False, tag=53):
 
 
 class Status(Struct, frozen=True, array_like=True, gc=False, tag=46):
-    """Where the sender stands. `asks` is True when it makes no progress and wants what it may have missed."""
+    """The sender's position. `asks` is True if it is stalled and wants a retransmission."""
 
     view: Count
     active: bool
@@ -171,7 +171,7 @@ class Status(Struct, frozen=True, array_like=True, gc=False, tag=46):
 
 
 class CatchUp(Struct, frozen=True, array_like=True, gc=False, tag=47):
-    """To one member that is ahead: decisions from `first` on, please, and proof of later checkpoint and view."""
+    """Requests the decisions from `first` on, and proofs of a later checkpoint and view."""
 
     view: Count
     active: bool
@@ -195,7 +195,7 @@ class BatchWanted(Struct, frozen=True, array_like=True, gc=False, tag=49):
 
 
 class BatchGiven(Struct, frozen=True, array_like=True, gc=False, tag=50):
-    """The body that was wanted."""
+    """The requested body."""
 
     sequence: Count
     batch: Batch
@@ -205,13 +205,13 @@ class BatchGiven(Struct, frozen=True, array_like=True, gc=False, tag=50):
 
 
 class ReadRequest(Struct, frozen=True, array_like=True, gc=False, tag=54):
-    """Up to where may something be final that you know of? `number` is the asker's."""
+    """Asks for the highest sequence that may be final. `number` identifies the read."""
 
     number: Count
 
 
 class ReadReply(Struct, frozen=True, array_like=True, gc=False, tag=55):
-    """Up to this sequence."""
+    """The highest sequence that may be final, as far as the sender knows."""
 
     number: Count
     sequence: Count

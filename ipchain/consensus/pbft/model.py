@@ -1,4 +1,4 @@
-"""PBFT as the catalogue tells of it."""
+"""PBFT's entry in the catalogue, and its message table (paper, sections 4.2 to 4.4)."""
 
 from typing import Final
 
@@ -41,11 +41,6 @@ from ipchain.consensus.pbft.statements import (
 from ipchain.consensus.quorum import byzantine_quorum, faulty_at_most, weak_certificate
 from ipchain.names import OfficeId, Signature
 
-# What the messages of PBFT say, for those who compare or forge them.
-#
-# Whence: PBFT paper, sections 4.2 to 4.4.
-
-
 _VIEW: Final = ("view",)
 _SEQUENCE: Final = ("sequence",)
 _DIGEST: Final = ("digest",)
@@ -58,7 +53,7 @@ def _vote(kind: str) -> MessageKind:
     )
 
 
-SPEECH: Final = MessageTable(
+MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
     words={
         PrePrepare: _vote(PRE_PREPARE)._replace(
@@ -99,7 +94,7 @@ SPEECH: Final = MessageTable(
         CHECKPOINT: Question((1, 2), "double-vote"),
     },
     among=lambda _settings, _members: NOT_NAMED,
-    # Nothing is prepared, it says, and no checkpoint stable: what a replica may say that has just begun.
+    # Claim no prepared request and no stable checkpoint, like a new replica.
     campaign=lambda status, me, _: ViewChange(status.round + 1, me, NO_CHECKPOINT, (), Signature(bytes(64))),
     patience_us=lambda settings: settings.view_change_timeout_us,
 )  # fmt: skip
@@ -129,14 +124,14 @@ PBFT: Final = Model(
     learner_messages=(CatchUp, Decided),
     safety_records=(
         Accepted,  # the only proposal for its view and sequence
-        BodyKept,  # a PREPARE for a carried proposal rests on it
-        Prepared,  # a COMMIT rests on it
+        BodyKept,  # a PREPARE for a carried proposal depends on it
+        Prepared,  # a COMMIT depends on it
         ViewLeft,  # no vote in a lower view any more
-        ViewEntered,  # votes in the new view rest on it
-        StableKept,  # the log below was dropped on the strength of it
+        ViewEntered,  # votes in the new view depend on it
+        StableKept,  # the log below it was dropped
     ),
     next_epoch=next_epoch,
     confirms=True,
-    message_table=SPEECH,
+    message_table=MESSAGE_TABLE,
     caution="PBFT holds while fewer than a third of the offices lie or fail; beyond that it may stop or break.",
 )

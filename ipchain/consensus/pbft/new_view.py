@@ -1,9 +1,7 @@
-"""What a new view carries over, and where the bodies come from.
+"""Adopts the proposals that a NEW-VIEW carries over, and fetches their bodies (PBFT paper, section 4.4).
 
-A NEW-VIEW names carried proposals by digest. A replica votes for one only when it holds the body, so that a
-prepared certificate always means f + 1 honest members can give it; what it lacks it asks of f + 1 members, and
-of others when nothing comes.
-Whence: PBFT paper, section 4.4 (processing NEW-VIEW); checklist P-16 for bodies.
+A NEW-VIEW lists proposals by digest. A replica votes for one only if it has the body, so a prepared certificate implies
+that f + 1 honest members can supply it. It requests a missing body from f + 1 members at a time.
 
 Not here: which proposals are carried (`view_change`).
 """
@@ -72,7 +70,7 @@ class NewViewContents:
             self._asked += 1
 
     def on_batch_wanted(self, now: Micros, sender: OfficeId, message: BatchWanted, out: list[Effect]) -> None:
-        """Give the body if it is here."""
+        """Send the requested body, if this office has it."""
         if not 1 <= message.sequence <= LARGEST or len(message.digest) != 32:
             self._replica.refuse(sender, message, refusals.MALFORMED, out)
             return
@@ -81,7 +79,7 @@ class NewViewContents:
             out.append(Send(sender, BatchGiven(message.sequence, batch)))
 
     def on_batch_given(self, now: Micros, sender: OfficeId, message: BatchGiven, out: list[Effect]) -> None:
-        """Take a body that is missing here; whoever gives it is not trusted, the digest is."""
+        """Accept a missing body if it matches the digest."""
         slot = self._replica.slots.by_sequence.get(message.sequence)
         if not self._replica.active or slot is None or slot.digest is None:
             self._replica.refuse(sender, message, refusals.NOT_WANTED, out)
@@ -106,7 +104,7 @@ class NewViewContents:
     # ---- sending again --------------------------------------------------------------------------
 
     def resend_to(self, member: OfficeId, above: int, out: list[Effect]) -> None:
-        """Send this office's own messages for unexecuted slots above a sequence again (checklist P-58)."""
+        """Send this office's own messages for unexecuted slots above a sequence again."""
         replica = self._replica
         lowest = max(above, replica.executed)
         slots = replica.slots.by_sequence
@@ -124,7 +122,7 @@ class NewViewContents:
         return own
 
     def vote_again(self, out: list[Effect]) -> None:
-        """After a restart: what is durable may never have left, so every word on unexecuted slots is said again."""
+        """After a restart, resend all messages for unexecuted slots: the crash may have preceded their sending."""
         replica = self._replica
         for sequence in sorted(replica.slots.by_sequence):
             slot = replica.slots.by_sequence[sequence]

@@ -1,10 +1,9 @@
-"""The normal case: who may give a batch its sequence, and which messages are let in.
+"""The normal case: proposals, and the admission of PRE-PREPARE, PREPARE and COMMIT.
 
-Whence: PBFT paper, section 4.2; batching and pipelining from section 5.1.3.
+Source: PBFT paper, section 4.2; batching and pipelining from section 5.1.3.
 Bounded: at most `EARLY_PER_MEMBER` messages of each member wait for the next view.
 
-Not here: client requests and replies (the office admits and relays entries), tentative execution, read-only
-requests.
+Not here: client requests and replies (the office admits and relays entries), tentative execution, read-only requests.
 """
 
 from typing import Final
@@ -32,12 +31,12 @@ EarlyMessage = PrePrepare | Prepare | CommitVote
 class NormalCase:
     """Pre-prepare, prepare and commit at one replica."""
 
-    __slots__ = ("_carrying", "_early", "_last_proposal", "_replica", "_voting", "pause")
+    __slots__ = ("_early", "_last_proposal", "_new_view_contents", "_replica", "_voting", "pause")
 
-    def __init__(self, replica: Replica, voting: Voting, carrying: NewViewContents) -> None:
+    def __init__(self, replica: Replica, voting: Voting, new_view_contents: NewViewContents) -> None:
         self._replica = replica
         self._voting = voting
-        self._carrying = carrying
+        self._new_view_contents = new_view_contents
         self._last_proposal: Micros | None = None
         self.pause = BlockPacer()
         self._early: dict[OfficeId, list[EarlyMessage]] = {}
@@ -45,7 +44,7 @@ class NormalCase:
     # ---- the primary ----------------------------------------------------------------------------
 
     def propose(self, now: Micros, out: list[Effect]) -> bool:
-        """Give the next batch its sequence, if this office leads and may. True when it did."""
+        """Propose the next batch, if this office is the primary and may do so. Returns True if it did."""
         replica = self._replica
         # At the high watermark the primary pauses until a checkpoint is stable (section 4.2); and it proposes
         # nothing while it does not know what was decided.
@@ -59,7 +58,7 @@ class NormalCase:
         if batch is None:
             if not epoch_ends:
                 return False
-            # Other members wait for this epoch to end: fill what is left of it, without a pause (checklist P-80).
+            # Other members wait for this epoch to end: fill what is left of it, without a pause.
             batch = null_request(replica.me)
         self._last_proposal = now
         view, sequence, digest = replica.view, replica.next_sequence, batch.digest
@@ -84,7 +83,7 @@ class NormalCase:
             return
         if slot.digest is not None and slot.digest == message.digest:
             if slot.batch is None:
-                self._carrying.take_body(slot, sender, message, message.batch, out)
+                self._new_view_contents.take_body(slot, sender, message, message.batch, out)
             return
         refusal = pre_prepare_refusal(
             message,
@@ -100,7 +99,7 @@ class NormalCase:
         if refusal is not None:
             replica.refuse(sender, message, refusal, out)
             if refusal == refusals.OTHER_DIGEST and slot.digest is not None and self._is_signed_by_primary(message):
-                # Two signed proposals for one sequence: a fault the primary cannot deny (checklist P-50).
+                # Two signed proposals for one sequence: a fault the primary cannot deny.
                 replica.accuse(sender, PRE_PREPARE, message.view, message.sequence, slot.digest, message.digest, out)
                 replica.leave_why = "equivocation"
             return
@@ -109,7 +108,7 @@ class NormalCase:
         self._voting.advance(slot, out)
 
     def on_prepare(self, now: Micros, sender: OfficeId, message: Prepare, out: list[Effect]) -> None:
-        """A PREPARE that is more than one to count (see `Slots.fast_path`)."""
+        """Handle a PREPARE that `Slots.fast_path` passed on."""
         replica = self._replica
         slot = self._slot_of(sender, message, out)
         if slot is None:
@@ -122,7 +121,7 @@ class NormalCase:
             self._voting.advance(slot, out)
 
     def on_commit(self, now: Micros, sender: OfficeId, message: CommitVote, out: list[Effect]) -> None:
-        """A COMMIT that is more than one to count (see `Slots.fast_path`)."""
+        """Handle a COMMIT that `Slots.fast_path` passed on."""
         slot = self._slot_of(sender, message, out)
         if slot is None:
             return
@@ -132,7 +131,7 @@ class NormalCase:
             self._voting.advance(slot, out)
 
     def _slot_of(self, sender: OfficeId, message: EarlyMessage, out: list[Effect]) -> Slot | None:
-        """The slot the message belongs to; None when it is late (no offence), early (kept) or refused."""
+        """The slot of the message; None if it is late (ignored), early (buffered) or rejected."""
         replica = self._replica
         view, sequence = message.view, message.sequence
         slots = replica.slots
@@ -169,8 +168,8 @@ class NormalCase:
 
     # ---- messages of a view that has not started here -------------------------------------------
 
-    def on_stranger(self, sender: OfficeId, message: Message, out: list[Effect]) -> None:
-        """An office that is no member says something only members may say: perhaps it is one of the next epoch."""
+    def on_non_member(self, sender: OfficeId, message: Message, out: list[Effect]) -> None:
+        """Handle a members-only message from a non-member, which may be a member of the next epoch."""
         replica = self._replica
         if isinstance(message, EarlyMessage) and message.view == self._next_epoch and sender in replica.everyone:
             self._keep_early(sender, message, out)
@@ -178,7 +177,7 @@ class NormalCase:
             replica.refuse(sender, message, refusals.STRANGER, out)
 
     def _keep_early(self, sender: OfficeId, message: EarlyMessage, out: list[Effect]) -> None:
-        """Keep what belongs to the next view until its NEW-VIEW is here: messages overtake one another."""
+        """Buffer a message of the next view that arrived before its NEW-VIEW."""
         replica = self._replica
         if replica.active:
             replica.wants_help = True  # others may be in that view already
@@ -190,7 +189,7 @@ class NormalCase:
             held.append(message)
 
     def take_early(self, view: int) -> list[tuple[OfficeId, EarlyMessage]]:
-        """What was kept for the view that just started, in the order of senders; what is older is forgotten."""
+        """Return the buffered messages of the new view, sorted by sender, and drop older ones."""
         kept = [
             (sender, message)
             for sender in sorted(self._early)
@@ -203,5 +202,5 @@ class NormalCase:
 
     @property
     def _next_epoch(self) -> int:
-        """The first view of the members after these."""
+        """The first view of the next epoch."""
         return self._replica.committee.first_view + EPOCH_STRIDE

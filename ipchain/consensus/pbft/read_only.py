@@ -1,15 +1,14 @@
-"""Reading without an entry on the ledger: how an office finds out whether its copy has everything final.
+"""Linearizable reads without a ledger entry.
 
-It asks all members up to where something may be final that they know of, and has its answer when a quorum of them named
-places that its own ledger has reached. Whatever was final when it asked had been committed to by a quorum. The two
-quorums share an honest member, and that one names the place of it or a later one. Who names a place that does not exist
-is waited for in vain, and not needed.
+The office asks all members for the highest sequence that may be final. The read completes once its ledger has reached
+the answers of a quorum. Every block that was final at the start had COMMITs of a quorum; the two quorums share an
+honest member, which reports that sequence or a later one. An answer that is too high is not needed for the quorum.
 
-Whence: PBFT paper, section 5.1.3, read-only requests, where a quorum of equal answers is needed and an ordered request
-follows when writes under way keep them from being equal. Here the office waits for those writes instead.
-Bounded: what clients ask at this office, and of every member one answer to each question.
+Source: PBFT paper, section 5.1.3. The paper needs a quorum of equal answers, and orders the request if concurrent
+writes prevent that. Here the office waits for those writes.
+Bounded: one answer per member for each open read.
 
-Not here: what is read (`ipchain.office`).
+Not here: the data that is read (`ipchain.office`).
 """
 
 from typing import Final
@@ -23,8 +22,8 @@ from ipchain.trace import CopyConfirmed
 READ: Final = "read"
 
 
-class Question:
-    """What a client wants to know, and which places members named."""
+class OpenRead:
+    """An open read, with the sequence that each member reported."""
 
     __slots__ = ("places", "reference")
 
@@ -34,7 +33,7 @@ class Question:
 
 
 class ReadOnlyRequests:
-    """The open questions of one office, through all epochs."""
+    """The open reads of one office, across epochs."""
 
     __slots__ = ("_again_us", "_newest", "_seat", "questions")
 
@@ -42,21 +41,21 @@ class ReadOnlyRequests:
         self._seat = seat
         self._again_us = again_us
         self._newest = -1
-        self.questions: dict[int, Question] = {}
+        self.questions: dict[int, OpenRead] = {}
 
     def ask(self, now: Micros, reference: str, own: Height | None, out: list[Effect]) -> None:
-        """Ask under a reference, once. `own` is what this office would answer itself; None when it is no member."""
+        """Start a read, once per reference. `own` is this office's answer; None if it is not a member."""
         if any(question.reference == reference for question in self.questions.values()):
             return
-        # The moment names the question: an answer to an earlier life of this office must not count.
+        # Number reads by the time, so that a reply from before a restart cannot match.
         self._newest = max(now, self._newest + 1)
-        question = self.questions[self._newest] = Question(reference)
+        question = self.questions[self._newest] = OpenRead(reference)
         if own is not None:
             question.places[self._seat.me] = own
         out.extend((Broadcast(ReadRequest(self._newest)), SetTimer(READ, self._again_us)))
 
     def ask_again(self, own: Height | None, out: list[Effect]) -> None:
-        """Messages get lost, and places that were named may never be reached, when their view failed."""
+        """Repeat the requests: messages get lost, and a sequence of a failed view may never be reached."""
         if not self.questions:
             return
         for number, question in self.questions.items():
@@ -66,19 +65,19 @@ class ReadOnlyRequests:
         out.append(SetTimer(READ, self._again_us))
 
     def begin_epoch(self, own: Height | None, out: list[Effect]) -> None:
-        """Others agree now: only their words count."""
+        """Discard the answers of the previous epoch's members."""
         for question in self.questions.values():
             question.places.clear()
         self.ask_again(own, out)
 
     def on_reply(self, sender: OfficeId, message: ReadReply) -> None:
-        """A member names a place."""
+        """Record a member's answer."""
         question = self.questions.get(message.number)
         if question is not None:
             question.places[sender] = message.sequence
 
     def settle(self, reached: Height, out: list[Effect]) -> None:
-        """Answer what can be answered with a ledger that is so long."""
+        """Complete the reads that a ledger of this height satisfies."""
         members = self._seat.roster.at(self._seat.history.height)
         quorum = byzantine_quorum(len(members))
         for number, question in list(self.questions.items()):

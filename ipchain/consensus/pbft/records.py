@@ -1,4 +1,4 @@
-"""What a replica must never forget, each durable before the word that depends on it leaves.
+"""PBFT's durable records. Each is persisted before the message that depends on it is sent.
 
 | record | durable before |
 | Accepted | PRE-PREPARE or PREPARE for it |
@@ -8,9 +8,9 @@
 | ViewEntered | NEW-VIEW, and every vote in the new view |
 | StableKept | dropping the log below it |
 
-Whence: PBFT paper, sections 4.2 to 4.4, which assume memory that survives; here it is made so.
+Source: PBFT paper, sections 4.2 to 4.4, which assume that memory survives.
 
-Not here: dropping old records; `recovery` skips those that no longer matter.
+Not here: deleting old records; `recovery` skips obsolete ones.
 """
 
 from msgspec import Struct
@@ -26,7 +26,7 @@ from ipchain.consensus.pbft.statements import (
     view_change_statement,
     vote_statement,
 )
-from ipchain.consensus.safety_kernel import WHOLE_TERM, Answer, Promise
+from ipchain.consensus.safety_kernel import WHOLE_TERM, Promise, Statement
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest
 
@@ -73,17 +73,17 @@ PbftRecord = Accepted | BodyKept | Prepared | ViewLeft | ViewEntered | StableKep
 
 
 def promise_of(record: Record) -> Promise[int] | None:
-    """What a record binds its office to, for the safety kernel; None where it holds no answer of the office's."""
+    """Return what a record commits its office to, for the safety kernel; None if it holds no statement of its own."""
     match record:
         case Accepted(proposal):
             return Promise(proposal.view, _agreed(proposal.view, proposal.sequence, proposal.digest))
         case Prepared(proof):
             statement = vote_statement(COMMIT, proof.view, proof.sequence, proof.digest)
-            return Promise(proof.view, (Answer(COMMIT, proof.sequence, statement),))
+            return Promise(proof.view, (Statement(COMMIT, proof.sequence, statement),))
         case ViewLeft(change):
             content = view_change_content(change.stable, change.prepared)
             statement = view_change_statement(change.view, change.office, content)
-            return Promise(change.view, (Answer(VIEW_CHANGE, WHOLE_TERM, statement),))
+            return Promise(change.view, (Statement(VIEW_CHANGE, WHOLE_TERM, statement),))
         case ViewEntered(entered):
             agreed = (_agreed(entered.view, item.sequence, item.digest) for item in entered.carried)
             return Promise(entered.view, tuple(answer for answers in agreed for answer in answers))
@@ -91,9 +91,9 @@ def promise_of(record: Record) -> Promise[int] | None:
             return None
 
 
-def _agreed(view: int, sequence: int, digest: Digest) -> tuple[Answer, ...]:
-    """Whoever accepts a proposal, or makes it, is bound in both words for that."""
+def _agreed(view: int, sequence: int, digest: Digest) -> tuple[Statement, ...]:
+    """Accepting or making a proposal fixes both the PRE-PREPARE and the PREPARE for its sequence."""
     return (
-        Answer(PRE_PREPARE, sequence, vote_statement(PRE_PREPARE, view, sequence, digest)),
-        Answer(PREPARE, sequence, vote_statement(PREPARE, view, sequence, digest)),
+        Statement(PRE_PREPARE, sequence, vote_statement(PRE_PREPARE, view, sequence, digest)),
+        Statement(PREPARE, sequence, vote_statement(PREPARE, view, sequence, digest)),
     )

@@ -1,10 +1,9 @@
-"""From durable records back to a replica: what it accepted, prepared, and which views it gave up.
+"""Rebuilds a replica from its durable records: accepted and prepared requests, and abandoned views.
 
-A restarted replica must never say anything else than before about the same view and sequence, and must show
-in every later view what it had prepared.
-Whence: the records of `records`; the paper assumes memory that survives (section 4.6 treats its loss).
+A restarted replica must not contradict its earlier messages, and must report its prepared requests in every later view.
+Source: the PBFT paper assumes that memory survives (section 4.6 treats its loss).
 
-Not here: votes of others, which are asked for again, and the ledger, which the office reads itself.
+Not here: the peers' votes, which are requested again, and the ledger, which the office loads.
 """
 
 from collections.abc import Sequence
@@ -19,10 +18,10 @@ from ipchain.names import Digest, Signature
 
 
 def recover(replica: Replica, records: Sequence[Record]) -> CheckpointCertificate:
-    """Bring a new replica to where these records, in the order they were persisted, say it was.
+    """Replay the records, in write order, into a new replica.
 
-    Those of earlier epochs bind the office (`core`), and say nothing about this one.
-    Returns the newest stable checkpoint that this office had executed and compared: its state digest holds.
+    Records of earlier epochs matter only to the safety kernel (`core`). Returns the newest stable checkpoint that this
+    office had executed and compared.
     """
     committee = replica.committee
     base = committee.beginning
@@ -55,7 +54,7 @@ def recover(replica: Replica, records: Sequence[Record]) -> CheckpointCertificat
         elif isinstance(record, StableKept):
             if record.certificate.sequence <= replica.low:
                 continue
-            replica.rest_on(record.certificate)
+            replica.set_stable(record.certificate)
             if record.certificate.sequence <= replica.executed:
                 base = record.certificate
         else:

@@ -1,25 +1,21 @@
-"""Why a message is refused: the closed list of reason codes.
-
-A message that is merely late or repeated is no offence and leaves no event; everything here is either
-wrong or cannot be used now.
-"""
+"""Reason codes for rejected messages. Late and duplicate messages are ignored without an event."""
 
 from typing import Final
 
 UNKNOWN_KIND: Final = "unknown-kind"
 """Not a message of this protocol."""
 STRANGER: Final = "stranger"
-"""The sender is no member."""
+"""The sender is not a member."""
 MALFORMED: Final = "malformed"
 """A number is out of its range, or a list is not in its order."""
 NOT_PRIMARY: Final = "not-primary"
-"""Only the primary of the view may say this."""
+"""Only the primary of the view may send this."""
 VOTE_OF_PRIMARY: Final = "vote-of-primary"
 """The primary's PRE-PREPARE is its PREPARE; it sends no other."""
 OTHER_EPOCH: Final = "other-epoch"
-"""Of a view in which other members agree: those who did before, or will later."""
+"""The view belongs to another epoch."""
 VIEW_AHEAD: Final = "view-ahead"
-"""Of a view this replica is not in yet, and not to be kept until then."""
+"""The view has not started here, and the message cannot be buffered."""
 ABOVE_WINDOW: Final = "above-window"
 """Above the high watermark."""
 WRONG_DIGEST: Final = "wrong-digest"

@@ -1,15 +1,14 @@
-"""What one replica knows, in one place, and the few deeds all its parts share: bind, refuse, halt.
+"""The state of a PBFT replica, and the actions that its parts share (PBFT paper, section 4.2).
 
-The parts (`normal_case`, `execution`, `view_changer`, `catch_up`) change these facts while they handle one input;
-`core` then draws the consequences: execute, propose, ask for help, leave the view.
-Whence: PBFT paper, section 4.2: state, message log, current view.
+The parts (`normal_case`, `execution`, `view_changer`, `catch_up`) change the state while they handle an input. `member`
+then executes, proposes, asks for help or leaves the view.
 """
 
 from ipchain.consensus.core import Broadcast, Effect, Message, Observe, Seat, Send
-from ipchain.consensus.pbft.certificates import RememberingVerifier
+from ipchain.consensus.pbft.certificates import CachingVerifier
 from ipchain.consensus.pbft.committee import Committee
 from ipchain.consensus.pbft.epochs import settled_up_to
-from ipchain.consensus.pbft.message_sizes import as_it_travels
+from ipchain.consensus.pbft.message_sizes import abbreviate_if_large
 from ipchain.consensus.pbft.messages import CheckpointCertificate, NewView, PreparedCertificate, ViewChange
 from ipchain.consensus.pbft.request_bodies import RequestBodies
 from ipchain.consensus.pbft.settings import PbftSettings, resend_wait_us
@@ -22,20 +21,18 @@ from ipchain.trace import Contradicted, OfficeHalted, Rejected, VoteCast
 
 
 class Replica:
-    """The facts of one replica.
+    """The state of one replica.
 
-    `view` never falls; `active` is False between VIEW-CHANGE and NEW-VIEW; `leads` says that this office is the
-    primary of an active view. `prepared` is P of section 4.4: for each sequence of the window the prepared
-    certificate of the highest view, kept through every view change. `stable` is the newest stable checkpoint;
-    its sequence is the low watermark h, `low`, and `high` is H = h + 2K (`rest_on` moves the three).
-    `executed` is how far this office has committed. `newest` are the newest members it knows of.
-    `last` is the last sequence of the epoch, None while no change of members is settled; `settled` is how far this
-    office knows who votes, and never votes above. `held_back` says that the window would reach further.
-    `everyone` are all offices of the network, members or not.
-    `entered_at` is when the present view began here, or the office was started in it.
-    `changes_since_progress` counts view changes since a request was executed in an active view.
-    `shown` is when each office was last told what this view, or the way to it, stands on, and how often again.
-    `wants_help`, `view_changed` and `leave_why` are notes to `core`, written while an input is handled.
+    - `view` never decreases. `active` is False between VIEW-CHANGE and NEW-VIEW. `leads`: primary of an active view.
+    - `prepared` is P of section 4.4: the prepared certificate of the highest view for each sequence in the window.
+    - `stable` is the newest stable checkpoint, `low` its sequence h, and `high` the watermark H = h + 2K.
+    - `executed` is the committed height, `newest` the newest known membership, `everyone` all offices.
+    - `last` is the last sequence of the epoch, if known. `settled` is the last sequence whose members are known; the
+      replica never votes above it. `held_back` is True if the window reaches further.
+    - `entered_at` is when this replica entered the view or started in it.
+    - `changes_since_progress` counts view changes since a request was executed in an active view.
+    - `shown` is when each office was last sent the VIEW-CHANGE or NEW-VIEW, and the number of repeats.
+    - `wants_help`, `view_changed` and `leave_why` are flags for `member`, set while an input is handled.
     """
 
     __slots__ = (
@@ -88,16 +85,16 @@ class Replica:
         self.everyone = seat.roster.at(self.executed).everyone
         self.my_seat = self.committee.seat_of[self.me]
         self.safety = safety
-        """The only hand that signs, and that writes what a signature rests on; the same in every epoch."""
+        """Signs all statements and persists their records. It is shared by all epochs."""
         self.verifier: Verifier = seat.verifier
-        self.certificates: Verifier = RememberingVerifier(seat.verifier)
+        self.certificates: Verifier = CachingVerifier(seat.verifier)
         """For certificates, which repeat signatures; single votes are checked once, by `verifier`."""
         self.move_to(committee.first_view, active=True)
         self.new_view: NewView | None = None
         self.view_change: ViewChange | None = None
         self.given_up: list[ViewChange] = []
-        """Its own, since it last was in a view, as its disk held them at the start."""
-        self.rest_on(committee.beginning)
+        """This office's VIEW-CHANGEs since its last active view, as recovered from disk."""
+        self.set_stable(committee.beginning)
         self.prepared: dict[int, PreparedCertificate] = {}
         self.slots = Slots(self.committee)
         self.bodies = RequestBodies(self.committee, seat.history)
@@ -111,18 +108,15 @@ class Replica:
         self.leave_why = ""
         self.halted = False
 
-    def rest_on(self, certificate: CheckpointCertificate) -> None:
-        """This is the newest stable checkpoint; the window moves with it."""
+    def set_stable(self, certificate: CheckpointCertificate) -> None:
+        """Set the newest stable checkpoint, and move the window."""
         self.stable: CheckpointCertificate = certificate
         self.low: int = certificate.sequence
         self.look_ahead()
         self.safety.close(certificate.sequence)
 
     def look_ahead(self) -> None:
-        """How far this office may vote now: to the high watermark, but not beyond those blocks whose members it knows.
-
-        The office may have executed more since, or learnt that its epoch ends.
-        """
+        """Update the voting limit: the high watermark, or the last block with known members if that is lower."""
         height, high = self.seat.history.height, self.low + self.settings.window
         self.newest = self.seat.roster.newest
         self.last: Height | None = self.seat.roster.until(self.committee.beginning.sequence)
@@ -133,7 +127,7 @@ class Replica:
         self.held_back = self.high < high and self.high != self.last
 
     def move_to(self, view: int, *, active: bool) -> None:
-        """Be in this view from now on; the log is opened or closed by whoever moves the replica."""
+        """Set the current view. The caller opens or closes the log."""
         self.view = view
         self.active = active
         self.primary: OfficeId = self.committee.primary_of(view)
@@ -141,21 +135,21 @@ class Replica:
         self.shown: dict[OfficeId, tuple[Micros, int]] = {}
 
     def is_past(self, view: int) -> bool:
-        """True when nothing that starts this view is of use here any more."""
+        """True if this view has already started or ended here."""
         return view < self.view or (view == self.view and self.active)
 
-    def show_all(self, now: Micros, message: ViewChange | NewView, out: list[Effect]) -> None:
-        """Tell everybody what this view, or the way to it, stands on."""
+    def broadcast_view_message(self, now: Micros, message: ViewChange | NewView, out: list[Effect]) -> None:
+        """Broadcast the current VIEW-CHANGE or NEW-VIEW."""
         self.shown = {
             office: (now, self.shown[office][1] + 1 if office in self.shown else 0) for office in self.committee.offices
         }
-        out.append(Broadcast(as_it_travels(message)))
+        out.append(Broadcast(abbreviate_if_large(message)))
 
-    def show(self, now: Micros, to: OfficeId, message: ViewChange | NewView, out: list[Effect]) -> None:
-        """The same for one office, but ever more rarely.
+    def send_view_message(self, now: Micros, to: OfficeId, message: ViewChange | NewView, out: list[Effect]) -> None:
+        """Send the current VIEW-CHANGE or NEW-VIEW to one office, with backoff.
 
-        A laggard asks again and again until it is helped, and these messages are much larger than the question:
-        answered each time, a narrow line would fill with copies, and every further view would fail.
+        A lagging office asks repeatedly, and these messages are large. Answering every request would saturate a slow
+        link and make every later view fail.
         """
         before = self.shown.get(to)
         if before is None:
@@ -166,10 +160,10 @@ class Replica:
                 return
             repeats = times + 1
         self.shown[to] = (now, repeats)
-        out.append(Send(to, as_it_travels(message)))
+        out.append(Send(to, abbreviate_if_large(message)))
 
     def bind(self, phase: str, view: int, sequence: int, choice: str, out: list[Effect]) -> None:
-        """This office binds itself. Stands after the record, which must be there, and before the message.
+        """Check that a vote is durable, and trace it. Call this after its record and before its message.
 
         `choice` is a digest in hexadecimal.
         """
@@ -177,17 +171,17 @@ class Replica:
         out.append(Observe(VoteCast(self.me, phase, view, sequence, choice)))
 
     def refuse(self, sender: OfficeId, message: Message, reason: str, out: list[Effect]) -> None:
-        """A peer's mistake is data."""
+        """Record a rejected message in the trace."""
         out.append(Observe(Rejected(self.me, sender, type(message).__name__, reason)))
 
     def accuse(
         self, against: OfficeId, phase: str, view: int, sequence: int, first: Digest, second: Digest, out: list[Effect]
     ) -> None:
-        """The member signed two different statements; both signatures were checked."""
+        """Record that the member signed two conflicting statements. Both signatures are verified."""
         out.append(Observe(Contradicted(self.me, against, phase, view, sequence, first.hex(), second.hex())))
 
     def halt(self, why: str, out: list[Effect]) -> None:
-        """Stop for good rather than go on wrongly: this office's ledger is not the consortium's."""
+        """Halt permanently, because this office's ledger differs from the consortium's."""
         self.halted = True
         self.move_to(self.view, active=False)
         self.slots.close()

@@ -16,9 +16,9 @@ MOST_PER_SEQUENCE: Final = 4
 
 
 def null_request(primary: OfficeId) -> Batch:
-    """The batch without entries by which a new primary fills a gap (section 4.4); it becomes an empty block.
+    """The empty batch with which a new primary fills a gap (section 4.4).
 
-    It bears no moment, so that all replicas compute the same bytes.
+    It has no timestamp, so that all replicas compute the same bytes.
     """
     return Batch(primary, 0, ())
 

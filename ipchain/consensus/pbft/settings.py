@@ -1,6 +1,6 @@
-"""How a PBFT replica is tuned. All times are whole microseconds; nothing here is a safety matter.
+"""PBFT's settings, and the timeouts derived from them. Times are microseconds; none affects safety.
 
-Whence: PBFT paper, sections 4.1 to 4.5 and 5.1.3; the figures are ours, for offices on several continents.
+Source: PBFT paper, sections 4.1 to 4.5 and 5.1.3. The defaults are ours, for offices on several continents.
 """
 
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ class PbftSettings:
 
     `view_change_timeout_us` is how long a replica waits for progress before it leaves a view (section 4.4); it
     doubles with every view that fails, up to `view_change_timeout_cap_us` (section 4.5.2).
-    `block_interval_us` is the least time between two proposals of one primary, 0 for none; `block_size` the
+    `block_interval_us` is the minimum time between two proposals of one primary, 0 for none; `block_size` the
     most entries in one proposal. `checkpoint_interval` is K of section 4.3, in sequences; the window is 2K.
     `status_interval_us` is the mean time between two STATUS messages. `first_leader` is the primary of view 0;
     None means the first seat.
@@ -56,11 +56,6 @@ class PbftSettings:
         return 2 * self.checkpoint_interval
 
 
-# When to wait, ask, leave and propose: pure functions of moments and settings.
-#
-# Whence: PBFT paper, section 4.4 (the timer), 4.5.2 (doubling); batching from section 5.1.3.
-
-
 VIEW_CHANGE: Final = "view-change"
 RESEND: Final = "resend"
 CATCH_UP: Final = "catch-up"
@@ -78,16 +73,15 @@ def view_change_wait_us(changes_since_progress: int, settings: PbftSettings) -> 
 
 
 def resend_wait_us(repeats: int, changes_since_progress: int, settings: PbftSettings) -> Micros:
-    """How long a VIEW-CHANGE or NEW-VIEW waits for its effect before it is sent again, after so many repeats.
+    """The pause before a VIEW-CHANGE or NEW-VIEW is resent, after this many repeats.
 
-    Half of what the view is given, then twice as long each time, up to half the cap. These messages carry
-    certificates and are large: on a narrow line copies that come faster than it carries them would keep it busy
-    for ever, so the pause grows with the views that failed, as the views' own timeouts do.
+    It starts at half the view's timeout and doubles up to half the cap. These messages are large, so without backoff
+    the copies could saturate a slow link.
     """
     wait_us = view_change_wait_us(changes_since_progress, settings)
     return max(1, min(wait_us << min(repeats, 40), settings.view_change_timeout_cap_us) // 2)
 
 
 def catch_up_wait_us(settings: PbftSettings) -> Micros:
-    """How long one member may take to answer before another is asked; also the pause between two questions."""
+    """The timeout of a catch-up request, and the minimum pause between two requests for help."""
     return settings.status_interval_us // 5

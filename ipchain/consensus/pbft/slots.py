@@ -4,7 +4,7 @@ Counting a vote is the hottest path of the protocol: of the 2(n - 1) votes a rep
 but two change nothing. So a vote is stored by seat and counted once, and a quorum is looked at only when the
 counter reaches it; signatures are checked then, all over one statement.
 
-Whence: PBFT paper, section 4.2. The first vote of a member counts; a different second one is evidence.
+Source: PBFT paper, section 4.2. The first vote of a member counts; a different second one is evidence.
 Bounded: at most 2K slots (`ensure` is asked for sequences inside the window only), two votes a member in each.
 
 Not here: what a quorum leads to (`normal_case`).
@@ -89,7 +89,7 @@ class Slot:
 
     @property
     def has_votes_only(self) -> bool:
-        """True when members vote here for something this replica was never shown."""
+        """True if the slot has votes but no proposal."""
         return self.digest is None and (any(self.prepares) or any(self.commits))
 
 
@@ -130,10 +130,9 @@ class Slots:
             del self.by_sequence[sequence]
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """What counts a vote that changes nothing, and gives every other message to `fallback`, untouched.
+        """Return a handler that counts votes below the quorum and passes all other messages to `fallback`.
 
-        The hot path: one call for a vote, everything it needs in variables of its own. `fallback` would have done the
-        same with the vote, only later.
+        This is the hot path: one call per vote, using local variables only.
         """
         by_sequence, seat_of = self.by_sequence, self._seat_of
         prepares_needed, quorum = self.prepares_needed, self._quorum
@@ -161,14 +160,14 @@ class Slots:
                             prepares[seat] = message
                             return NOTHING
             except KeyError:
-                pass  # a sequence that is not open here, or a stranger
+                pass  # the sequence is not open, or the sender is not a member
             return fallback(now, sender, message)
 
         return receive
 
 
 STRUCK_DIGEST: Final = Digest(b"")
-"""The digest of a vote that was struck out: it equals none, and its place stays taken."""
+"""Marks a vote with an invalid signature. It matches no digest, and blocks a second vote of that member."""
 
 
 class Tally(Struct, frozen=True):
@@ -199,7 +198,7 @@ def tally(
     A struck vote counts for nothing from then on, and the member gets no second one for this slot. `count` of the
     votes are for `digest`; `checked` are seats found right before.
     """
-    # Nearly always everybody who voted voted for this digest: then the places taken are the places that count.
+    # Usually all votes are for this digest, so none needs filtering.
     places: Sequence[object] = votes
     signers = tuple(compress(committee.offices, places))
     if len(signers) != count:

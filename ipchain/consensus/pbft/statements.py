@@ -1,7 +1,7 @@
 """The bytes that replicas sign: one canonical encoding for each kind of statement.
 
 The kind is part of the bytes, so that no signature counts for another kind.
-Whence: PBFT paper, sections 4.2 to 4.4; what the paper authenticates message by message is signed here.
+Source: PBFT paper, sections 4.2 to 4.4; what the paper authenticates message by message is signed here.
 """
 
 from functools import lru_cache
@@ -21,8 +21,7 @@ VIEW_CHANGE: Final = "view-change"
 NEW_VIEW: Final = "new-view"
 
 
-# Every voter signs these very bytes and everybody checks them: where many replicas live in one process, one of
-# them encodes for all.
+# All voters sign and verify the same bytes, so replicas in one process share the encoding.
 @lru_cache(maxsize=1024)
 def vote_statement(kind: str, view: int, sequence: int, digest: bytes) -> bytes:
     """What a PRE-PREPARE, PREPARE or COMMIT says; the same bytes for every voter."""
@@ -30,7 +29,7 @@ def vote_statement(kind: str, view: int, sequence: int, digest: bytes) -> bytes:
 
 
 def checkpoint_statement(epoch: int, sequence: int, digest: bytes) -> bytes:
-    """What a CHECKPOINT says. With its epoch, for a laggard may not know yet in which one the sequence lies."""
+    """The signed bytes of a CHECKPOINT. They include the epoch, which a lagging replica may not know."""
     return encode((CHECKPOINT, epoch, sequence, digest))
 
 

@@ -1,7 +1,7 @@
 """The rules of a view change: is a VIEW-CHANGE valid, what must a new view carry over, when to join one.
 
 Pure functions. Every replica computes O from V by itself and compares: the new primary is not trusted.
-Whence: PBFT paper, section 4.4 for C, P, V and O, 4.5.2 for joining.
+Source: PBFT paper, section 4.4 for C, P, V and O, 4.5.2 for joining.
 
 Not here: sending, storing and timing (`view_changer`).
 """
@@ -29,10 +29,7 @@ from ipchain.names import Digest
 def view_change_refusal(
     message: ViewChange, committee: Committee, settings: PbftSettings, verifier: Verifier
 ) -> str | None:
-    """Why this VIEW-CHANGE counts for nothing, as a reason code, or None.
-
-    It is judged whole: one bad certificate spoils the message of its sender and no other.
-    """
+    """Return the reason to reject this VIEW-CHANGE, or None. One invalid certificate invalidates the message."""
     if not 1 <= message.view <= LARGEST or message.office not in committee.seat_of:
         return refusals.MALFORMED
     if not committee.has_view(message.view - 1):
@@ -93,7 +90,7 @@ def _rank(certificate: PreparedCertificate) -> tuple[int, Digest]:
 
 
 def new_view_refusal(message: NewView, committee: Committee, settings: PbftSettings, verifier: Verifier) -> str | None:
-    """Why this NEW-VIEW starts nothing, as a reason code, or None. It may come from anybody: it proves itself."""
+    """Return the reason to reject this NEW-VIEW, or None. It carries its own proof, so any peer may send it."""
     if not 1 <= message.view <= LARGEST:
         return refusals.MALFORMED
     if not committee.has_view(message.view - 1):

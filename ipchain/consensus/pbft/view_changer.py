@@ -1,6 +1,6 @@
 """Changing the view: leaving, gathering VIEW-CHANGEs, starting and entering a view.
 
-Whence: PBFT paper, section 4.4; 4.5.2 for the timer and for joining.
+Source: PBFT paper, section 4.4; 4.5.2 for the timer and for joining.
 Bounded: of every member at most `MOST_PER_MEMBER` VIEW-CHANGEs, none more than `FAR` views ahead.
 
 Not here: the rules themselves (`view_change`), which are pure; epochs.
@@ -12,7 +12,7 @@ from ipchain.consensus.core import CancelTimer, Effect, Observe, Send, SetTimer
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft import settings as timing
 from ipchain.consensus.pbft.execution import Execution
-from ipchain.consensus.pbft.message_sizes import as_it_travels
+from ipchain.consensus.pbft.message_sizes import abbreviate_if_large
 from ipchain.consensus.pbft.messages import LARGEST, Carried, NewView, Status, ViewChange
 from ipchain.consensus.pbft.new_view import NewViewContents
 from ipchain.consensus.pbft.records import ViewEntered, ViewLeft
@@ -47,10 +47,10 @@ class ViewChanger:
     """VIEW-CHANGEs by member and view, and what they lead to."""
 
     __slots__ = (
-        "_carrying",
         "_execution",
         "_held",
         "_highest",
+        "_new_view_contents",
         "_reminded",
         "_repeats",
         "_replica",
@@ -58,17 +58,17 @@ class ViewChanger:
         "waits_for_new_view",
     )
 
-    def __init__(self, replica: Replica, execution: Execution, carrying: NewViewContents) -> None:
+    def __init__(self, replica: Replica, execution: Execution, new_view_contents: NewViewContents) -> None:
         self._replica = replica
         self._execution = execution
-        self._carrying = carrying
+        self._new_view_contents = new_view_contents
         self._held: dict[int, dict[int, ViewChange]] = {seat: {} for seat in range(replica.committee.size)}
         self._highest: dict[int, int] = {}
         self._repeats = 0
         self._reminded: set[OfficeId] = set()
-        """Who was told again, since this office last said where it wants to go, what it had said of an earlier view."""
+        """The members that were resent a message of an earlier view since this office's last VIEW-CHANGE."""
         self.has_news = False
-        """True when a VIEW-CHANGE came whose consequences are not drawn yet."""
+        """True if a new VIEW-CHANGE has not been acted on yet."""
         self.waits_for_new_view = False
         """True when a quorum asks for the current view, so the timer for its NEW-VIEW runs."""
 
@@ -95,18 +95,18 @@ class ViewChanger:
         self._repeats = 0
         replica.safety.persist(ViewLeft(message), out)
         replica.bind(VIEW_CHANGE, view, WHOLE_TERM, content.hex(), out)
-        replica.show_all(now, message, out)
+        replica.broadcast_view_message(now, message, out)
         out.append(CancelTimer(timing.VIEW_CHANGE))
         self._resend_later(out)
         self._keep(replica.my_seat, message)
 
     def resend(self, now: Micros, out: list[Effect]) -> None:
-        """The VIEW-CHANGE has had no effect yet: say it again (checklist P-58)."""
+        """Resend a VIEW-CHANGE that has had no effect yet."""
         replica = self._replica
         assert replica.view_change is not None, replica.view
         self._repeats += 1
         self._reminded.clear()
-        replica.show_all(now, replica.view_change, out)
+        replica.broadcast_view_message(now, replica.view_change, out)
         self._resend_later(out)
 
     def _resend_later(self, out: list[Effect]) -> None:
@@ -122,7 +122,7 @@ class ViewChanger:
     # ---- gathering ------------------------------------------------------------------------------
 
     def on_view_change(self, now: Micros, sender: OfficeId, message: ViewChange, out: list[Effect]) -> None:
-        """VIEW-CHANGE: judged whole; valid ones are kept for joining and for starting the view."""
+        """Validate a VIEW-CHANGE, and store it for joining or starting that view."""
         replica = self._replica
         if message.office != sender:
             replica.refuse(sender, message, refusals.IMPOSTOR, out)
@@ -133,9 +133,9 @@ class ViewChanger:
         seat = replica.committee.seat_of[sender]
         if replica.is_past(message.view):
             if message.view == replica.view and self._highest.get(seat, 0) < message.view:
-                self._highest[seat] = message.view  # its first word on this view: NEW-VIEW is on its way to it
+                self._highest[seat] = message.view  # its first message for this view; the NEW-VIEW is in flight
             else:
-                self._enlighten(now, sender, message.view, out)
+                self._help_lagging_member(now, sender, message.view, out)
             return
         held = self._held[seat].get(message.view)
         if held == message:
@@ -164,24 +164,24 @@ class ViewChanger:
         if len(held) > MOST_PER_MEMBER:
             del held[min(held)]
 
-    def _enlighten(self, now: Micros, sender: OfficeId, view: int, out: list[Effect]) -> None:
-        """Somebody asks for a view that has started, or is past: show the proof (checklist P-59).
+    def _help_lagging_member(self, now: Micros, sender: OfficeId, view: int, out: list[Effect]) -> None:
+        """Answer a member that asks for a view that has already started or ended.
 
-        The primary shows it at once; the others only say where they stand, so that it is not sent n times.
+        Only the primary sends the proof, so that it is not sent n times; the others send their status.
         """
         replica = self._replica
         if replica.leads and replica.new_view is not None and replica.committee.has_view(view):
-            replica.show(now, sender, replica.new_view, out)
+            replica.send_view_message(now, sender, replica.new_view, out)
         elif replica.active:
             out.append(Send(sender, Status(replica.view, True, replica.low, replica.executed, False)))
         elif sender not in self._reminded and (lacked := self._lacked_by(view)) is not None:
             self._reminded.add(sender)
-            out.append(Send(sender, as_it_travels(lacked)))
+            out.append(Send(sender, abbreviate_if_large(lacked)))
 
     def _lacked_by(self, view: int) -> ViewChange | NewView | None:
-        """What whoever still asks for a view may lack, although this office has given it up: its proof, or a vote.
+        """The NEW-VIEW or VIEW-CHANGE for a view that this office has left and a peer still asks for.
 
-        Without it those would wait there for ever, while too few have come as far as this office to draw them on.
+        Without it the peer could wait forever, if too few members have moved on for it to join them.
         """
         entered = self._replica.new_view
         if entered is not None and entered.view >= view and self._replica.committee.has_view(view):
@@ -192,7 +192,7 @@ class ViewChanger:
         """The VIEW-CHANGEs held for a view, in the order of seats."""
         return [held[view] for _, held in sorted(self._held.items()) if view in held]
 
-    def draw_consequences(self, now: Micros, out: list[Effect]) -> None:
+    def advance(self, now: Micros, out: list[Effect]) -> None:
         """Join a later view, start the current one, or start to wait for it."""
         self.has_news = False
         replica = self._replica
@@ -228,7 +228,7 @@ class ViewChanger:
         self._enter(now, NewView(view, view_changes, carried, signature), out)
 
     def on_new_view(self, now: Micros, sender: OfficeId, message: NewView, out: list[Effect]) -> None:
-        """NEW-VIEW, from the primary or shown by anybody: enter when O is what V demands."""
+        """Handle a NEW-VIEW from any peer: enter the view if O follows from V."""
         replica = self._replica
         if replica.is_past(message.view):
             if message.view < 1:
@@ -261,7 +261,7 @@ class ViewChanger:
         if replica.leads:
             for item in message.carried:
                 replica.bind(PRE_PREPARE, view, item.sequence, item.digest.hex(), out)
-            replica.show_all(now, message, out)
+            replica.broadcast_view_message(now, message, out)
             out.append(Observe(LeaderChosen(replica.me, view)))
         replica.seat.pending.take_back()
         stable = highest_stable(message.view_changes)
@@ -270,4 +270,4 @@ class ViewChanger:
         replica.next_sequence = max(replica.low, replica.executed, stable.sequence + len(message.carried)) + 1
         for item in message.carried:
             if item.sequence > replica.low:
-                self._carrying.adopt(now, item.sequence, item.digest, item.signature, out)
+                self._new_view_contents.adopt(now, item.sequence, item.digest, item.signature, out)

@@ -1,8 +1,6 @@
-"""How long a replica waits for progress before it leaves its view: one timer for everything that waits.
+"""The view timer: a replica leaves a view that makes no progress (PBFT paper, sections 4.4 and 4.5.2).
 
-Whence: PBFT paper, section 4.4 (the timer) and 4.5.2 (doubling); checklist P-57, P-70.
-
-Not here: the arithmetic (`timing`), and what leaving means (`view_changer`).
+Not here: the timeouts (`settings`), and the view change (`view_changer`).
 """
 
 from ipchain.consensus.backoff import TimeoutStep, next_step
@@ -28,7 +26,7 @@ class ViewTimer:
         self.changes = 0
 
     def watch(self, out: list[Effect]) -> None:
-        """Let the timer run while something waits (section 4.4); it looks at moments only when it fires."""
+        """Run the timer while a request waits (section 4.4). The elapsed time is checked only when it fires."""
         replica = self._replica
         if not replica.active:
             return
@@ -43,7 +41,7 @@ class ViewTimer:
             out.append(SetTimer(timing.VIEW_CHANGE, timing.view_change_wait_us(changes, replica.settings) // 2))
 
     def on_timer(self, now: Micros, out: list[Effect]) -> None:
-        """Between views, the view failed. In a view, look how long nothing was executed, and act on it."""
+        """Between views, try the next view. In a view, act on the time since the last execution."""
         replica = self._replica
         if not replica.active:
             self._changer.leave(now, replica.view + 1, "no new view", out)
@@ -56,14 +54,14 @@ class ViewTimer:
         base = max(since, replica.progress_at)
         wait_us = timing.view_change_wait_us(replica.changes_since_progress, replica.settings)
         asked = self._asked_at is not None and self._asked_at >= base
-        step, next_look_us = next_step(now - base, wait_us, asked=asked)
+        step, next_check_us = next_step(now - base, wait_us, asked=asked)
         if step is TimeoutStep.GIVE_UP:
             self._changer.leave(now, replica.view + 1, "no progress", out)
             return
         oldest = replica.seat.pending.oldest_since()
         age_limit_us = max(replica.settings.request_age_limit_us, wait_us)
         if oldest is not None and now - max(oldest, replica.entered_at) >= age_limit_us:
-            # Others are served and this entry is not: progress is no excuse (checklist P-70).
+            # The primary executes other entries but not this one, so it may be censoring.
             self._changer.leave(now, replica.view + 1, "an entry waits too long", out)
             return
         if step is TimeoutStep.ASK:
@@ -71,7 +69,7 @@ class ViewTimer:
             self._catch_up.ask(now, out)
         self.runs = True
         self.changes = replica.changes_since_progress
-        out.append(SetTimer(timing.VIEW_CHANGE, next_look_us))
+        out.append(SetTimer(timing.VIEW_CHANGE, next_check_us))
 
     def _waiting_since(self) -> Micros | None:
         """Since when the oldest entry, or the oldest accepted proposal, waits to be executed; None when none does."""
@@ -85,5 +83,5 @@ class ViewTimer:
         if oldest is not None:
             moments.append(oldest)
         if replica.last is not None:
-            moments.append(replica.progress_at)  # the rest of the epoch is owed
+            moments.append(replica.progress_at)  # the rest of the epoch must still be filled
         return min(moments, default=None)

@@ -1,9 +1,8 @@
-"""How one replica votes: accept, prepare, commit, and what follows when a quorum is there.
+"""The voting phases of one replica: accept, prepare, commit (PBFT paper, section 4.2).
 
-Whence: PBFT paper, section 4.2. The order of the effects is the safety argument: what a vote rests on is
-durable before the vote leaves.
+Safety depends on the order of effects: each record is durable before its vote is sent.
 
-Not here: which messages are let in (`normal_case`), what a new view carries over (`carrying`).
+Not here: the admission of messages (`normal_case`), and carried proposals (`new_view`).
 """
 
 from ipchain.consensus.core import Broadcast, Effect, Observe
@@ -70,7 +69,7 @@ class Voting:
         out.append(Broadcast(vote))
 
     def advance(self, slot: Slot, out: list[Effect]) -> None:
-        """Draw from the votes of a slot what follows: prepared, then committed-local (section 4.2)."""
+        """Advance a slot to prepared and then committed-local, as its votes allow (section 4.2)."""
         replica = self._replica
         if slot.digest is None or slot.batch is None:
             return
@@ -80,7 +79,7 @@ class Voting:
                 return
             slot.prepared = certificate
             replica.prepared[slot.sequence] = certificate
-            # Whoever counts our COMMIT relies on our showing this in every later view (section 4.4).
+            # Peers that count our COMMIT rely on us to report this certificate in every later view (section 4.4).
             replica.safety.persist(Prepared(certificate), out)
             self.send_commit(slot, out)
         if slot.prepared is not None and slot.decided is None and slot.commit_count >= replica.committee.quorum:
@@ -105,7 +104,7 @@ class Voting:
             replica.verifier,
         )
         if counted.struck:
-            # No lie makes us check the others twice.
+            # A forged vote must not make us verify the valid ones twice.
             slot.checked_prepares = replica.committee.seats_of(counted.signers)
             slot.prepare_count -= len(counted.struck)
             self._refuse_struck(Prepare.__name__, counted.struck, out)
@@ -152,7 +151,7 @@ class Voting:
         message: VoteT,
         out: list[Effect],
     ) -> bool:
-        """Store a member's first vote; a different second one is evidence (checklist P-15). True when stored."""
+        """Store a member's first vote; a different second one is evidence. True when stored."""
         held = votes[seat]
         if held is None:
             votes[seat] = message

@@ -1,7 +1,7 @@
-"""Raft: one leader orders the batches, a majority keeps them (Ongaro & Ousterhout 2014; Ongaro's dissertation 2014).
+"""Raft: one leader orders the batches, and a batch is committed once a majority has it on disk.
 
-Read in this order: `messages`, `rules` (every decision, as pure functions), `log`, `state`, `roles`, then the
-handlers `election`, `following`, `leading`, and `core`, which ties them to the one interface.
-
-Raft trusts its members not to lie; it bears crashes, losses, repeats, delays and partitions.
+An entry takes this path: `core.RaftCore.request`, `replication.propose`, `following.on_append_entries`,
+`leading.on_append_accepted`, `replication.advance_commit`, `state.Replica.commit_up_to`.
+Sources: Ongaro and Ousterhout 2014 ("paper"); Ongaro's dissertation, 2014. `docs/protocols/raft.md` maps their sections
+to the code.
 """

@@ -1,9 +1,9 @@
-"""Elections: campaigns, votes, and pre-votes before them (Raft paper, 5.2 and 5.4.1; dissertation 9.6, 4.2.3).
+"""Leader election with pre-votes (Raft paper, 5.2 and 5.4.1; dissertation 9.6, 4.2.3).
 
-An office that only reads stands for nothing, but votes when it is asked: it may not know yet that it is a member
-(paper, section 6). Whoever asked counts it or not.
+An observer never campaigns, but it answers vote requests, because it may not know yet that it has become a member
+(paper, section 6). The candidate decides whether that vote counts.
 
-Not here: how a leader hands over (`handover`).
+Not here: `leadership_transfer`.
 """
 
 from collections.abc import Sequence
@@ -18,29 +18,29 @@ from ipchain.trace import VoteCast
 Candidacy = PreVote | RequestVote | ClaimLead
 
 
-def no_leader_heard(r: Replica, now: Micros, effects: list[Effect]) -> None:
-    """The election timer ran out: ask for votes, or first whether asking would help, once patience is over."""
-    if not r.patience.is_over(now, effects):
+def on_timeout(r: Replica, now: Micros, effects: list[Effect]) -> None:
+    """Handle the election timer: once the timeout has passed, request pre-votes or campaign."""
+    if not r.election_timer.is_over(now, effects):
         return
-    if not r.may_stand:
-        r.patience.restart(now, effects)
+    if not r.may_campaign:
+        r.election_timer.restart(now, effects)
     elif r.settings.pre_vote and not rules.is_quorum(r.my_bit, r.voters):
-        _ask_beforehand(r, now, effects)
+        _request_pre_votes(r, now, effects)
     else:
         campaign(r, now, effects)
 
 
 def campaign(r: Replica, now: Micros, effects: list[Effect], *, invited: bool = False) -> None:
-    """Enter the next term, vote for oneself, ask everyone (paper, 5.2). `invited`: the leader hands over to us."""
+    """Enter the next term and request votes (paper, 5.2). `invited` is True during a leadership transfer."""
     r.role = "candidate"
     r.leader = None
-    r.ballots = r.my_bit
-    r.patience.restart(now, effects)
-    # The own vote binds like any other: it is durable before anyone hears of the candidacy.
-    r.promise(effects, r.term + 1, r.me, None, reasons.CAMPAIGN)
+    r.votes_granted = r.my_bit
+    r.election_timer.restart(now, effects)
+    # The candidate's own vote must be durable before the request is sent.
+    r.set_hard_state(effects, r.term + 1, r.me, None, reasons.CAMPAIGN)
     effects.append(_vote_cast(r, r.me))
-    if rules.is_quorum(r.ballots, r.voters):
-        roles.lead(r, now, effects)
+    if rules.is_quorum(r.votes_granted, r.voters):
+        roles.become_leader(r, now, effects)
         return
     question = ClaimLead if invited else RequestVote
     effects.append(Broadcast(question(r.term, r.log.last, r.log.last_term)))
@@ -49,7 +49,7 @@ def campaign(r: Replica, now: Micros, effects: list[Effect], *, invited: bool = 
 def on_pre_vote(r: Replica, now: Micros, sender: OfficeId, message: PreVote) -> Sequence[Effect]:
     """Say whether the sender would get our vote. Changes nothing, neither term nor vote nor timer."""
     if message.term < r.term:
-        # Without this answer an office that fell behind would ask for ever, and nobody would tell it (R-13).
+        # Reply with our term, or an office in an old term would never learn the current one.
         return _refusal(r, sender, message, PreVoteReply(r.term, granted=False), reasons.STALE_TERM)
     if _leader_alive(r, now):
         return (r.rejected(sender, message, reasons.LEADER_ALIVE),)
@@ -62,7 +62,7 @@ def on_pre_vote(r: Replica, now: Micros, sender: OfficeId, message: PreVote) -> 
 
 
 def on_request_vote(r: Replica, now: Micros, sender: OfficeId, message: RequestVote | ClaimLead) -> Sequence[Effect]:
-    """Vote, or say no. A later term is adopted in the same durable record as the vote given in it."""
+    """Grant or refuse a vote. A newer term is persisted in the same record as the vote."""
     if message.term < r.term:
         return _refusal(r, sender, message, RequestVoteReply(r.term, granted=False), reasons.STALE_TERM)
     newer = message.term > r.term
@@ -71,33 +71,33 @@ def on_request_vote(r: Replica, now: Micros, sender: OfficeId, message: RequestV
         return (r.rejected(sender, message, reasons.LEADER_ALIVE),)
     effects: list[Effect] = []
     if newer:
-        roles.follow(r, now, effects, None, reasons.NEWER_TERM_SEEN)
+        roles.become_follower(r, now, effects, None, reasons.NEWER_TERM_SEEN)
     voted_for = None if newer else r.voted_for
     reason = rules.vote_refusal(sender, voted_for, r.leader) or _log_refusal(r, message)
     if reason is not None:
-        # A refusal shows our term: that must be durable too (8.1).
-        r.promise(effects, message.term, voted_for, None, reasons.VOTE_ASKED)
+        # A refusal reveals our term, so the term must be durable too.
+        r.set_hard_state(effects, message.term, voted_for, None, reasons.VOTE_ASKED)
         effects.extend(_refusal(r, sender, message, RequestVoteReply(r.term, granted=False), reason))
         return effects
-    roles.follow(r, now, effects, None, reasons.VOTE_ASKED)
-    r.patience.restart(now, effects)
+    roles.become_follower(r, now, effects, None, reasons.VOTE_ASKED)
+    r.election_timer.restart(now, effects)
     # A vote must survive a crash, or we could vote twice in one term (paper, 5.2).
-    r.promise(effects, message.term, sender, None, reasons.VOTE_ASKED)
-    # Told again with every answer: a crash may have come between the record and the note of it.
+    r.set_hard_state(effects, message.term, sender, None, reasons.VOTE_ASKED)
+    # Trace the vote with every reply: a crash may have come between the record and the first event.
     effects.append(_vote_cast(r, sender))
     effects.append(Send(sender, RequestVoteReply(r.term, granted=True)))
     return effects
 
 
 def on_pre_vote_reply(r: Replica, now: Micros, sender: OfficeId, message: PreVoteReply) -> Sequence[Effect]:
-    """Count a yes to the question asked beforehand; with a majority of them, campaign."""
+    """Count a pre-vote; campaign once a majority has granted one."""
     if not message.granted:
         return _learn_term(r, now, message.term)
     if r.role != "pre-candidate" or message.term != r.term + 1:
         reason = reasons.VOTE_NOT_ASKED if message.term > r.term + 1 else reasons.POLL_CLOSED
         return (r.rejected(sender, message, reason),)
-    r.ballots |= 1 << r.seat_of[sender]
-    if not rules.is_quorum(r.ballots, r.voters):
+    r.votes_granted |= 1 << r.seat_of[sender]
+    if not rules.is_quorum(r.votes_granted, r.voters):
         return NOTHING
     effects: list[Effect] = []
     campaign(r, now, effects)
@@ -111,25 +111,25 @@ def on_request_vote_reply(r: Replica, now: Micros, sender: OfficeId, message: Re
     if message.term != r.term or r.role != "candidate":
         reason = reasons.VOTE_NOT_ASKED if message.term > r.term else reasons.POLL_CLOSED
         return (r.rejected(sender, message, reason),)
-    r.ballots |= 1 << r.seat_of[sender]
-    if not rules.is_quorum(r.ballots, r.voters):
+    r.votes_granted |= 1 << r.seat_of[sender]
+    if not rules.is_quorum(r.votes_granted, r.voters):
         return NOTHING
     effects: list[Effect] = []
-    roles.lead(r, now, effects)
+    roles.become_leader(r, now, effects)
     return effects
 
 
-def _ask_beforehand(r: Replica, now: Micros, effects: list[Effect]) -> None:
+def _request_pre_votes(r: Replica, now: Micros, effects: list[Effect]) -> None:
     """Ask who would vote for us in the next term, without entering it (dissertation 9.6)."""
     r.role = "pre-candidate"
     r.leader = None
-    r.ballots = r.my_bit
-    r.patience.restart(now, effects)
+    r.votes_granted = r.my_bit
+    r.election_timer.restart(now, effects)
     effects.append(Broadcast(PreVote(r.term + 1, r.log.last, r.log.last_term)))
 
 
 def _learn_term(r: Replica, now: Micros, term: int) -> Sequence[Effect]:
-    """A refusal counts nowhere, but may show a later term."""
+    """Adopt the term of a refusal if it is newer."""
     if term <= r.term:
         return NOTHING
     effects: list[Effect] = []
@@ -138,7 +138,9 @@ def _learn_term(r: Replica, now: Micros, term: int) -> Sequence[Effect]:
 
 
 def _leader_alive(r: Replica, now: Micros) -> bool:
-    return rules.leader_is_alive(r.leads is not None, r.leader, now - r.heard_at, r.settings.election_timeout_us[0])
+    return rules.leader_is_alive(
+        r.leadership is not None, r.leader, now - r.heard_at, r.settings.election_timeout_us[0]
+    )
 
 
 def _log_refusal(r: Replica, message: Candidacy) -> str | None:

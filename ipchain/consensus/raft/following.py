@@ -1,17 +1,14 @@
-"""The follower's side: entries and heartbeats of the leader (Raft paper, 5.3, figure 2 "Receiver implementation").
+"""The follower: handles the leader's entries and heartbeats (Raft paper, 5.3, figure 2).
 
-Links may reorder. A message that overtook an earlier one of the same leader is kept until that one arrives and
-is then answered like any other; a lost one is noticed by the next heartbeats. Before the leader's log is known
-to fit at all, a message that does not fit is refused at once, so that the leader can search.
-
-An office far behind gets the same messages, made from the leader's ledger (`replication`).
+Links may reorder messages. The follower buffers an append that arrives early, and handles it when the gap closes;
+heartbeats reveal a lost one. Until its log has matched the leader's once, it refuses a mismatch immediately, so that
+the leader can probe.
 """
 
 from collections.abc import Sequence
 
 from ipchain.consensus.core import Effect, Send
-from ipchain.consensus.raft import read_index as reading
-from ipchain.consensus.raft import reasons, roles, rules
+from ipchain.consensus.raft import read_index, reasons, roles, rules
 from ipchain.consensus.raft.messages import (
     AppendAccepted,
     AppendEntries,
@@ -25,9 +22,9 @@ from ipchain.names import Micros, OfficeId
 
 
 def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: AppendEntries) -> Sequence[Effect]:
-    """Accept entries that fit, refuse with a hint those that do not, keep those that came too early."""
+    """Accept entries that match the log, buffer early ones, and refuse the rest with a hint."""
     if message.term < r.term:
-        # The sender, or we, are stuck in an old term: our own term frees it (R-11).
+        # Reply with our term, so that the outdated leader steps down.
         refused = AppendRefused(r.term, message.previous_index, 0, 0)
         return (Send(sender, refused), r.rejected(sender, message, reasons.STALE_TERM))
     if _is_second_leader(r, sender, message.term):
@@ -38,7 +35,7 @@ def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: Append
         if type(entry) is ChangeEntry and not r.seat_of.keys() >= {*entry.voters, *entry.outgoing}:
             return (r.rejected(sender, message, reasons.MALFORMED_ENTRIES),)
     effects: list[Effect] = []
-    _hear(r, now, effects, sender, message.term)
+    _follow_leader(r, now, effects, sender, message.term)
     if r.log.holds(message.previous_index, message.previous_term):
         _accept(r, effects, sender, message)
         if r.early:
@@ -56,7 +53,7 @@ def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: Append
 
 
 def on_heartbeat(r: Replica, now: Micros, sender: OfficeId, message: Heartbeat) -> Sequence[Effect]:
-    """The leader lives. Commit what it says this office holds, and say what has been verified."""
+    """Reply with the verified index, and commit up to the heartbeat's commit index."""
     if message.term < r.term:
         reply = HeartbeatReply(r.term, message.beat, message.expected, 0)
         return (Send(sender, reply), r.rejected(sender, message, reasons.STALE_TERM))
@@ -65,35 +62,35 @@ def on_heartbeat(r: Replica, now: Micros, sender: OfficeId, message: Heartbeat) 
     if message.commit > r.log.last:
         return (r.rejected(sender, message, reasons.COMMIT_BEYOND_LOG),)
     effects: list[Effect] = []
-    _hear(r, now, effects, sender, message.term)
+    _follow_leader(r, now, effects, sender, message.term)
     effects.append(Send(sender, HeartbeatReply(r.term, message.beat, message.expected, r.verified)))
     r.commit_up_to(effects, message.commit)
-    if r.awaited:
-        reading.confirm_reached(r, effects)
+    if r.reads_awaiting_commit:
+        read_index.complete_reads(r, effects)
     return effects
 
 
 def _is_second_leader(r: Replica, sender: OfficeId, term: int) -> bool:
-    """True when someone else leads this very term already: a term has at most one leader (paper, 5.2)."""
+    """True if another office already leads this term; a term has at most one leader (paper, 5.2)."""
     return term == r.term and r.leader is not None and r.leader != sender
 
 
-def _hear(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId, term: int) -> None:
-    """The leader of this term, or of a later one, spoke: follow it and restart the election timer (paper, 5.2)."""
+def _follow_leader(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId, term: int) -> None:
+    """Follow the leader of this or a newer term, and restart the election timer (paper, 5.2)."""
     if term > r.term:
         roles.enter_newer_term(r, now, effects, term, leader, reasons.LEADER_HEARD)
     elif r.leader is None:
-        roles.follow(r, now, effects, leader, reasons.LEADER_HEARD)
+        roles.become_follower(r, now, effects, leader, reasons.LEADER_HEARD)
     r.heard_at = now
-    r.patience.restart(now, effects)
+    r.election_timer.restart(now, effects)
 
 
 def _accept(r: Replica, effects: list[Effect], leader: OfficeId, message: AppendEntries) -> None:
-    """Keep what is new, acknowledge what this message showed, commit what is committed."""
+    """Persist the new entries, acknowledge them, and advance the commit index."""
     previous, entries = message.previous_index, message.entries
     held = rules.missing_from(r.log, previous, entries)
     if held < len(entries):
-        r.keep(effects, previous + held, entries[held:])
+        r.persist_entries(effects, previous + held, entries[held:])
     shown = previous + len(entries)
     match = rules.acknowledged_index(previous, len(entries), r.commit)
     # A commit notice needs no reply unless it verifies more of the log.
@@ -102,12 +99,12 @@ def _accept(r: Replica, effects: list[Effect], leader: OfficeId, message: Append
         # The reply follows the Persist above, so it acknowledges durable entries only.
         effects.append(Send(leader, AppendAccepted(r.term, match)))
     r.commit_up_to(effects, rules.follower_commit(r.commit, message.commit, shown))
-    if r.awaited:
-        reading.confirm_reached(r, effects)
+    if r.reads_awaiting_commit:
+        read_index.complete_reads(r, effects)
 
 
 def _accept_early(r: Replica, effects: list[Effect], leader: OfficeId) -> None:
-    """What overtook the message just accepted fits now, in order; each gets its own answer."""
+    """Accept, in order, the buffered appends that now match the log."""
     for previous in sorted(r.early):
         if previous > r.verified:
             return

@@ -1,13 +1,13 @@
-"""Handing over the lead without a gap (Ongaro's dissertation, 3.10).
+"""Leadership transfer (Ongaro's dissertation, 3.10).
 
-The leader takes in no more work, brings its heir up to date and tells it to stand for election at once, without waiting
-for a timeout and without pre-votes. The others vote although they hear a leader, because the heir says why it asks.
-If nothing has come of it within the lowest election timeout, the leader goes on as before.
+The leader stops proposing, brings the transferee up to date, and tells it to campaign at once, without pre-votes. The
+others vote although they have a leader, because the request is marked as a transfer. If the transfer is not complete
+within the lowest election timeout, the leader resumes.
 
-It happens for two reasons: a leader that was expelled leaves, and with `leader_returns` the office that is to lead gets
-the lead back when it has caught up.
+A leader transfers when it was expelled or its links are too slow, and, with `leader_returns`, when the first leader has
+caught up.
 
-Not here: a change of members (`changing`).
+Not here: `membership_change`.
 """
 
 from collections.abc import Sequence
@@ -19,57 +19,66 @@ from ipchain.consensus.raft.progress import Leadership
 from ipchain.consensus.raft.state import HANDOVER, Replica
 from ipchain.names import Micros, OfficeId
 
-PATIENCE = 10
-"""So many lowest election timeouts after a failed attempt, the next one may begin."""
+RETRY_AFTER_TIMEOUTS = 10
+"""The pause after a failed transfer, in lowest election timeouts."""
 
 
-def transfer_to_first_leader(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
-    """Give the lead back to the office that is to have it, when it is there again and no change is under way."""
-    heir = r.settings.first_leader
-    if not r.settings.leader_returns or heir in {None, r.me} or leads.heir is not None or now < leads.hand_over_from:
+def transfer_to_first_leader(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
+    """Start a transfer to the first leader, if it has caught up and no membership change is in progress."""
+    transferee = r.settings.first_leader
+    if (
+        not r.settings.leader_returns
+        or transferee in {None, r.me}
+        or leadership.transferee is not None
+        or now < leadership.next_transfer_at
+    ):
         return
-    assert heir is not None
-    follower = leads.progress[heir]
+    assert transferee is not None
+    follower = leadership.progress[transferee]
     settled = r.voters.since <= r.commit and not r.voters.outgoing and r.log.term_at(r.commit) == r.term
-    if settled and follower.bit & r.voters.mask and leads.in_step(follower):
-        leads.heir = heir
+    if settled and follower.bit & r.voters.mask and leadership.is_caught_up(follower):
+        leadership.transferee = transferee
         effects.append(SetTimer(HANDOVER, r.settings.election_timeout_us[0]))
-        go_on(r, leads, effects)
+        notify_transferee(r, leadership, effects)
 
 
-def go_on(r: Replica, leads: Leadership, effects: list[Effect]) -> None:
-    """Tell the heir to stand, once, when it holds the whole log."""
-    if leads.heir is None or leads.heir_told or leads.matches[r.seat_of[leads.heir]] < r.log.last:
+def notify_transferee(r: Replica, leadership: Leadership, effects: list[Effect]) -> None:
+    """Tell the transferee once to campaign, as soon as it has the whole log."""
+    if (
+        leadership.transferee is None
+        or leadership.transferee_notified
+        or leadership.matches[r.seat_of[leadership.transferee]] < r.log.last
+    ):
         return
-    leads.heir_told = True
-    effects.append(Send(leads.heir, StandNow(r.term)))
+    leadership.transferee_notified = True
+    effects.append(Send(leadership.transferee, StandNow(r.term)))
 
 
-def give_up(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
-    """The heir does not lead yet: go on with the work that waits, and leave it at that for a while."""
-    leads.heir = None
-    leads.heir_told = False
-    leads.hand_over_from = now + PATIENCE * r.settings.election_timeout_us[0]
-    replication.propose(r, leads, now, effects)
+def abort(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
+    """Abort a transfer that timed out, and resume proposing."""
+    leadership.transferee = None
+    leadership.transferee_notified = False
+    leadership.next_transfer_at = now + RETRY_AFTER_TIMEOUTS * r.settings.election_timeout_us[0]
+    replication.propose(r, leadership, now, effects)
 
 
-def transfer_leadership(r: Replica, leads: Leadership, now: Micros, effects: list[Effect], why: str) -> None:
-    """Stop leading for good; the voter that holds most goes on, without waiting for a timeout.
+def transfer_leadership(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect], why: str) -> None:
+    """Step down, and tell the voter with the longest log to campaign at once.
 
-    Of several, one that answered lately: the others may be gone.
+    Among equals, prefer one that replied recently: the others may be down.
     """
     ahead = max(
-        (follower for follower in leads.progress.values() if follower.bit & r.voters.mask),
-        key=lambda follower: (leads.matches[follower.seat], bool(follower.bit & leads.active)),
+        (follower for follower in leadership.progress.values() if follower.bit & r.voters.mask),
+        key=lambda follower: (leadership.matches[follower.seat], bool(follower.bit & leadership.active)),
     )
     effects.append(Send(ahead.office, StandNow(r.term)))
-    roles.resign(r, now, effects, why)
+    roles.step_down(r, now, effects, why)
 
 
 def on_stand_now(r: Replica, now: Micros, sender: OfficeId, message: StandNow) -> Sequence[Effect]:
-    """The leader wants this office to lead: stand for election at once."""
-    if message.term != r.term or sender != r.leader or not r.may_stand:
-        return (r.rejected(sender, message, reasons.NOT_ITS_HEIR),)
+    """Campaign at once, as the leader requests."""
+    if message.term != r.term or sender != r.leader or not r.may_campaign:
+        return (r.rejected(sender, message, reasons.NOT_THE_TRANSFEREE),)
     effects: list[Effect] = []
     election.campaign(r, now, effects, invited=True)
     return effects or NOTHING

@@ -1,15 +1,20 @@
-"""What a leader does with the answers of its followers, and its heartbeats (Raft paper, 5.2 and 5.3).
+"""The leader: sends heartbeats and handles its followers' replies (Raft paper, 5.2 and 5.3).
 
-Not here: what the answers to heartbeats say to those who read (`reading`).
+Not here: how heartbeat replies confirm reads (`read_index`).
 """
 
 from collections.abc import Sequence
 
 from ipchain.consensus.core import NOTHING, Broadcast, Effect, Send, SetTimer
-from ipchain.consensus.raft import leadership_transfer as handover
-from ipchain.consensus.raft import membership_change as changing
-from ipchain.consensus.raft import read_index as reading
-from ipchain.consensus.raft import reasons, replication, roles, rules
+from ipchain.consensus.raft import (
+    leadership_transfer,
+    membership_change,
+    read_index,
+    reasons,
+    replication,
+    roles,
+    rules,
+)
 from ipchain.consensus.raft.messages import (
     AppendAccepted,
     AppendEntries,
@@ -22,29 +27,29 @@ from ipchain.consensus.raft.progress import Leadership, Progress
 from ipchain.consensus.raft.state import HEARTBEAT, QUORUM, Replica
 from ipchain.names import Micros, OfficeId
 
-Answer = AppendAccepted | AppendRefused | HeartbeatReply | LedgerWanted
+Reply = AppendAccepted | AppendRefused | HeartbeatReply | LedgerWanted
 
 
 def on_append_accepted(r: Replica, now: Micros, sender: OfficeId, message: AppendAccepted) -> Sequence[Effect]:
-    """A follower holds more: count, and send it what the window had no room for."""
-    leads = r.leads
-    if leads is None or message.term != r.term:
+    """Handle a follower's acknowledgement of entries."""
+    leadership = r.leadership
+    if leadership is None or message.term != r.term:
         return _not_for_this_leadership(r, now, sender, message)
     if message.match > r.log.last:
         return (r.rejected(sender, message, reasons.MATCH_BEYOND_LOG),)
-    follower = leads.progress[sender]
-    leads.active |= follower.bit
-    return _acknowledged(r, leads, now, follower, message.match)
+    follower = leadership.progress[sender]
+    leadership.active |= follower.bit
+    return _on_match(r, leadership, now, follower, message.match)
 
 
 def on_append_refused(r: Replica, now: Micros, sender: OfficeId, message: AppendRefused) -> Sequence[Effect]:
-    """The follower's log does not fit: probe further back. Neither match nor commit moves (R-26)."""
-    leads = r.leads
-    if leads is None or message.term != r.term:
+    """Handle a log mismatch: probe at an earlier index. Match and commit index do not change."""
+    leadership = r.leadership
+    if leadership is None or message.term != r.term:
         return _not_for_this_leadership(r, now, sender, message)
-    follower = leads.progress[sender]
-    leads.active |= follower.bit
-    match, refused = leads.matches[follower.seat], message.previous_index
+    follower = leadership.progress[sender]
+    leadership.active |= follower.bit
+    match, refused = leadership.matches[follower.seat], message.previous_index
     late = refused >= follower.next if follower.replicating else refused != follower.next - 1
     if late or refused <= match:
         return (r.rejected(sender, message, reasons.STALE_REFUSAL),)
@@ -53,120 +58,118 @@ def on_append_refused(r: Replica, now: Micros, sender: OfficeId, message: Append
     follower.due = 0
     follower.next = rules.next_after_refusal(r.log, match, refused, message.hint_index, message.hint_term)
     effects: list[Effect] = []
-    replication.replicate(r, leads, follower, effects)
+    replication.replicate(r, leadership, follower, effects)
     return effects
 
 
 def on_heartbeat_reply(r: Replica, now: Micros, sender: OfficeId, message: HeartbeatReply) -> Sequence[Effect]:
-    """The follower lives. What it has verified counts like an acceptance; what it should have and lacks is resent."""
-    leads = r.leads
-    if leads is None or message.term != r.term:
+    """Count the verified index as an acknowledgement, and retransmit entries that the follower should have."""
+    leadership = r.leadership
+    if leadership is None or message.term != r.term:
         return _not_for_this_leadership(r, now, sender, message)
     if message.verified > r.log.last:
         return (r.rejected(sender, message, reasons.MATCH_BEYOND_LOG),)
-    follower = leads.progress[sender]
-    leads.active |= follower.bit
-    if message.beat > leads.old_beat:
-        leads.prompt |= follower.bit
-    effects = _acknowledged(r, leads, now, follower, message.verified)
-    if leads.rounds and r.leads is leads:
+    follower = leadership.progress[sender]
+    leadership.active |= follower.bit
+    if message.beat > leadership.old_beat:
+        leadership.prompt |= follower.bit
+    effects = _on_match(r, leadership, now, follower, message.verified)
+    if leadership.rounds and r.leadership is leadership:
         effects = list(effects)
-        reading.heard(r, leads, message.beat, follower.bit, effects)
-    lost = rules.append_was_lost(message.expected, message.verified, leads.matches[follower.seat])
-    if r.leads is not leads or not lost or message.beat <= follower.resent_at:
+        read_index.on_heartbeat_reply(r, leadership, message.beat, follower.bit, effects)
+    lost = rules.append_was_lost(message.expected, message.verified, leadership.matches[follower.seat])
+    if r.leadership is not leadership or not lost or message.beat <= follower.resent_at:
         return effects
     repeated: list[Effect] = list(effects)
-    replication.repeat(r, leads, follower, repeated)
+    replication.retransmit(r, leadership, follower, repeated)
     return repeated
 
 
 def on_ledger_wanted(r: Replica, now: Micros, sender: OfficeId, message: LedgerWanted) -> Sequence[Effect]:
-    """The follower has forgotten what it said. It counts for nothing, not even as heard, and is sent what is final.
+    """Send committed entries to a learner, and reset its match index.
 
-    It may have forgotten that it follows a newer leader: an answer to who reads must not rest on it.
+    A learner counts for no quorum, not even for reads: it may have forgotten that it follows a newer leader.
     """
-    leads = r.leads
-    if leads is None or message.term != r.term:
+    leadership = r.leadership
+    if leadership is None or message.term != r.term:
         return _not_for_this_leadership(r, now, sender, message)
-    follower = leads.progress[sender]
-    leads.matches[follower.seat] = 0
+    follower = leadership.progress[sender]
+    leadership.matches[follower.seat] = 0
     follower.replicating = False
     height = message.height
     if height >= r.commit:
         return NOTHING
-    final = r.log.stretch(height + 1, r.settings.max_append_bytes)[: r.commit - height]
+    final = r.log.entries_from(height + 1, r.settings.max_append_bytes)[: r.commit - height]
     return (Send(sender, AppendEntries(r.term, height, r.log.term_at(height), final, r.commit)),)
 
 
-def send_heartbeats(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
-    """One heartbeat to each follower; one object for all when all stand alike (paper, 5.2).
+def send_heartbeats(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
+    """Send each follower a heartbeat, as one broadcast if all are equal (paper, 5.2).
 
-    What waits for offices to catch up is looked at again now and then, that is here.
+    Then advance the transfers and membership changes that wait for a follower to catch up.
     """
-    leads.beat += 1
-    reading.begin_round(r, leads)
+    leadership.beat += 1
+    read_index.begin_round(r, leadership)
     beats: list[tuple[Progress, int, int]] = []
-    for follower in leads.progress.values():
-        commit = rules.heartbeat_commit(leads.matches[follower.seat], r.commit)
+    for follower in leadership.progress.values():
+        commit = rules.heartbeat_commit(leadership.matches[follower.seat], r.commit)
         beats.append((follower, commit, follower.due))
         follower.due = follower.sent
     _, commit, due = beats[0]
     if all(beat[1:] == (commit, due) for beat in beats):
-        effects.append(Broadcast(Heartbeat(r.term, leads.beat, commit, due)))
+        effects.append(Broadcast(Heartbeat(r.term, leadership.beat, commit, due)))
     else:
-        effects.extend(Send(f.office, Heartbeat(r.term, leads.beat, commit, due)) for f, commit, due in beats)
+        effects.extend(Send(f.office, Heartbeat(r.term, leadership.beat, commit, due)) for f, commit, due in beats)
     effects.append(SetTimer(HEARTBEAT, r.settings.heartbeat_us))
-    for follower in leads.progress.values():
+    for follower in leadership.progress.values():
         if follower.next < r.log.first and not follower.waiting:
-            replication.replicate(r, leads, follower, effects)
-    handover.transfer_to_first_leader(r, leads, now, effects)
-    changing.advance_membership_change(r, leads, now, effects)
-    leads.ends.append(r.log.last)
+            replication.replicate(r, leadership, follower, effects)
+    leadership_transfer.transfer_to_first_leader(r, leadership, now, effects)
+    membership_change.advance_membership_change(r, leadership, now, effects)
+    leadership.ends.append(r.log.last)
 
 
-def check_quorum(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
-    """The leader asks itself whether a majority answered since the last time, and in time; if not, it stops leading.
+def check_quorum(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
+    """Step down unless a majority has replied, and in time, since the last check (dissertation 6.2).
 
-    Source: dissertation 6.2: a leader steps down when an election timeout passes without a round of heartbeats that a
-    majority answered; one that is cut off must not keep its clients waiting. Rounds overlap here, so answers that are
-    seconds late still come as often as heartbeats leave. They count only when they answer a heartbeat that left after
-    the look before the last; before there was one, nothing can be late.
-    A leader that is heard, but late, can still hand over the lead: its last heartbeats keep the others waiting for as
-    long as they are under way, and an invitation arrives right behind them.
+    A leader that is cut off must not keep its clients waiting. Heartbeat rounds overlap, so replies can arrive
+    regularly and still be seconds late. A reply is in time if its heartbeat was sent after the check before the last. A
+    leader with late replies transfers its leadership: its delayed heartbeats would hold back an election, while the
+    transfer arrives right after them.
     """
-    if not rules.is_quorum(leads.active, r.voters):
-        roles.resign(r, now, effects, reasons.NO_QUORUM)
-    elif leads.old_beat and not rules.is_quorum(leads.prompt, r.voters):
-        handover.transfer_leadership(r, leads, now, effects, reasons.LATE_QUORUM)
+    if not rules.is_quorum(leadership.active, r.voters):
+        roles.step_down(r, now, effects, reasons.NO_QUORUM)
+    elif leadership.old_beat and not rules.is_quorum(leadership.prompt, r.voters):
+        leadership_transfer.transfer_leadership(r, leadership, now, effects, reasons.LATE_QUORUM)
     else:
-        leads.look_again()
+        leadership.reset_quorum_check()
         effects.append(SetTimer(QUORUM, r.settings.election_timeout_us[0]))
 
 
-def _acknowledged(r: Replica, leads: Leadership, now: Micros, follower: Progress, match: int) -> Sequence[Effect]:
-    """Note the match; a new one may commit something, and makes room for what waits to be sent."""
+def _on_match(r: Replica, leadership: Leadership, now: Micros, follower: Progress, match: int) -> Sequence[Effect]:
+    """Record a follower's match index, commit what a majority now holds, and send the follower more entries."""
     was_behind, before = follower.next <= r.log.last, r.commit
-    if not replication.acknowledge(r, leads, follower, match):
+    if not replication.acknowledge(r, leadership, follower, match):
         return NOTHING
     effects: list[Effect] = []
     if match > r.commit:
-        replication.count(r, leads, now, effects)
+        replication.advance_commit(r, leadership, now, effects)
         if r.commit > before:
-            changing.advance_membership_change(r, leads, now, effects)
-            if r.leads is not leads:
+            membership_change.advance_membership_change(r, leadership, now, effects)
+            if r.leadership is not leadership:
                 return effects
-    if leads.heir is not None:
-        handover.go_on(r, leads, effects)
+    if leadership.transferee is not None:
+        leadership_transfer.notify_transferee(r, leadership, effects)
     if follower.next <= r.log.last:
-        replication.replicate(r, leads, follower, effects)
-    elif was_behind and r.commit == before >= leads.first:
+        replication.replicate(r, leadership, follower, effects)
+    elif was_behind and r.commit == before >= leadership.first:
         # The follower has just caught up, and got no commit notice while it was behind.
         replication.announce_commit(r, r.commit, (follower,), effects)
     return effects or NOTHING
 
 
-def _not_for_this_leadership(r: Replica, now: Micros, sender: OfficeId, message: Answer) -> Sequence[Effect]:
-    """An answer from a later term ends ours; one from an earlier term, or to a leader no more, is late."""
+def _not_for_this_leadership(r: Replica, now: Micros, sender: OfficeId, message: Reply) -> Sequence[Effect]:
+    """Adopt the term of a reply if it is newer; otherwise reject the reply as outdated."""
     if message.term > r.term:
         effects: list[Effect] = []
         roles.enter_newer_term(r, now, effects, message.term, None, reasons.NEWER_TERM_SEEN)

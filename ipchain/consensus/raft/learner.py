@@ -1,16 +1,16 @@
-"""A member of Raft that has forgotten what it said: it follows what others commit, and takes no part.
+"""The Raft learner: an office that has lost its safety records applies committed entries and never votes.
 
-It answers a leader's heartbeat only by asking for what is final behind its own ledger. Such a question counts for
-nothing at the leader: the member may have forgotten an entry, a vote, or that it follows a newer leader. Not in the
-paper, which takes stable storage for granted (section 5).
+It answers a heartbeat by requesting the committed entries after its ledger. The leader counts that request for no
+quorum, because the learner may have forgotten an entry, a vote or a newer leader. The paper assumes stable storage and
+has no such role (section 5).
 
-Not here: why a member listens only (`ipchain.node.quarantine`).
+Not here: when an office becomes a learner (`ipchain.recovery`).
 """
 
 from collections.abc import Sequence
 
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Seat, Send
-from ipchain.consensus.raft import validation as form
+from ipchain.consensus.raft import validation
 from ipchain.consensus.raft.messages import AppendEntries, Heartbeat, LedgerWanted
 from ipchain.names import Micros, OfficeId
 
@@ -31,36 +31,40 @@ class RaftLearner:
         return NOTHING
 
     def request(self, _now: Micros) -> Sequence[Effect]:
-        """It proposes nothing."""
+        """Do nothing: a learner never proposes."""
         return NOTHING
 
     def receive(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """Entries and heartbeats of the newest leader; all else is for members that vote."""
+        """Handle entries and heartbeats of the newest leader, and ignore all other messages."""
         match message:
-            case Heartbeat() if form.heartbeat(message) is None and self._hears(sender, message.term):
+            case Heartbeat() if validation.check_heartbeat(message) is None and self._accept_leader(
+                sender, message.term
+            ):
                 return (Send(sender, LedgerWanted(message.term, self._seat.history.height)),)
-            case AppendEntries() if form.append_entries(message) is None and self._hears(sender, message.term):
+            case AppendEntries() if validation.check_append_entries(message) is None and self._accept_leader(
+                sender, message.term
+            ):
                 return self._follow(sender, message)
             case _:
                 return NOTHING
 
     def timeout(self, _now: Micros, _timer: str) -> Sequence[Effect]:
-        """It has no timers."""
+        """Do nothing: this learner has no timers."""
         return NOTHING
 
     @property
     def status(self) -> CoreStatus:
-        """Whom it follows."""
+        """The term, the leader and the ledger's height."""
         return CoreStatus("quarantined", self._term, self._leader, self._seat.history.height)
 
-    def _hears(self, leader: OfficeId, term: int) -> bool:
+    def _accept_leader(self, leader: OfficeId, term: int) -> bool:
         if term < self._term:
             return False
         self._term, self._leader = term, leader
         return True
 
     def _follow(self, leader: OfficeId, message: AppendEntries) -> Sequence[Effect]:
-        """Commit what is final of these entries, unless something before them is missing; then ask for the next."""
+        """Apply the committed entries if they leave no gap, then request the next ones."""
         height, previous = self._seat.history.height, message.previous_index
         final = message.entries[height - previous : max(0, message.commit - previous)] if previous <= height else ()
         if not final:

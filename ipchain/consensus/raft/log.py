@@ -1,13 +1,11 @@
-"""The log of one office: entries numbered from 1 without a gap, with terms that never decrease.
+"""The Raft log: entries numbered from 1 without gaps, with terms that never decrease.
 
-An entry's index is the height of its block. So what the office has on its ledger, the log need not hold: it forgets
-old entries and reads them there when a follower lacks them (`docs/decisions/0015`). Terms are kept as runs, one for
-each leader whose entries stayed, and entries that change who votes are never forgotten; both are few.
-Before an entry is forgotten it is set aside: the log still answers for it as if it held it, and has only its size.
-The log knows nothing of commits but the floor it is given: it never lets go of a committed entry.
+An entry's index is the height of its block, so the log can drop old entries and read them from the ledger when a
+follower needs them (`docs/decisions/0015`). It does so in two steps: `evict` keeps only an entry's size, and `compact`
+drops that too. Terms, stored run by run, and membership changes always stay in memory.
 Source: Raft paper, sections 5.3 and 7; bisection over terms for the back-off: dissertation, section 3.5.
 
-Not here: when to forget (`state`), and what a change of voters means (`voters`).
+Not here: when to compact (`state`), and the meaning of a membership change (`voters`).
 """
 
 from array import array
@@ -21,7 +19,7 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Height
 
 ENVELOPE_BYTES = 16
-"""Allowance for what surrounds a batch, and each transaction in it, in a message."""
+"""Estimated encoding overhead of a batch, and of each transaction in it."""
 
 
 def _no_ledger(height: Height) -> Batch:
@@ -29,27 +27,26 @@ def _no_ledger(height: Height) -> Batch:
 
 
 class Log:
-    """Entries 1 to `last`. Index 0 is the empty beginning, with term 0.
+    """Entries 1 to `last`. Index 0 stands for the empty log and has term 0.
 
-    `first` is the oldest entry that is not forgotten, `aside` the newest one that was set aside; `on_ledger` gives the
-    batch of any that is not held. `changes` are the entries that change who votes, with their places, oldest first.
+    `first` is the oldest entry that is not compacted, `evicted` the newest evicted one. `on_ledger` reads a batch from
+    the ledger. `changes` are the membership changes with their indices, oldest first.
     """
 
-    __slots__ = ("_entries", "_on_ledger", "_runs", "_sizes", "_terms", "aside", "changes", "first", "last")
+    __slots__ = ("_entries", "_on_ledger", "_runs", "_sizes", "_terms", "changes", "evicted", "first", "last")
 
     def __init__(self, on_ledger: Callable[[Height], Batch] = _no_ledger) -> None:
         self.first = 1
         self.last = 0
-        self.aside = 0
+        self.evicted = 0
         self.changes: list[tuple[int, ChangeEntry]] = []
         self._on_ledger = on_ledger
         self._entries: list[LogEntry | None] = []
-        """From `first` on; None for those that were set aside."""
-        # The places at which a term begins, and those terms; both begin with index 0.
+        """The entries from `first` on; None for evicted ones."""
+        # The index at which each term begins, and those terms.
         self._runs: list[int] = [0]
         self._terms: list[int] = [0]
-        # Running totals up to each entry held, beginning with the one before `first`: any stretch is one subtraction.
-        # They are filled when a leader asks for them; a follower never does.
+        # Cumulative sizes, starting before `first`. They are computed on demand.
         self._sizes = array("Q", [0])
 
     @property
@@ -64,11 +61,11 @@ class Log:
         return self._terms[bisect_right(self._runs, index) - 1]
 
     def batch_at(self, index: int) -> Batch:
-        """What the entry orders; 1 <= index <= last."""
+        """The batch of the entry at this index; 1 <= index <= last."""
         return self.entry_at(index).batch
 
     def entry_at(self, index: int) -> LogEntry:
-        """The entry; 1 <= index <= last. One that is not held is made again from the ledger."""
+        """The entry at this index, rebuilt from the ledger if necessary; 1 <= index <= last."""
         held = self._entries[index - self.first] if index >= self.first else None
         if held is not None:
             return held
@@ -82,15 +79,15 @@ class Log:
         return self.term_at(index) == term
 
     def extend(self, previous_index: int, entries: Sequence[LogEntry], floor: int) -> None:
-        """Put the entries behind `previous_index` and drop what stood there.
+        """Replace everything after `previous_index` with these entries.
 
-        `floor` is the commit index. Raises InvariantViolation for a gap, for a loss at or below the floor and for
-        falling terms: all three would be our own mistake.
+        `floor` is the commit index. Raises InvariantViolation for a gap, a truncation of committed entries, or a
+        decreasing term.
         """
         if not floor <= previous_index <= self.last:
             raise InvariantViolation("raft.log-no-gap-no-loss", at=previous_index, floor=floor, last=self.last)
         if previous_index < self.last:
-            self._cut(previous_index)
+            self._truncate(previous_index)
         last_term, index = self._terms[-1], previous_index
         for entry in entries:
             index += 1
@@ -105,23 +102,23 @@ class Log:
         self._entries.extend(entries)
         self.last = index
 
-    def set_aside(self, up_to: int) -> None:
-        """Hold of the entries up to this one no more than their sizes; all are on the ledger, up_to <= last."""
-        after = max(self.aside, self.first - 1)
+    def evict(self, up_to: int) -> None:
+        """Keep only the sizes of the entries up to this index. They must be on the ledger; up_to <= last."""
+        after = max(self.evicted, self.first - 1)
         if up_to > after:
             self._measure()
             self._entries[after + 1 - self.first : up_to + 1 - self.first] = [None] * (up_to - after)
-            self.aside = up_to
+            self.evicted = up_to
 
-    def forget(self, up_to: int) -> None:
-        """Let go of the entries up to this one, which are all on the ledger; first <= up_to <= last."""
+    def compact(self, up_to: int) -> None:
+        """Drop the entries up to this index. They must be on the ledger; first <= up_to <= last."""
         count = up_to + 1 - self.first
         del self._entries[:count]
-        # Totals that were never filled so far may begin anew: only their differences mean anything.
+        # Totals that were never computed can restart at 0, because only differences are used.
         self._sizes = self._sizes[count:] or array("Q", [0])
         self.first = up_to + 1
 
-    def stretch(self, first: int, limit_bytes: int) -> tuple[LogEntry, ...]:
+    def entries_from(self, first: int, limit_bytes: int) -> tuple[LogEntry, ...]:
         """Entries from `first` on, as many as fit, but always one; 1 <= first <= last, limit >= 1."""
         if first < self.first:
             return self._page(first, limit_bytes)
@@ -129,12 +126,12 @@ class Log:
         before = first - self.first
         end = bisect_right(self._sizes, self._sizes[before] + limit_bytes, before + 1) - 1
         end = max(end, before + 1)
-        if first > self.aside:
+        if first > self.evicted:
             return tuple(cast("list[LogEntry]", self._entries[before:end]))
         return tuple(self.entry_at(index) for index in range(first, end + self.first))
 
     def size_between(self, after: int, up_to: int) -> int:
-        """Bytes of the entries behind `after`, up to and with `up_to`, of those in memory; after <= up_to <= last."""
+        """Bytes of the uncompacted entries with after < index <= up_to; up_to <= last."""
         if len(self._sizes) <= len(self._entries):
             self._measure()
         before = self.first - 1
@@ -143,21 +140,18 @@ class Log:
         return self._sizes[max(up_to - before, 0)]
 
     def latest_not_above(self, term: int, index: int) -> int:
-        """The largest place, not behind `index`, with a term not above `term`; 0 when there is none.
-
-        Terms never fall along the log, so this is one bisection.
-        """
+        """The largest index up to `index` whose term is at most `term`; 0 if there is none."""
         later = bisect_right(self._terms, term)
         end = self.last if later == len(self._terms) else self._runs[later] - 1
         return min(index, end)
 
-    def _cut(self, last: int) -> None:
-        """Drop everything behind this place."""
+    def _truncate(self, last: int) -> None:
+        """Truncate the log after this index."""
         invariant(last >= self.first - 1, "raft.log-cuts-what-it-holds", last=last, first=self.first)
         kept = last - self.first + 1
         del self._entries[kept:]
         del self._sizes[kept + 1 :]
-        self.aside = min(self.aside, last)
+        self.evicted = min(self.evicted, last)
         while self._runs[-1] > last:
             self._runs.pop()
             self._terms.pop()
@@ -165,7 +159,7 @@ class Log:
             self.changes.pop()
 
     def _page(self, first: int, limit_bytes: int) -> tuple[LogEntry, ...]:
-        """The same from the ledger; a page ends where the entries in memory begin."""
+        """Read entries from the ledger, up to the size limit or the first uncompacted entry."""
         page: list[LogEntry] = []
         size = 0
         for index in range(first, self.first):

@@ -1,20 +1,17 @@
-"""A change of members, step by step: what the ledger says of them becomes who votes (Raft paper, section 6).
+"""Membership changes by joint consensus (Raft paper, section 6).
 
-The leader begins when its ledger names other members than those who vote. An entry lets both groups decide together;
-once it is committed, a second one leaves the new group alone. Whoever only reads is sent everything all the time, so a
-new member has caught up before it counts (dissertation 4.2.1); one that has not is waited for without holding up the
-others. A leader that is no member any more stays until the last step is committed, then tells the one that is furthest
-ahead to stand for election at once.
+The leader starts a change when the members on its ledger differ from the voters. A first entry makes both groups decide
+together; once it is committed, a second one removes the old group. Observers receive all entries, so a new member
+catches up before it counts (dissertation 4.2.1), and a slow one delays no other. An expelled leader stays until the
+last step is committed, then transfers its leadership.
 
-The step is due whenever something is committed, at every heartbeat, and when the office asks after a block that changed
-the members; none of it costs anything while nothing changes.
+The leader checks for a step after each commit, at each heartbeat, and after a block that changed the members.
 
-Not here: which step comes next (`rules.next_voters`), who is a member by law (`ipchain.governance.amendment`).
+Not here: the choice of the step (`rules.next_voters`), and legal membership (`ipchain.governance.amendment`).
 """
 
 from ipchain.consensus.core import Effect
-from ipchain.consensus.raft import leadership_transfer as handover
-from ipchain.consensus.raft import reasons, replication, rules
+from ipchain.consensus.raft import leadership_transfer, reasons, replication, rules
 from ipchain.consensus.raft.messages import ChangeEntry
 from ipchain.consensus.raft.progress import Leadership
 from ipchain.consensus.raft.state import Replica
@@ -22,24 +19,26 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Micros
 
 
-def advance_membership_change(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
+def advance_membership_change(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
     """Take the next step of a change of members, if one is due."""
     membership = r.seat.roster.at(r.seat.history.height)
-    if membership is leads.settled:
+    if membership is leadership.settled:
         return
-    voters, lawful = r.voters, membership.offices
-    if lawful == voters.offices and not voters.outgoing and r.votes:
-        leads.settled = membership
+    voters, members = r.voters, membership.offices
+    if members == voters.offices and not voters.outgoing and r.is_voter:
+        leadership.settled = membership
         return
-    if not r.votes and voters.since <= r.commit:
-        # The others learn with the next heartbeat, or from the next leader's first entry, that the change is committed.
-        handover.transfer_leadership(r, leads, now, effects, reasons.NO_MEMBER)
+    if not r.is_voter and voters.since <= r.commit:
+        # The change that removed this leader is committed.
+        leadership_transfer.transfer_leadership(r, leadership, now, effects, reasons.NO_MEMBER)
         return
-    if leads.heir is not None:
+    if leadership.transferee is not None:
         return
-    in_step = frozenset(follower.office for follower in leads.progress.values() if leads.in_step(follower))
-    step = rules.next_voters(voters, r.commit, r.log.term_at(r.commit), r.term, lawful, in_step)
+    caught_up = frozenset(
+        follower.office for follower in leadership.progress.values() if leadership.is_caught_up(follower)
+    )
+    step = rules.next_voters(voters, r.commit, r.log.term_at(r.commit), r.term, members, caught_up)
     if step is None:
         return
     batch = Batch(proposer=r.me, proposed_at=now, entries=())
-    replication.append(r, leads, now, ChangeEntry(r.term, batch, *step), effects)
+    replication.append(r, leadership, now, ChangeEntry(r.term, batch, *step), effects)

@@ -1,11 +1,10 @@
-"""What Raft offices say to each other, and what they must never forget.
+"""Raft's messages and durable records.
 
-The paper's two calls are here one message each way (RequestVote, AppendEntries), with pre-votes (dissertation
-9.6) and heartbeats as kinds of their own, so that a trace tells them apart. An answer to AppendEntries is one
-of two kinds, because acceptance and refusal carry different facts.
+Each of the paper's two calls is a request and a reply. Pre-votes (dissertation 9.6) and heartbeats have their own
+types, so that a trace tells them apart. AppendEntries has two reply types, because they carry different fields.
 
-Terms and indices are whole numbers, 0 <= number <= 2**62. The index of an entry is the height of its block.
-There is no InstallSnapshot: a follower far behind is sent the ledger's blocks (`log`).
+Terms and indices are integers from 0 to 2**62. The index of an entry is the height of its block. There is no
+InstallSnapshot: a follower that is far behind gets the ledger's blocks (`log`).
 """
 
 from typing import Final
@@ -16,21 +15,20 @@ from ipchain.ledger.block import Batch
 from ipchain.names import OfficeId
 
 LARGEST_NUMBER: Final = 1 << 62
-"""No honest term or index comes near it; a larger one is a peer's mistake."""
+"""The largest valid term or index."""
 
 
 class Entry(Struct, frozen=True, array_like=True, tag=20, gc=False):
-    """One entry of the log: the term in which a leader made it, and what it orders (Raft paper, 5.3)."""
+    """A log entry: a batch, and the term in which a leader proposed it (Raft paper, 5.3)."""
 
     term: int
     batch: Batch
 
 
 class ChangeEntry(Struct, frozen=True, array_like=True, tag=30, gc=False):
-    """An entry that changes who votes, from the moment an office holds it (Raft paper, section 6).
+    """A membership change. It applies as soon as an office has it in its log (Raft paper, section 6).
 
-    While `outgoing` is not empty, a majority of those is needed beside one of `voters`. The batch is always empty: the
-    block at this height says nothing.
+    If `outgoing` is not empty, decisions need a majority of both groups. The batch is always empty.
     """
 
     term: int
@@ -40,14 +38,14 @@ class ChangeEntry(Struct, frozen=True, array_like=True, tag=30, gc=False):
 
 
 LogEntry = Entry | ChangeEntry
-"""Everything that stands in a log."""
+"""Any entry of the log."""
 
 
 # ---- messages -----------------------------------------------------------------------------------
 
 
 class PreVote(Struct, frozen=True, array_like=True, tag=21, gc=False):
-    """Would you vote for me in this term, which I have not entered yet? Binds nobody (dissertation 9.6)."""
+    """Asks whether the receiver would vote for the sender in this term. It is not binding (dissertation 9.6)."""
 
     term: int
     last_index: int
@@ -55,14 +53,14 @@ class PreVote(Struct, frozen=True, array_like=True, tag=21, gc=False):
 
 
 class PreVoteReply(Struct, frozen=True, array_like=True, tag=22, gc=False):
-    """A yes repeats the term asked for; a no carries the answerer's own term."""
+    """A granted pre-vote repeats the requested term; a refusal carries the sender's term."""
 
     term: int
     granted: bool
 
 
 class RequestVote(Struct, frozen=True, array_like=True, tag=23, gc=False):
-    """Vote for me in this term; my log ends here (Raft paper, 5.2 and 5.4.1)."""
+    """Requests a vote in this term, and gives the end of the candidate's log (Raft paper, 5.2 and 5.4.1)."""
 
     term: int
     last_index: int
@@ -70,14 +68,14 @@ class RequestVote(Struct, frozen=True, array_like=True, tag=23, gc=False):
 
 
 class RequestVoteReply(Struct, frozen=True, array_like=True, tag=24, gc=False):
-    """The answer in the answerer's own term. A yes binds for that term, across crashes."""
+    """Grants or refuses a vote in the sender's term. A granted vote is durable."""
 
     term: int
     granted: bool
 
 
 class AppendEntries(Struct, frozen=True, array_like=True, tag=25, gc=False):
-    """These entries follow (previous_index, previous_term) in my log; I have committed up to `commit` (5.3)."""
+    """The entries after `previous_index`, and the leader's commit index (5.3). Without entries, a commit notice."""
 
     term: int
     previous_index: int
@@ -87,14 +85,14 @@ class AppendEntries(Struct, frozen=True, array_like=True, tag=25, gc=False):
 
 
 class AppendAccepted(Struct, frozen=True, array_like=True, tag=26, gc=False):
-    """Up to `match` my durable log equals yours, as far as your message showed it."""
+    """The follower's durable log equals the leader's up to `match`."""
 
     term: int
     match: int
 
 
 class AppendRefused(Struct, frozen=True, array_like=True, tag=27, gc=False):
-    """I do not hold (previous_index, its term). The hint is my largest place with a term not above it (5.3)."""
+    """The log does not match at `previous_index`. The hint is the last entry that might match (5.3)."""
 
     term: int
     previous_index: int
@@ -103,10 +101,10 @@ class AppendRefused(Struct, frozen=True, array_like=True, tag=27, gc=False):
 
 
 class Heartbeat(Struct, frozen=True, array_like=True, tag=28, gc=False):
-    """I lead. `commit` is committed and known to be in your log.
+    """The leader's periodic message. `commit` is committed and known to be in the follower's log.
 
-    `beat` counts the heartbeats of this leadership; `expected` is what was sent to you before the previous beat
-    and should have arrived by now.
+    `beat` numbers the heartbeats of this term. `expected` is the last index sent before the previous heartbeat, which
+    should have arrived by now.
     """
 
     term: int
@@ -116,7 +114,7 @@ class Heartbeat(Struct, frozen=True, array_like=True, tag=28, gc=False):
 
 
 class HeartbeatReply(Struct, frozen=True, array_like=True, tag=29, gc=False):
-    """I follow. `beat` and `expected` are echoed; up to `verified` my durable log equals yours."""
+    """Echoes `beat` and `expected`. The follower's durable log equals the leader's up to `verified`."""
 
     term: int
     beat: int
@@ -125,13 +123,13 @@ class HeartbeatReply(Struct, frozen=True, array_like=True, tag=29, gc=False):
 
 
 class StandNow(Struct, frozen=True, array_like=True, tag=31, gc=False):
-    """I hand the lead over to you: stand for election at once ("TimeoutNow", dissertation 3.10)."""
+    """TimeoutNow: tells the transferee to campaign at once (dissertation 3.10)."""
 
     term: int
 
 
 class ClaimLead(Struct, frozen=True, array_like=True, tag=32, gc=False):
-    """Vote for me in this term, although you hear a leader: it wants me to follow it (dissertation 3.10)."""
+    """The RequestVote of a leadership transfer; receivers vote although they have a leader (dissertation 3.10)."""
 
     term: int
     last_index: int
@@ -139,14 +137,14 @@ class ClaimLead(Struct, frozen=True, array_like=True, tag=32, gc=False):
 
 
 class ReadIndex(Struct, frozen=True, array_like=True, tag=33, gc=False):
-    """Up to where must my ledger reach to have everything final (dissertation 6.4)? `number` is the asker's."""
+    """Asks the leader for a read index (dissertation 6.4). `number` identifies the read."""
 
     term: int
     number: int
 
 
 class ReadIndexReply(Struct, frozen=True, array_like=True, tag=34, gc=False):
-    """Up to `index`. I led this term after you asked."""
+    """The read index, sent after the leader has confirmed that it still leads."""
 
     term: int
     number: int
@@ -154,7 +152,7 @@ class ReadIndexReply(Struct, frozen=True, array_like=True, tag=34, gc=False):
 
 
 class LedgerWanted(Struct, frozen=True, array_like=True, tag=35, gc=False):
-    """I have forgotten what I said, and only follow. My ledger ends at `height`: send what is final behind it."""
+    """A learner's request for the committed entries after `height`."""
 
     term: int
     height: int
@@ -183,17 +181,14 @@ MESSAGE_KINDS: Final = (
 
 
 class HardState(Struct, frozen=True, array_like=True, tag=120, gc=False):
-    """Term and vote in one record: in two, a crash between them forgets a vote (Raft paper, figure 2)."""
+    """Term and vote. They share one record, because a crash between two would lose the vote (paper, figure 2)."""
 
     term: int
     voted_for: OfficeId | None
 
 
 class LogRecord(Struct, frozen=True, array_like=True, tag=121, gc=False):
-    """From `previous_index` on the log goes on with these entries.
-
-    Whatever stood behind `previous_index` before is gone: truncation has no record of its own.
-    """
+    """These entries replace everything after `previous_index`. Truncation needs no record of its own."""
 
     previous_index: int
     entries: tuple[LogEntry, ...]

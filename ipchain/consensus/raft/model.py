@@ -1,4 +1,4 @@
-"""Raft as the catalogue tells of it."""
+"""Raft's entry in the catalogue, and its message table (paper, 5.2 and 5.3). Raft signs no statements."""
 
 from typing import Final
 
@@ -27,11 +27,6 @@ from ipchain.consensus.raft.messages import (
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.ledger.block import Batch
 
-# What the messages of Raft say, for those who forge them. Nothing is signed, so nobody can prove who said what.
-#
-# Whence: Raft paper, sections 5.2 and 5.3.
-
-
 _TERM: Final = ("term",)
 
 
@@ -43,7 +38,7 @@ def _with_last_batch(message: AppendEntries, batch: Batch) -> AppendEntries:
     return replace(message, entries=(*message.entries[:-1], replace(message.entries[-1], batch=batch)))
 
 
-SPEECH: Final = MessageTable(
+MESSAGE_TABLE: Final = MessageTable(
     purpose="raft",
     words={
         AppendEntries: MessageKind(
@@ -60,7 +55,7 @@ SPEECH: Final = MessageTable(
     },
     questions={},
     among=lambda _settings, _members: NOT_NAMED,
-    # Its log is longer than anybody's, it says.
+    # The candidate claims a longer log than any other office has.
     campaign=lambda status, _me, _: RequestVote(status.round + 1, status.committed + 1_000, status.round),
     patience_us=lambda settings: settings.election_timeout_us[0],
 )  # fmt: skip
@@ -83,10 +78,10 @@ RAFT: Final = Model(
     restart_quorum=lambda members: majority(members) - 1,
     learner=RaftLearner,
     learner_messages=(LedgerWanted,),
-    safety_records=(HardState, LogRecord),  # term and vote; an acceptance says: I hold the log up to here
-    message_table=SPEECH,
+    safety_records=(HardState, LogRecord),  # votes and acknowledgements depend on them
+    message_table=MESSAGE_TABLE,
     caution="Raft trusts its members not to lie: an office that does can break the register unnoticed.",
-    next_epoch=lambda _settings, height: height + 1,  # from there on the leader may hand over, by joint consensus
+    next_epoch=lambda _settings, height: height + 1,  # joint consensus may begin with the next block
     leadership_transfer=StandNow,
     confirms=True,
 )

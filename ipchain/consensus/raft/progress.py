@@ -1,7 +1,7 @@
-"""What a leader remembers of its followers, and of its own leadership. All of it dies with the leadership.
+"""The leader's volatile state, including the progress of each follower.
 
-Source: Raft paper, figure 2 ("Volatile state on leaders"); dissertation 10.2.2 (pipelining): the next index
-moves when a message is sent, and moves back when it turns out to be lost.
+Source: Raft paper, figure 2; dissertation 10.2.2 (pipelining): the next index advances when a message is sent, and
+moves back when the message was lost.
 """
 
 from collections import deque
@@ -13,12 +13,12 @@ from ipchain.names import Micros, OfficeId
 
 
 class Progress:
-    """How far one follower is, as far as its leader can tell. Its match index is in `Leadership.matches`.
+    """The leader's view of one follower. Its match index is in `Leadership.matches`, at position `seat`.
 
-    While `replicating`, messages are sent without waiting; otherwise the leader is probing for the place where
-    the logs agree, one message at a time, and `waiting` says that one is under way.
-    `sent` is the last index of the newest message; `due` what had been sent by the last heartbeat; `resent_at`
-    the beat of the last repetition, so that one loss causes one.
+    While `replicating`, the leader pipelines messages. Otherwise it probes for the index where the logs match, one
+    message at a time; `waiting` is True while that message is in flight.
+    `sent` is the last index sent, and `due` its value at the last heartbeat. `resent_at` is the beat of the last
+    retransmission, so that one loss causes only one.
     """
 
     __slots__ = ("bit", "due", "next", "office", "replicating", "resent_at", "seat", "sent", "waiting")
@@ -37,49 +37,49 @@ class Progress:
 
 @dataclass(slots=True)
 class Round:
-    """A round of heartbeats, from `beat` on, that answers whether we still lead. `index` is the place for the answer.
+    """Reads that get the read index `index` once a majority has answered heartbeat `beat` or a later one.
 
-    `askers` are offices with the numbers of their questions; `heard` has one bit per seat that answered.
+    `readers` are pairs of office and read number. `heard` has one bit per office that replied.
     """
 
     beat: int
     index: int
-    askers: tuple[tuple[OfficeId, int], ...]
+    readers: tuple[tuple[OfficeId, int], ...]
     heard: int
 
 
 class Leadership:
-    """One leadership: progress of each follower, and the match index of every seat, the leader's own included.
+    """The state of a leader during one term. All other offices, including observers, are its followers.
 
-    Followers are all other offices, also those that only read. `ends` are the places where the log ended at the last
-    heartbeats, oldest first. `heir` is whom the lead is being handed over to, `heir_told` whether it knows; the next
-    attempt begins no earlier than `hand_over_from`. `first` is the place of its first entry. `asked` are questions for
-    the next heartbeat, `rounds` those that are under way (`reading`). `settled` are the members who vote already.
-    `active` has one bit per seat that answered since the last look. `prompt` has one per seat that answered a heartbeat
-    behind `old_beat`, the newest at the look before the last; `looked_beat` is the newest at the last look, and `beat`
-    the newest, counted from 1.
-    `proposed_at` is the moment of the last proposal with entries; `batch_timer` says that the timer runs.
+    - `matches`: the match index of each office by seat number, including the leader's.
+    - `first`: the index of this leader's first entry. `ends`: the last log index at recent heartbeats, oldest first.
+    - `proposed_at`: the time of the last proposal with entries. `batch_timer`: True while that timer runs.
+    - `beat`, `checked_beat`, `old_beat`: the newest heartbeat now, at the last quorum check, and at the one before.
+    - `active`: one bit per office that replied since the last check; `prompt`: to a heartbeat after `old_beat`.
+    - `queued_reads` wait for the next heartbeat, `rounds` for its replies (`read_index`).
+    - `transferee`, `transferee_notified`, `next_transfer_at`: see `leadership_transfer`.
+    - `settled`: the membership that is known to equal the voters.
     """
 
     __slots__ = (
         "active",
-        "asked",
         "batch_timer",
         "beat",
+        "checked_beat",
         "ends",
         "first",
-        "hand_over_from",
-        "heir",
-        "heir_told",
-        "looked_beat",
         "matches",
         "my_seat",
+        "next_transfer_at",
         "old_beat",
         "progress",
         "prompt",
         "proposed_at",
+        "queued_reads",
         "rounds",
         "settled",
+        "transferee",
+        "transferee_notified",
     )
 
     def __init__(
@@ -97,26 +97,23 @@ class Leadership:
         self.matches: list[int] = [0] * (len(peers) + 1)
         self.matches[my_seat] = last_index
         self.active = self.prompt = 1 << my_seat
-        self.beat = self.looked_beat = self.old_beat = 0
+        self.beat = self.checked_beat = self.old_beat = 0
         self.proposed_at: Micros | None = None
         self.batch_timer = False
         self.ends: deque[int] = deque((last_index,), remembered_beats)
         self.settled: Membership | None = None
         self.first = last_index + 1
-        self.asked: list[tuple[OfficeId, int]] = []
+        self.queued_reads: list[tuple[OfficeId, int]] = []
         self.rounds: list[Round] = []
-        self.heir: OfficeId | None = None
-        self.heir_told = False
-        self.hand_over_from: Micros = 0
+        self.transferee: OfficeId | None = None
+        self.transferee_notified = False
+        self.next_transfer_at: Micros = 0
 
-    def look_again(self) -> None:
-        """Count anew who answers, until the next look."""
+    def reset_quorum_check(self) -> None:
+        """Reset the count of replies for the next quorum check."""
         self.active = self.prompt = 1 << self.my_seat
-        self.old_beat, self.looked_beat = self.looked_beat, self.beat
+        self.old_beat, self.checked_beat = self.checked_beat, self.beat
 
-    def in_step(self, follower: Progress) -> bool:
-        """True when it holds everything up to the oldest remembered heartbeat: catching up took it no longer.
-
-        Source: dissertation 4.2.1, a last round of catching up within an election timeout.
-        """
+    def is_caught_up(self, follower: Progress) -> bool:
+        """True if the follower lags by at most one election timeout (dissertation 4.2.1)."""
         return follower.replicating and self.matches[follower.seat] >= self.ends[0]

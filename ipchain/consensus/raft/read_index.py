@@ -1,15 +1,13 @@
-"""Answers that are sure to know everything final, without an entry in the log ("ReadIndex", dissertation 6.4).
+"""Linearizable reads without a log entry ("ReadIndex", dissertation 6.4).
 
-An office that is to answer so asks whoever leads. The leader notes how far the ledger is final, and makes sure that it
-still leads: a majority has to answer a heartbeat that was sent after the question. Only then may the office answer,
-once its own copy reaches the place noted. A leader that was replaced finds no such majority, and nobody answers from an
-old copy.
+The reading office asks the leader. The leader notes its commit index and confirms that it still leads: a majority must
+answer a heartbeat sent after the request. The office answers the read once its ledger reaches that index. A deposed
+leader gets no such majority, so no read is stale.
 
-A question waits for the next heartbeat, so it costs no message but itself and its answer. A leader that resigns forgets
-questions; whoever asked asks again, until its copy is confirmed.
+A read waits for the next heartbeat, so it costs only a request and a reply. A leader that steps down drops its reads;
+the reader retries.
 
-Not here: leases, which would save the round by trusting clocks (dissertation 6.4.1). An office that is paused for
-longer than its lease would answer from an old copy, and offices are paused.
+Not here: leases (dissertation 6.4.1). They rely on clocks, and a paused office would serve stale reads.
 """
 
 from collections.abc import Sequence
@@ -24,96 +22,97 @@ from ipchain.trace import CopyConfirmed
 
 
 def confirm(r: Replica, now: Micros, reference: str) -> Sequence[Effect]:
-    """Find out whether the own copy has everything that is final now, and say so in the trace when it has."""
-    if reference in r.questions.values():
+    """Start a read. A `CopyConfirmed` event follows once the ledger has every block that is final now."""
+    if reference in r.pending_reads.values():
         return NOTHING
-    # The moment names the question: an answer to an earlier life of this office must not count.
-    r.newest_question = max(now, r.newest_question + 1)
-    r.questions[r.newest_question] = reference
+    # Number reads by the time, so that a reply from before a restart cannot match.
+    r.last_read_number = max(now, r.last_read_number + 1)
+    r.pending_reads[r.last_read_number] = reference
     effects: list[Effect] = []
-    ask_again(r, effects)
+    request_indices(r, effects)
     return effects
 
 
-def ask_again(r: Replica, effects: list[Effect]) -> None:
-    """Whatever is not confirmed yet is asked again, in case a message or a leader was lost."""
-    if not r.questions:
+def request_indices(r: Replica, effects: list[Effect]) -> None:
+    """Request a read index for every read without one; the timer repeats this."""
+    if not r.pending_reads:
         return
     effects.append(SetTimer(READ, r.settings.election_timeout_us[0]))
-    waiting = {number for _, number in r.awaited}
-    for number in [number for number in r.questions if number not in waiting]:
-        if r.leads is not None:
-            _take_in(r, r.leads, r.me, number, effects)
+    waiting = {number for _, number in r.reads_awaiting_commit}
+    for number in [number for number in r.pending_reads if number not in waiting]:
+        if r.leadership is not None:
+            _queue_read(r, r.leadership, r.me, number, effects)
         elif r.leader is not None:
             effects.append(Send(r.leader, ReadIndex(r.term, number)))
 
 
 def on_read_index(r: Replica, _now: Micros, sender: OfficeId, message: ReadIndex) -> Sequence[Effect]:
-    """A follower asks: the next heartbeat answers for it, if this office still leads the term it means."""
-    if r.leads is None or message.term != r.term:
+    """Queue a follower's read for the next heartbeat, if this office leads that term."""
+    if r.leadership is None or message.term != r.term:
         reason = reasons.NOT_LEADING if message.term >= r.term else reasons.STALE_TERM
         return (r.rejected(sender, message, reason),)
     effects: list[Effect] = []
-    _take_in(r, r.leads, sender, message.number, effects)
+    _queue_read(r, r.leadership, sender, message.number, effects)
     return effects or NOTHING
 
 
 def on_read_index_reply(r: Replica, _now: Micros, sender: OfficeId, message: ReadIndexReply) -> Sequence[Effect]:
-    """The leader still led after the question. The answer counts in any later term, too."""
-    if message.number not in r.questions:
+    """Handle a read index. It stays valid in later terms."""
+    if message.number not in r.pending_reads:
         return (r.rejected(sender, message, reasons.READ_SETTLED),)
     effects: list[Effect] = []
-    _settle(r, message.number, message.index, effects)
+    _complete_at(r, message.number, message.index, effects)
     return effects or NOTHING
 
 
-def begin_round(r: Replica, leads: Leadership) -> None:
-    """The heartbeat that is about to leave answers for everybody who asked since the last one.
+def begin_round(r: Replica, leadership: Leadership) -> None:
+    """Attach the queued reads to the heartbeat that is about to be sent."""
+    if leadership.queued_reads:
+        leadership.rounds.append(
+            Round(
+                leadership.beat, rules.read_index(r.commit, leadership.first), tuple(leadership.queued_reads), r.my_bit
+            )
+        )
+        leadership.queued_reads.clear()
 
-    What earlier leaders committed may not be known to be committed yet; it stands before this leader's first entry.
-    """
-    if leads.asked:
-        leads.rounds.append(Round(leads.beat, rules.read_index(r.commit, leads.first), tuple(leads.asked), r.my_bit))
-        leads.asked.clear()
 
-
-def heard(r: Replica, leads: Leadership, beat: int, bit: int, effects: list[Effect]) -> None:
-    """A follower answered this heartbeat: it followed us then, and so when any earlier round began."""
-    for one in [one for one in leads.rounds if rules.answers_round(one.beat, beat)]:
+def on_heartbeat_reply(r: Replica, leadership: Leadership, beat: int, bit: int, effects: list[Effect]) -> None:
+    """Count a heartbeat reply for its round and all earlier ones; answer the rounds that have a quorum."""
+    for one in [one for one in leadership.rounds if rules.answers_round(one.beat, beat)]:
         one.heard |= bit
         if rules.is_quorum(one.heard, r.voters):
-            leads.rounds.remove(one)
-            for office, number in one.askers:
-                _tell(r, office, number, one.index, effects)
+            leadership.rounds.remove(one)
+            for office, number in one.readers:
+                _send_index(r, office, number, one.index, effects)
 
 
-def confirm_reached(r: Replica, effects: list[Effect]) -> None:
-    """The ledger grew: it may have reached what answers wait for."""
-    waiting, r.awaited = r.awaited, []
+def complete_reads(r: Replica, effects: list[Effect]) -> None:
+    """Complete the reads whose index the ledger has reached."""
+    waiting, r.reads_awaiting_commit = r.reads_awaiting_commit, []
     for index, number in waiting:
-        _settle(r, number, index, effects)
+        _complete_at(r, number, index, effects)
 
 
-def _take_in(r: Replica, leads: Leadership, office: OfficeId, number: int, effects: list[Effect]) -> None:
-    """Let a question wait for the next heartbeat; who needs nobody else needs no round."""
+def _queue_read(r: Replica, leadership: Leadership, office: OfficeId, number: int, effects: list[Effect]) -> None:
+    """Queue a read for the next heartbeat. A sole voter answers at once."""
     if rules.is_quorum(r.my_bit, r.voters):
-        _tell(r, office, number, rules.read_index(r.commit, leads.first), effects)
-    elif (office, number) not in leads.asked:
-        leads.asked.append((office, number))
+        _send_index(r, office, number, rules.read_index(r.commit, leadership.first), effects)
+    elif (office, number) not in leadership.queued_reads:
+        leadership.queued_reads.append((office, number))
 
 
-def _tell(r: Replica, office: OfficeId, number: int, index: int, effects: list[Effect]) -> None:
+def _send_index(r: Replica, office: OfficeId, number: int, index: int, effects: list[Effect]) -> None:
     if office == r.me:
-        _settle(r, number, index, effects)
+        _complete_at(r, number, index, effects)
     else:
         effects.append(Send(office, ReadIndexReply(r.term, number, index)))
 
 
-def _settle(r: Replica, number: int, index: int, effects: list[Effect]) -> None:
-    """The question is answered when the own ledger reaches this place."""
-    if number not in r.questions:
+def _complete_at(r: Replica, number: int, index: int, effects: list[Effect]) -> None:
+    """Complete a read now, or when the ledger reaches its index."""
+    if number not in r.pending_reads:
         return
     if r.commit >= index:
-        effects.append(Observe(CopyConfirmed(r.me, r.questions.pop(number), r.commit)))
-    elif (index, number) not in r.awaited:
-        r.awaited.append((index, number))
+        effects.append(Observe(CopyConfirmed(r.me, r.pending_reads.pop(number), r.commit)))
+    elif (index, number) not in r.reads_awaiting_commit:
+        r.reads_awaiting_commit.append((index, number))

@@ -1,4 +1,4 @@
-"""Why a message was refused, and why a term or a leadership began or ended: two closed lists of words."""
+"""Reason codes for rejected messages, term changes and leaders that step down."""
 
 from typing import Final
 
@@ -39,7 +39,7 @@ POLL_CLOSED: Final = "poll-closed"
 NOT_LEADING: Final = "not-leading"
 LOG_MISMATCH: Final = "log-mismatch"
 STALE_REFUSAL: Final = "stale-refusal"
-NOT_ITS_HEIR: Final = "not-its-heir"
+NOT_THE_TRANSFEREE: Final = "not-its-heir"
 READ_SETTLED: Final = "read-settled"
 
 ORDINARY: Final = frozenset(
@@ -53,7 +53,7 @@ ORDINARY: Final = frozenset(
         NOT_LEADING,
         LOG_MISMATCH,
         STALE_REFUSAL,
-        NOT_ITS_HEIR,
+        NOT_THE_TRANSFEREE,
         READ_SETTLED,
     }
 )

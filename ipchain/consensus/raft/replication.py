@@ -1,14 +1,13 @@
-"""The leader's side of log replication: proposing, sending, repeating, counting (Raft paper, 5.3 and 5.4.2).
+"""Log replication at the leader: propose, send, retransmit, commit (Raft paper, 5.3 and 5.4.2).
 
-Messages leave before the leader's own record is durable, and the leader counts itself only afterwards: the
-answers are later inputs, which the host holds back until the record is kept (dissertation 10.2.1). That saves
-one disk delay per decision. If the leader crashes in between, followers hold an entry it forgot; that is safe,
-because a restarted leader never leads the same term again, and a new one decides by its own log.
+The leader sends entries before its own write is durable, which saves one disk delay per decision (dissertation 10.2.1).
+It counts itself only afterwards, because the host holds back replies until the write is done. If the leader crashes in
+between, followers have an entry that it lost. That is safe: it never leads the same term again.
 
-A follower so far behind that the log has forgotten what it lacks is sent the blocks of the ledger, which are the same
-entries: a page at a time, and so many followers at once as the settings allow (in place of the paper's section 7).
+A follower that needs compacted entries gets them from the ledger, one page at a time. This replaces the snapshots of
+section 7.
 
-Not here: the answers to messages (`leading`); reads by a quorum round; changes of members (`changing`).
+Not here: the handlers for replies (`leading`), `read_index`, `membership_change`.
 """
 
 from collections.abc import Iterable
@@ -16,8 +15,7 @@ from typing import Final
 
 from ipchain.consensus.block_timing import BATCH, pause_us
 from ipchain.consensus.core import Broadcast, Effect, Observe, Persist, Send, SetTimer
-from ipchain.consensus.raft import read_index as reading
-from ipchain.consensus.raft import rules
+from ipchain.consensus.raft import read_index, rules
 from ipchain.consensus.raft.log import size_of
 from ipchain.consensus.raft.messages import AppendEntries, Entry, LogEntry, LogRecord
 from ipchain.consensus.raft.progress import Leadership, Progress
@@ -31,69 +29,71 @@ LARGE_BYTES: Final = 120 * 1024
 """A batch of this size may have ended because the next entry found no room in it."""
 
 
-def begin(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
-    """The first deed of a leadership: an empty batch of the own term, and whatever work waits.
+def append_no_op(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
+    """Start a term as leader: append an empty batch, followed by the waiting entries.
 
-    Entries of earlier terms commit only together with one of the own term; the no-op is that one, at once.
-    Source: Raft paper, section 8; dissertation 6.4. A no-op is never held back by the limit on uncommitted bytes.
+    Entries of earlier terms commit only together with one of the current term (Raft paper, section 8; dissertation
+    6.4). The limit on uncommitted bytes does not apply to the no-op.
     """
-    invariant(r.log.last == leads.matches[leads.my_seat], "raft.leader-begins-with-whole-log", last=r.log.last)
+    invariant(
+        r.log.last == leadership.matches[leadership.my_seat], "raft.leader-begins-with-whole-log", last=r.log.last
+    )
     before = r.log.last
     r.log.extend(before, (Entry(r.term, Batch(proposer=r.me, proposed_at=now, entries=())),), r.commit)
-    _draw_batches(r, leads, now, effects)
-    # Nothing is known of any follower yet: one message with all of it, as the first probe.
-    _publish_to_each(r, leads, before, now, effects)
+    _take_batches(r, leadership, now, effects)
+    # The followers' logs are unknown, so this message is the first probe.
+    _publish_to_each(r, leadership, before, now, effects)
 
 
-def gather(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
-    """Work has come: order it. Where no interval gathers entries, those that come at one moment go together.
+def schedule_proposal(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
+    """Propose new entries of the mempool. Without a block interval, first collect those that arrive together.
 
-    A block costs as much as dozens of entries, and a window full of requests arrives at once.
+    A block costs as much as dozens of entries, and requests arrive in bursts.
     """
     settings = r.settings
     if settings.block_interval_us or settings.block_size == 1:
-        propose(r, leads, now, effects)
-    elif not leads.batch_timer:
-        leads.batch_timer = True
+        propose(r, leadership, now, effects)
+    elif not leadership.batch_timer:
+        leadership.batch_timer = True
         effects.append(SetTimer(BATCH, 0))
 
 
-def propose(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
-    """Order what waits in the mempool, as the block interval allows; otherwise leave it to the batch timer."""
-    if leads.heir is not None:
+def propose(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
+    """Append the mempool's entries to the log and send them; during the block interval, set the timer instead."""
+    if leadership.transferee is not None:
         return
-    wait = pause_us(now, leads.proposed_at, r.settings.block_interval_us)
+    wait = pause_us(now, leadership.proposed_at, r.settings.block_interval_us)
     if wait:
-        if not leads.batch_timer:
-            leads.batch_timer = True
+        if not leadership.batch_timer:
+            leadership.batch_timer = True
             effects.append(SetTimer(BATCH, wait))
         return
     before = r.log.last
-    _draw_batches(r, leads, now, effects)
+    _take_batches(r, leadership, now, effects)
     if r.log.last > before:
-        _publish(r, leads, before, now, effects)
+        _publish(r, leadership, before, now, effects)
 
 
-def append(r: Replica, leads: Leadership, now: Micros, entry: LogEntry, effects: list[Effect]) -> None:
-    """Order an entry that is no work from the mempool: at once, whatever the block interval."""
+def append(r: Replica, leadership: Leadership, now: Micros, entry: LogEntry, effects: list[Effect]) -> None:
+    """Append and send a membership change at once, ignoring the block interval."""
     before = r.log.last
     r.log.extend(before, (entry,), r.commit)
-    r.count_by_log(effects)
-    _publish(r, leads, before, now, effects)
+    r.update_voters(effects)
+    _publish(r, leadership, before, now, effects)
 
 
-def replicate(r: Replica, leads: Leadership, follower: Progress, effects: list[Effect]) -> None:
+def replicate(r: Replica, leadership: Leadership, follower: Progress, effects: list[Effect]) -> None:
     """Send the follower what it lacks: one message while probing, as many as the window holds otherwise."""
     settings = r.settings
     while follower.next <= r.log.last:
         reads_ledger = follower.next < r.log.first
         if not follower.replicating or reads_ledger:
-            if follower.waiting or (reads_ledger and not _may_read_ledger(r, leads, follower)):
+            if follower.waiting or (reads_ledger and not _may_read_ledger(r, leadership, follower)):
                 return
             follower.waiting = True
-        elif not _window_open(r, leads.matches[follower.seat], follower.next):
+        elif not _window_open(r, leadership.matches[follower.seat], follower.next):
             return
-        entries = r.log.stretch(follower.next, settings.max_append_bytes)
+        entries = r.log.entries_from(follower.next, settings.max_append_bytes)
         effects.append(Send(follower.office, _append_entries(r, follower.next - 1, entries)))
         follower.sent = follower.next - 1 + len(entries)
         if follower.waiting:
@@ -101,15 +101,14 @@ def replicate(r: Replica, leads: Leadership, follower: Progress, effects: list[E
         follower.next = follower.sent + 1
 
 
-def repeat(r: Replica, leads: Leadership, follower: Progress, effects: list[Effect]) -> None:
-    """What was sent is lost: go back to what the follower is known to hold and send from there.
+def retransmit(r: Replica, leadership: Leadership, follower: Progress, effects: list[Effect]) -> None:
+    """Retransmit after a loss, starting at the follower's match index, which may be 0.
 
-    While the place where the logs agree is still looked for, the search goes on where it stood. Once found, that place
-    may be 0: then the follower holds nothing, and all that was sent to it is lost.
+    If no match is known yet, repeat the probe.
     """
-    match = leads.matches[follower.seat]
+    match = leadership.matches[follower.seat]
     invariant(match <= r.log.last, "raft.match-within-log", match=match, last=r.log.last)
-    follower.resent_at = leads.beat
+    follower.resent_at = leadership.beat
     follower.due = 0
     follower.waiting = False
     if match > 0 or follower.replicating:
@@ -118,14 +117,13 @@ def repeat(r: Replica, leads: Leadership, follower: Progress, effects: list[Effe
     else:
         # A probe needs an entry, and a former learner may have been sent the whole log before.
         follower.next = min(follower.next, r.log.last)
-    replicate(r, leads, follower, effects)
+    replicate(r, leadership, follower, effects)
 
 
-def acknowledge(r: Replica, leads: Leadership, follower: Progress, match: int) -> bool:
-    """The follower durably holds the leader's log up to `match`. Returns whether that changes anything.
+def acknowledge(r: Replica, leadership: Leadership, follower: Progress, match: int) -> bool:
+    """Record that the follower durably holds the log up to `match`. Returns True if that is new.
 
-    A match never decreases (checklist R-26), unless the follower says that it forgot: late and repeated answers change
-    nothing.
+    Late and duplicate replies never lower a match index.
     """
     invariant(0 <= match <= r.log.last, "raft.match-within-log", match=match, last=r.log.last)
     found = not follower.replicating and match >= follower.next - 1
@@ -133,32 +131,32 @@ def acknowledge(r: Replica, leads: Leadership, follower: Progress, match: int) -
         follower.replicating = True
     if follower.waiting and (found or match >= follower.sent):
         follower.waiting = False
-    if match <= leads.matches[follower.seat]:
+    if match <= leadership.matches[follower.seat]:
         return found
-    leads.matches[follower.seat] = match
+    leadership.matches[follower.seat] = match
     if match >= follower.next:
         follower.next = match + 1
     return True
 
 
-def count(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
-    """Commit what a majority holds, if the rule of the own term allows, and go on with work held back for it."""
-    index = rules.commit_by_counting(leads.matches, r.voters, r.commit, r.term, r.log)
+def advance_commit(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
+    """Commit the entries that a majority holds, tell the followers, and resume proposing if the log was full."""
+    index = rules.commit_by_counting(leadership.matches, r.voters, r.commit, r.term, r.log)
     if index == r.commit:
         return
     was_full = _uncommitted_bytes(r) >= r.settings.max_uncommitted_bytes
     counted = r.log.term_at(index)
     for height in range(r.commit + 1, index + 1):
-        members = tuple([office for office, seat in r.voters.seats if leads.matches[seat] >= height])
+        members = tuple([office for office, seat in r.voters.seats if leadership.matches[seat] >= height])
         batch = r.log.batch_at(height)
         effects.append(Observe(QuorumReached(r.me, r.term, height, batch.digest.hex(), members, counted)))
     # The notice leaves first: the followers need not wait until the leader has written the block.
-    announce_commit(r, index, leads.progress.values(), effects)
+    announce_commit(r, index, leadership.progress.values(), effects)
     r.commit_up_to(effects, index)
-    if r.awaited:
-        reading.confirm_reached(r, effects)
+    if r.reads_awaiting_commit:
+        read_index.complete_reads(r, effects)
     if was_full:
-        propose(r, leads, now, effects)
+        propose(r, leadership, now, effects)
 
 
 def announce_commit(r: Replica, commit: int, followers: Iterable[Progress], effects: list[Effect]) -> None:
@@ -177,7 +175,7 @@ def announce_commit(r: Replica, commit: int, followers: Iterable[Progress], effe
         effects.extend(Send(office, notice) for office in offices)
 
 
-def _draw_batches(r: Replica, leads: Leadership, now: Micros, effects: list[Effect]) -> None:
+def _take_batches(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
     """Take batches from the mempool into the log: one per block interval, or all there are when it is 0."""
     settings = r.settings
     while _uncommitted_bytes(r) < settings.max_uncommitted_bytes:
@@ -185,74 +183,74 @@ def _draw_batches(r: Replica, leads: Leadership, now: Micros, effects: list[Effe
         if batch is None:
             return
         r.log.extend(r.log.last, (Entry(r.term, batch),), r.commit)
-        leads.proposed_at = now
+        leadership.proposed_at = now
         if settings.block_interval_us:
             is_full = len(batch.entries) >= settings.block_size or size_of(batch) > LARGE_BYTES
-            if is_full and not leads.batch_timer:
-                # A full batch: more may wait, and no new request need come for it.
-                leads.batch_timer = True
+            if is_full and not leadership.batch_timer:
+                # More entries may wait behind a full batch, and no new request will trigger them.
+                leadership.batch_timer = True
                 effects.append(SetTimer(BATCH, settings.block_interval_us))
             return
 
 
-def _publish(r: Replica, leads: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
-    """Send what stands behind `before` to everyone, and keep it."""
-    if r.peers and _all_in_step(r, leads, before):
-        _publish_to_all(r, leads, before, now, effects)
+def _publish(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
+    """Send the entries after index `before` to all followers, and persist them."""
+    if r.peers and _all_up_to_date(r, leadership, before):
+        _publish_to_all(r, leadership, before, now, effects)
     else:
-        _publish_to_each(r, leads, before, now, effects)
+        _publish_to_each(r, leadership, before, now, effects)
 
 
-def _publish_to_all(r: Replica, leads: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
-    """Every follower is in step: one message per new entry, the same object for all."""
+def _publish_to_all(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
+    """Broadcast each new entry and persist them. All followers must be up to date."""
     fresh = range(before + 1, r.log.last + 1)
     effects.extend(Broadcast(_append_entries(r, index - 1, (r.log.entry_at(index),))) for index in fresh)
-    for follower in leads.progress.values():
+    for follower in leadership.progress.values():
         follower.sent = r.log.last
         follower.next = r.log.last + 1
-    _keep_own(r, leads, before, now, effects)
+    _persist_own_copy(r, leadership, before, now, effects)
 
 
-def _publish_to_each(r: Replica, leads: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
-    """Followers stand at different places: to each what it lacks."""
-    for follower in leads.progress.values():
-        replicate(r, leads, follower, effects)
-    _keep_own(r, leads, before, now, effects)
+def _publish_to_each(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
+    """Send each follower the entries it lacks, and persist the new ones."""
+    for follower in leadership.progress.values():
+        replicate(r, leadership, follower, effects)
+    _persist_own_copy(r, leadership, before, now, effects)
 
 
-def _keep_own(r: Replica, leads: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
-    """Make the new entries durable here, and only then count oneself (a lone office commits at once)."""
+def _persist_own_copy(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
+    """Persist the new entries, then update the leader's own match index. A sole voter commits at once."""
     entries = tuple(r.log.entry_at(index) for index in range(before + 1, r.log.last + 1))
     effects.append(Persist(LogRecord(before, entries)))
-    leads.matches[leads.my_seat] = r.log.last
+    leadership.matches[leadership.my_seat] = r.log.last
     if rules.is_quorum(r.my_bit, r.voters):
-        count(r, leads, now, effects)
+        advance_commit(r, leadership, now, effects)
 
 
 def _append_entries(r: Replica, previous_index: int, entries: tuple[LogEntry, ...]) -> AppendEntries:
     return AppendEntries(r.term, previous_index, r.log.term_at(previous_index), entries, r.commit)
 
 
-def _all_in_step(r: Replica, leads: Leadership, before: int) -> bool:
+def _all_up_to_date(r: Replica, leadership: Leadership, before: int) -> bool:
     """True when every follower was sent everything up to `before` and has room for more."""
-    for follower in leads.progress.values():
+    for follower in leadership.progress.values():
         if not follower.replicating or follower.next != before + 1:
             return False
-    # Whoever confirmed least has the fullest window.
-    return _window_open(r, min(leads.matches), r.log.last)
+    # The follower with the lowest match index has the fullest window.
+    return _window_open(r, min(leadership.matches), r.log.last)
 
 
-def _may_read_ledger(r: Replica, leads: Leadership, follower: Progress) -> bool:
-    """True for one that answered lately, while fewer such than allowed are being sent blocks (checklist R-42)."""
-    lively = [other for other in leads.progress.values() if other.bit & leads.active]
-    under_way = sum(other.waiting and other.next < r.log.first for other in lively)
-    return follower in lively and under_way < r.settings.max_ledger_readers
+def _may_read_ledger(r: Replica, leadership: Leadership, follower: Progress) -> bool:
+    """True if the follower replied recently and fewer than `max_ledger_readers` are being sent old blocks."""
+    active = [other for other in leadership.progress.values() if other.bit & leadership.active]
+    under_way = sum(other.waiting and other.next < r.log.first for other in active)
+    return follower in active and under_way < r.settings.max_ledger_readers
 
 
 def _window_open(r: Replica, match: int, next_index: int) -> bool:
-    """True when a message may leave although `match` to `next_index` are under way (checklist R-27).
+    """True if the entries in flight, between `match` and `next_index`, leave room for another message.
 
-    Entries are counted, not messages: a message has at least one, so this limit is the stricter one.
+    The window counts entries, which is stricter than counting messages.
     """
     settings = r.settings
     if next_index - 1 - match >= settings.max_in_flight_entries:

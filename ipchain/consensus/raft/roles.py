@@ -1,6 +1,6 @@
-"""Becoming follower and leader, and ceasing to be one (Raft paper, 5.1 and 5.2, figure 4).
+"""Transitions between follower and leader (Raft paper, 5.1 and 5.2, figure 4).
 
-Not here: handing over the lead (`handover`), and when a leader that was expelled stops (`changing`).
+Not here: `leadership_transfer`, and the departure of an expelled leader (`membership_change`).
 """
 
 from ipchain.consensus.block_timing import BATCH
@@ -13,13 +13,13 @@ from ipchain.names import Micros, OfficeId
 from ipchain.trace import LeaderChosen, SteppedDown
 
 
-def follow(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId | None, why: str) -> None:
-    """Be a follower, of this leader if one is known; a leader resigns first. The term is not touched here.
+def become_follower(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId | None, why: str) -> None:
+    """Become a follower of this leader, which may be unknown. The term does not change.
 
-    The election timer goes on as it runs: only hearing a leader or giving a vote restarts it (paper, 5.2).
+    The election timer keeps running: only a leader's message or a granted vote restarts it (paper, 5.2).
     """
-    if r.leads is not None:
-        resign(r, now, effects, why)
+    if r.leadership is not None:
+        step_down(r, now, effects, why)
     r.role = "follower"
     r.leader = leader
 
@@ -27,43 +27,43 @@ def follow(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId | No
 def enter_newer_term(
     r: Replica, now: Micros, effects: list[Effect], term: int, leader: OfficeId | None, why: str
 ) -> None:
-    """Someone is in a later term: adopt it, durably, as a follower (paper, 5.1). The vote in it is still free."""
+    """Persist a newer term, without a vote, and become a follower (paper, 5.1)."""
     invariant(term > r.term, "raft.newer-term", term=term, held=r.term)
-    follow(r, now, effects, leader, why)
-    r.promise(effects, term, None, leader, why)
+    become_follower(r, now, effects, leader, why)
+    r.set_hard_state(effects, term, None, leader, why)
 
 
-def lead(r: Replica, now: Micros, effects: list[Effect]) -> None:
-    """A majority voted for this office: lead the term (paper, 5.2)."""
+def become_leader(r: Replica, now: Micros, effects: list[Effect]) -> None:
+    """Become the leader after winning the election (paper, 5.2)."""
     invariant(r.role == "candidate" and r.voted_for == r.me, "raft.leader-was-candidate", role=r.role, term=r.term)
     beats = r.settings.election_timeout_us[0] // r.settings.heartbeat_us
-    leads = Leadership(r.peers, r.seat_of, r.seat_of[r.me], r.log.last, beats)
+    leadership = Leadership(r.peers, r.seat_of, r.seat_of[r.me], r.log.last, beats)
     r.role = "leader"
     r.leader = r.me
-    r.leads = leads
-    # What stands uncommitted in the own log is on its way already; everything else is new work again.
+    r.leadership = leadership
+    # Uncommitted entries in the log are already proposed; all others in the mempool are available again.
     r.seat.pending.take_back()
     for index in range(r.commit + 1, r.log.last + 1):
         r.seat.pending.hand_out(r.log.batch_at(index))
-    r.patience.stop(effects)
+    r.election_timer.stop(effects)
     effects.append(Observe(LeaderChosen(r.me, r.term)))
     if r.peers:
         effects.append(SetTimer(HEARTBEAT, r.settings.heartbeat_us))
         if r.settings.check_quorum:
             effects.append(SetTimer(QUORUM, r.settings.election_timeout_us[0]))
-    replication.begin(r, leads, now, effects)
+    replication.append_no_op(r, leadership, now, effects)
 
 
-def resign(r: Replica, now: Micros, effects: list[Effect], why: str) -> None:
-    """Stop leading, within the term. Whoever leads next may know nothing of our last proposals."""
-    leads = r.leads
-    invariant(r.role == "leader" and leads is not None, "raft.only-a-leader-resigns", role=r.role, why=why)
-    if leads is not None and leads.heir is not None:
+def step_down(r: Replica, now: Micros, effects: list[Effect], why: str) -> None:
+    """Step down within the term. Return proposed entries to the mempool, as the next leader may not have them."""
+    leadership = r.leadership
+    invariant(r.role == "leader" and leadership is not None, "raft.only-a-leader-resigns", role=r.role, why=why)
+    if leadership is not None and leadership.transferee is not None:
         effects.append(CancelTimer(HANDOVER))
     r.role = "follower"
     r.leader = None
-    r.leads = None
+    r.leadership = None
     r.seat.pending.take_back()
     effects.append(Observe(SteppedDown(r.me, r.term, why)))
     effects.extend((CancelTimer(HEARTBEAT), CancelTimer(BATCH), CancelTimer(QUORUM)))
-    r.patience.restart(now, effects)
+    r.election_timer.restart(now, effects)

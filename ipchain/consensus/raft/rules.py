@@ -1,10 +1,9 @@
-"""Every decision of Raft, as pure functions: they answer, they change nothing.
+"""Raft's decisions as pure functions.
 
-Each rule names its place in the Raft paper (Ongaro & Ousterhout 2014, extended version) or in Ongaro's
-dissertation. The handlers call them as `rules.<name>`, so a test can put a wrong rule in place of one and see
-that the checkers notice.
+Each rule cites the Raft paper (Ongaro & Ousterhout 2014, extended version) or Ongaro's dissertation. Handlers call them
+as `rules.<name>`, so that a test can substitute a wrong rule and see that the checkers notice.
 
-Not here: what is sent, stored or remembered once a rule has answered.
+Not here: messages, records and state changes.
 """
 
 from collections.abc import Collection, Sequence
@@ -26,10 +25,10 @@ def log_is_current(last_term: int, last_index: int, own_last_term: int, own_last
 
 
 def vote_refusal(candidate: OfficeId, voted_for: OfficeId | None, leader: OfficeId | None) -> str | None:
-    """Why this office is not free to vote for the candidate in the term at hand, or None when it is.
+    """Return why this office cannot vote for the candidate in this term, or None if it can.
 
-    Free means: already voted for this candidate, or for nobody while no leader of the term is known.
-    Source: Raft paper, section 5.2, at most one vote per term; a repeated question gets the same answer.
+    It can if it has already voted for this candidate, or has not voted and knows no leader.
+    Source: Raft paper, section 5.2.
     """
     if voted_for == candidate:
         return None
@@ -38,23 +37,20 @@ def vote_refusal(candidate: OfficeId, voted_for: OfficeId | None, leader: Office
     return None if leader is None else reasons.LEADER_KNOWN
 
 
-def leader_is_alive(leads: bool, leader: OfficeId | None, silent_us: Micros, lowest_timeout_us: Micros) -> bool:  # noqa: FBT001 - a fact, like the others
+def leader_is_alive(is_leader: bool, leader: OfficeId | None, silent_us: Micros, lowest_timeout_us: Micros) -> bool:  # noqa: FBT001 - a fact, like the others
     """True when this office leads, or has heard its leader within the lowest election timeout.
 
     It then ignores requests for votes, so that a returning or removed office cannot disturb a working leader.
     Source: dissertation, sections 4.2.3 and 9.6.
     """
-    return leads or (leader is not None and silent_us < lowest_timeout_us)
+    return is_leader or (leader is not None and silent_us < lowest_timeout_us)
 
 
 def is_quorum(seats: int, voters: Voters) -> bool:
-    """True when the set of seats, one bit each, has a majority of every group that must agree: nobody counts twice.
-
-    Source: Raft paper, sections 5.2 and 6.
-    """
-    if voters.of_all:
-        return seats.bit_count() >= voters.of_all
-    return all((seats & half.mask).bit_count() >= half.needed for half in voters.halves)
+    """True if these offices, one bit each, are a majority of every voter group (Raft paper, 5.2 and 6)."""
+    if voters.simple_quorum:
+        return seats.bit_count() >= voters.simple_quorum
+    return all((seats & group.mask).bit_count() >= group.needed for group in voters.groups)
 
 
 def missing_from(log: Log, previous_index: int, entries: Sequence[LogEntry]) -> int:
@@ -72,24 +68,21 @@ def missing_from(log: Log, previous_index: int, entries: Sequence[LogEntry]) -> 
 
 
 def contradicts_committed(log: Log, commit: int, message: AppendEntries) -> bool:
-    """True when the message says something else about a committed place. No honest leader does.
-
-    Source: Raft paper, section 5.4, Leader Completeness.
-    """
-    place = message.previous_index
-    if place > commit:
+    """True if the message conflicts with a committed entry. No honest leader sends that (Raft paper, 5.4)."""
+    index = message.previous_index
+    if index > commit:
         return False
-    if log.term_at(place) != message.previous_term:
+    if log.term_at(index) != message.previous_term:
         return True
-    overlap = message.entries[: commit - place]
-    return any(log.term_at(place + 1 + step) != entry.term for step, entry in enumerate(overlap))
+    overlap = message.entries[: commit - index]
+    return any(log.term_at(index + 1 + step) != entry.term for step, entry in enumerate(overlap))
 
 
 def acknowledged_index(previous_index: int, count: int, commit: int) -> int:
-    """Up to where a follower may say that its log equals the leader's: what this very message showed.
+    """The index that a follower acknowledges: the end of this message, or its commit index if that is higher.
 
-    Never its own last index: entries behind the message may be of a dead leader. What is committed equals the
-    leader's log in any case, so a message about older places is answered with the commit index.
+    It is never the follower's last index, because later entries may come from a deposed leader. Committed entries
+    always match the leader's log.
     Source: Raft paper, section 5.3; figure 2.
     """
     return max(previous_index + count, commit)
@@ -104,25 +97,21 @@ def follower_commit(commit: int, leader_commit: int, verified: int) -> int:
 
 
 def heartbeat_commit(match: int, commit: int) -> int:
-    """What a leader may tell a follower is committed without showing entries again.
-
-    Source: dissertation, section 3.5; the follower's log is known to equal the leader's up to `match` only.
-    """
+    """The commit index in a heartbeat: the follower's log is only known to match up to `match` (dissertation 3.5)."""
     return min(match, commit)
 
 
 def held_by_quorum(matches: Sequence[int], voters: Voters) -> int:
-    """The largest place that a majority of every group holds; `matches` has one number per seat."""
-    if voters.of_all:
-        return sorted(matches)[-voters.of_all]
-    return min(sorted([matches[seat] for seat in half.seats])[-half.needed] for half in voters.halves)
+    """The largest index that a majority of every group holds; `matches` has one index per office."""
+    if voters.simple_quorum:
+        return sorted(matches)[-voters.simple_quorum]
+    return min(sorted([matches[seat] for seat in group.seats])[-group.needed] for group in voters.groups)
 
 
 def commit_by_counting(matches: Sequence[int], voters: Voters, commit: int, term: int, log: Log) -> int:
-    """The leader's new commit index: the largest place held by a quorum, if it is of the leader's own term.
+    """The leader's new commit index: the largest index held by a quorum, if its entry is of the current term.
 
-    `matches` has one number per seat, the leader's own last durable index among them. An entry of an earlier
-    term is never committed by counting, only together with a later one of the own term.
+    `matches` includes the leader's last durable index. Entries of earlier terms commit only with a later one.
     Source: Raft paper, sections 5.3, 5.4.2 (figure 8) and 6.
     """
     held = held_by_quorum(matches, voters)
@@ -136,27 +125,26 @@ def next_voters(
     commit: int,
     commit_term: int,
     term: int,
-    lawful: Collection[OfficeId],
-    in_step: Collection[OfficeId],
+    members: Collection[OfficeId],
+    caught_up: Collection[OfficeId],
 ) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...]] | None:
-    """The next step of a change of members, as (voters, outgoing); None while none is due.
+    """The next step of a membership change, as (voters, outgoing); None if no step is due.
 
-    One at a time: the last change must be committed, and so must an entry of the leader's own term, or two leaders
-    could begin different changes from different logs. First both groups vote, then, once that is committed, the new
-    one alone. Nobody who would only be waited for joins: `in_step` have all that was sent until lately. But as long as
-    most of the `lawful` members, by the ledger, would be left out, those before them go on.
+    The previous change and an entry of the current term must be committed, or two leaders could start different
+    changes. First both groups vote, then the new one alone. A new member joins only once it has caught up, and the
+    change waits until it includes a majority of `members`, the members on the ledger.
     Source: Raft paper, section 6; dissertation 4.2.1 and 4.3; Ongaro's note of 2015 on single-server changes.
     """
     if voters.since > commit or commit_term != term:
         return None
     if voters.outgoing:
         return voters.offices, ()
-    wanted = tuple(office for office in lawful if office in voters.offices or office in in_step)
-    return (wanted, voters.offices) if wanted != voters.offices and len(wanted) >= majority(len(lawful)) else None
+    wanted = tuple(office for office in members if office in voters.offices or office in caught_up)
+    return (wanted, voters.offices) if wanted != voters.offices and len(wanted) >= majority(len(members)) else None
 
 
 def refusal_hint(log: Log, previous_index: int, previous_term: int) -> tuple[int, int]:
-    """Where a follower whose log does not fit suggests to look next: its largest (index, term) with term not above.
+    """The follower's hint after a mismatch: index and term of its last entry with a term up to `previous_term`.
 
     Source: Raft paper, end of section 5.3 (back-off by terms); dissertation, section 3.5.
     """
@@ -165,19 +153,18 @@ def refusal_hint(log: Log, previous_index: int, previous_term: int) -> tuple[int
 
 
 def next_after_refusal(log: Log, match: int, previous_index: int, hint_index: int, hint_term: int) -> int:
-    """The leader's next index for a follower that refused: behind the largest own place that may fit the hint.
+    """The next index to probe after a refusal: one past the leader's last entry that may match the hint.
 
-    Always smaller than before, never at or below `match`. Each step skips at least one term.
-    Source: as `refusal_hint`, the leader's half of the search.
+    It always decreases and stays above `match`. Each step skips at least one term. Source: as `refusal_hint`.
     """
     fitting = log.latest_not_above(hint_term, hint_index)
     return max(match, min(fitting, previous_index - 1)) + 1
 
 
 def read_index(commit: int, first: int) -> int:
-    """How far a copy must reach that has everything final, by a leader whose own first entry stands at `first`.
+    """The index that a read must wait for, given the index of the leader's first entry.
 
-    What earlier leaders committed stands before that entry, although the leader may not know yet that it is committed.
+    Everything that earlier leaders committed precedes that entry, even if this leader's commit index is lower.
     Source: dissertation, section 6.4, step 1.
     """
     return max(commit, first)

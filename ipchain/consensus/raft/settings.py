@@ -1,8 +1,7 @@
-"""The numbers a Raft consortium agrees on beforehand.
+"""Raft's settings.
 
-Source of the shapes: Raft paper, sections 5.2 and 9.3 (timeouts), dissertation 6.2 (check quorum), 9.6
-(pre-vote), 10.2.2 (batching and pipelining). The defaults suit offices on several continents, with round trips
-up to about half a second.
+Sources: Raft paper, sections 5.2 and 9.3 (timeouts); dissertation 6.2 (check quorum), 9.6 (pre-vote), 10.2.2 (batching
+and pipelining). The defaults suit offices on several continents, with round trips up to half a second.
 """
 
 from dataclasses import dataclass
@@ -16,16 +15,16 @@ MIB = 1024 * KIB
 
 @dataclass(frozen=True, slots=True)
 class RaftSettings:
-    """All times in microseconds, all sizes in bytes of entries (bodies, signatures and a small allowance).
+    """Times are microseconds. Sizes are bytes of entries: bodies, signatures and a small overhead.
 
-    `election_timeout_us` is (lowest, highest), both drawn; the lowest is also how long a follower holds a silent
-    leader for alive, and how often a leader asks itself whether a majority still answers.
-    `block_interval_us` is the least time between two proposals, 0 for none; `block_size` the most entries in one.
-    Without an interval, what comes at one moment still goes into one block, unless a block has room for one entry only.
-    `kept_entries` stay in the log behind the ledger's end, at least; older ones go, a page at a time, to so many
-    followers at once as `max_ledger_readers`.
-    `first_leader` campaigns at once when the system is fresh; None leaves it to the timers. With `leader_returns` it is
-    given the lead back whenever it can take it.
+    - `election_timeout_us`: (lowest, highest), inclusive. The lowest is also the period of the quorum check, and how
+      long a follower considers a silent leader alive.
+    - `block_interval_us`: the minimum time between proposals. With 0, entries that arrive together still share a block
+      of at most `block_size`.
+    - `first_leader` campaigns at once in a new system. With `leader_returns` it gets the leadership back when possible.
+    - `kept_entries`: the minimum of committed entries that stay in the log. Older ones are sent from the ledger, to at
+      most `max_ledger_readers` followers at a time.
+    - `commit_notice`: the leader announces a commit at once, instead of with the next append or heartbeat.
     """
 
     heartbeat_us: Micros = 250 * MILLISECOND

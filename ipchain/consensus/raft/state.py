@@ -1,10 +1,9 @@
-"""What one Raft office knows and has promised, and the few ways in which that may change.
+"""The state of a Raft replica (Raft paper, figure 2).
 
-Term and vote change in `promise` only, the commit index in `commit_up_to` only; both put the effect that goes
-with the change into the list at once, so neither can be forgotten.
-Source of the fields: Raft paper, figure 2 ("State").
+Only `set_hard_state` changes term and vote, and only `commit_up_to` the commit index. Both also append the effect that
+belongs to the change.
 
-Not here: when to change what (`roles`, `election`, `following`, `leading`).
+Not here: when the state changes (`roles`, `election`, `following`, `leading`).
 """
 
 from collections.abc import Sequence
@@ -28,43 +27,44 @@ QUORUM: Final = "quorum"
 HANDOVER: Final = "handover"
 READ: Final = "read"
 
-ASIDE_AT_ONCE: Final = 64
-"""So many entries are set aside together at most: it costs less than one by one."""
+EVICT_AT_ONCE: Final = 64
+"""The log evicts up to this many entries together, which is cheaper than one by one."""
 
 
-def _set_aside_after(settings: RaftSettings) -> int:
-    """The length of the log in memory from which on its older entries are set aside."""
-    return settings.max_in_flight_entries + min(ASIDE_AT_ONCE, settings.max_in_flight_entries)
+def _evict_after(settings: RaftSettings) -> int:
+    """The number of entries in memory at which eviction starts."""
+    return settings.max_in_flight_entries + min(EVICT_AT_ONCE, settings.max_in_flight_entries)
 
 
 class Replica:
-    """The state of one office. Durable: term, voted_for, log. Everything else is forgotten in a crash.
+    """The state of one office. `term`, `voted_for` and `log` are durable; a crash loses the rest.
 
-    `leads` is what only a leader keeps, None in every other role. `ballots` has one bit per seat that said yes
-    in the running campaign. `verified` is up to where the log is known to equal the current leader's, within
-    this term; `early` holds its messages that overtook others, by their previous index (bounded by the settings).
-    `questions` are those that need a confirmed copy, by number; `awaited` the places that answers wait for (`reading`).
-    `offices` are all of the network, each with its seat, also those that only read; `voters` says whose word counts.
+    - `seat`: the core's environment, with mempool and ledger.
+    - `offices`: all offices, including observers. `seat_of` gives each its position in lists and bit sets.
+    - `leadership`: the leader's state; None in other roles.
+    - `votes_granted`: one bit per office that supports the current campaign.
+    - `verified`: the index up to which the log is known to match the leader's in this term.
+    - `early`: appends that arrived out of order, by their previous index.
+    - `pending_reads`: references of open reads, by number. `reads_awaiting_commit`: those with a read index.
     """
 
     __slots__ = (
-        "_let_go_after",
-        "_set_aside_after",
-        "awaited",
-        "ballots",
+        "_compact_after",
+        "_evict_after",
         "commit",
         "early",
+        "election_timer",
         "heard_at",
+        "last_read_number",
         "leader",
-        "leads",
+        "leadership",
         "log",
         "me",
         "my_bit",
-        "newest_question",
         "offices",
-        "patience",
         "peers",
-        "questions",
+        "pending_reads",
+        "reads_awaiting_commit",
         "role",
         "seat",
         "seat_of",
@@ -73,6 +73,7 @@ class Replica:
         "verified",
         "voted_for",
         "voters",
+        "votes_granted",
     )
 
     def __init__(self, seat: Seat, settings: RaftSettings) -> None:
@@ -89,50 +90,47 @@ class Replica:
         self.voters: Voters = Voters(membership.offices, (), self.seat_of)
         self.role: Role = "follower"
         self.leader: OfficeId | None = None
-        self.leads: Leadership | None = None
+        self.leadership: Leadership | None = None
         self.heard_at: Micros = 0
-        self.patience: ElectionTimer = ElectionTimer(settings.election_timeout_us, seat.dice)
-        self.ballots: int = 0
+        self.election_timer: ElectionTimer = ElectionTimer(settings.election_timeout_us, seat.dice)
+        self.votes_granted: int = 0
         self.verified: int = 0
         self.early: dict[int, AppendEntries] = {}
-        self.questions: dict[int, str] = {}
-        self.newest_question: int = -1
-        self.awaited: list[tuple[Height, int]] = []
+        self.pending_reads: dict[int, str] = {}
+        self.last_read_number: int = -1
+        self.reads_awaiting_commit: list[tuple[Height, int]] = []
         self.term: int = 0
         self.voted_for: OfficeId | None = None
         self.log: Log = Log(lambda height: seat.history.decision(height)[0])
         self._recover(seat.recovered)
-        # The ledger is durable beside the log and never ahead of it: a block is committed after its entry is kept.
+        # The ledger is never ahead of the log, because an entry is persisted before it is committed.
         self.commit: Height = seat.history.height
         invariant(self.commit <= self.log.last, "raft.log-covers-ledger", ledger=self.commit, log=self.log.last)
-        self._let_go_after: Final = 2 * settings.kept_entries
-        self._set_aside_after: Final = _set_aside_after(settings)
-        self._let_go()
+        self._compact_after: Final = 2 * settings.kept_entries
+        self._evict_after: Final = _evict_after(settings)
+        self._compact_log()
 
     @property
-    def votes(self) -> bool:
-        """False for an office that only reads: its word counts nowhere."""
+    def is_voter(self) -> bool:
+        """False for an observer."""
         return bool(self.voters.mask & self.my_bit)
 
     @property
-    def may_stand(self) -> bool:
-        """True for a voter, and for one that was until a change that may not be committed.
+    def may_campaign(self) -> bool:
+        """True for a voter, and for a former voter whose removal is not known to be committed.
 
-        The others may lack that change. Then they need its vote, and it gives them none, because its log is ahead of
-        theirs: if it did not stand for election, nobody could win one (dissertation 4.2.2).
+        The others may lack that change and still need its vote, which it refuses because its log is longer. Then only
+        this office can win an election (dissertation 4.2.2).
         """
-        if self.votes or self.voters.since <= self.commit:
-            return self.votes
+        if self.is_voter or self.voters.since <= self.commit:
+            return self.is_voter
         before = self._voters_since(*self.log.changes[-2]) if len(self.log.changes) > 1 else self._voters_since(0, None)
         return bool(before.mask & self.my_bit)
 
-    def promise(
+    def set_hard_state(
         self, effects: list[Effect], term: int, voted_for: OfficeId | None, leader: OfficeId | None, why: str
     ) -> None:
-        """Bind this office to a term and a vote in it, durably, before anything that follows in the list.
-
-        Nothing is written when nothing changes. `leader` and `why` are for the trace of a new term.
-        """
+        """Set term and vote, and persist them if they changed. `leader` and `why` are for the trace."""
         invariant(term >= self.term, "raft.term-never-falls", term=term, held=self.term)
         if term == self.term:
             if voted_for == self.voted_for:
@@ -148,26 +146,23 @@ class Replica:
             self.early.clear()
             effects.append(Observe(RoundEntered(self.me, term, leader, why)))
 
-    def keep(self, effects: list[Effect], previous_index: int, entries: tuple[LogEntry, ...]) -> None:
-        """Put the entries behind `previous_index`, durably; what stood there and was not committed is dropped."""
+    def persist_entries(self, effects: list[Effect], previous_index: int, entries: tuple[LogEntry, ...]) -> None:
+        """Replace the uncommitted entries after `previous_index` with these, and persist them."""
         self.log.extend(previous_index, entries, self.commit)
         effects.append(Persist(LogRecord(previous_index, entries)))
         if self.log.changes or self.voters.since:
-            self.count_by_log(effects)
+            self.update_voters(effects)
 
-    def count_by_log(self, effects: list[Effect]) -> None:
-        """Let those vote whom the newest change in the log names, or again those before it, if it is gone.
-
-        A change counts from the moment an office holds it, committed or not (Raft paper, section 6).
-        """
+    def update_voters(self, effects: list[Effect]) -> None:
+        """Take the voters from the newest membership change in the log, committed or not (Raft paper, section 6)."""
         since, change = self.log.changes[-1] if self.log.changes else (0, None)
-        if since == self.voters.since and (change is None or self._counts_by(change)):
+        if since == self.voters.since and (change is None or self._has_voters_of(change)):
             return
         self.voters = self._voters_since(since, change)
-        effects.append(self.voters_told())
+        effects.append(self.voters_event())
 
-    def voters_told(self) -> Observe:
-        """The trace's note of who votes from now on."""
+    def voters_event(self) -> Observe:
+        """The trace event with the current voters."""
         return Observe(VotersChanged(self.me, self.commit + 1, self.voters.offices, self.voters.outgoing))
 
     def commit_up_to(self, effects: list[Effect], index: Height) -> None:
@@ -178,14 +173,14 @@ class Replica:
             self.commit += 1
             effects.append(Commit(self.commit, self.log.batch_at(self.commit), None))
         log = self.log
-        if index - log.first >= self._let_go_after or index - log.aside >= self._set_aside_after:
-            self._let_go()
+        if index - log.first >= self._compact_after or index - log.evicted >= self._evict_after:
+            self._compact_log()
 
     def rejected(self, sender: OfficeId, message: Message, reason: str) -> Observe:
-        """The trace's note of a refused message."""
+        """The trace event for a rejected message."""
         return Observe(Rejected(self.me, sender, type(message).__name__, reason))
 
-    def _counts_by(self, change: ChangeEntry) -> bool:
+    def _has_voters_of(self, change: ChangeEntry) -> bool:
         return (change.voters, change.outgoing) == (self.voters.offices, self.voters.outgoing)
 
     def _voters_since(self, since: int, change: ChangeEntry | None) -> Voters:
@@ -193,19 +188,19 @@ class Replica:
             return Voters(self.seat.roster.at(0).offices, (), self.seat_of)
         return Voters(change.voters, change.outgoing, self.seat_of, since)
 
-    def _let_go(self) -> None:
-        """Forget entries that are on the durable ledger, all but the newest; a large piece at a time.
+    def _compact_log(self) -> None:
+        """Evict and compact old entries that are on the durable ledger, in large steps.
 
-        Of those that stay, most are set aside: followers that keep up lack no more than what can be in flight.
+        Followers that keep up need only the entries that can be in flight, so only those stay in memory.
         """
         kept, on_ledger = self.settings.kept_entries, min(self.commit, self.seat.history.height)
-        self.log.set_aside(on_ledger - self.settings.max_in_flight_entries)
+        self.log.evict(on_ledger - self.settings.max_in_flight_entries)
         if on_ledger - self.log.first >= 2 * kept:
-            self.log.forget(on_ledger - kept)
+            self.log.compact(on_ledger - kept)
 
     def _recover(self, records: Sequence[Record]) -> None:
-        """Take back what was durable, in the order in which it was written."""
-        in_flight, after = self.settings.max_in_flight_entries, _set_aside_after(self.settings)
+        """Replay the durable records in write order."""
+        in_flight, after = self.settings.max_in_flight_entries, _evict_after(self.settings)
         for record in records:
             match record:
                 case HardState():
@@ -213,8 +208,8 @@ class Replica:
                     self.term, self.voted_for = record.term, record.voted_for
                 case LogRecord():
                     self.log.extend(record.previous_index, record.entries, floor=0)
-                    if self.log.last - self.log.aside >= after:
-                        self.log.set_aside(min(self.log.last, self.seat.history.height) - in_flight)
+                    if self.log.last - self.log.evicted >= after:
+                        self.log.evict(min(self.log.last, self.seat.history.height) - in_flight)
                 case _:
                     invariant(holds=False, code="raft.known-record", kind=type(record).__name__)
         invariant(self.log.last_term <= self.term, "raft.log-within-term", log=self.log.last_term, term=self.term)

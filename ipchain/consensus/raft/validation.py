@@ -1,7 +1,6 @@
-"""Is a message well-formed? Asked before anything else looks at it, so that no peer can make a handler fail.
+"""Checks that a message is well-formed, so that no peer can make a handler fail.
 
-Only what the message says by itself is judged here; what it says about this office's log is judged by `rules`.
-Each check returns a reason code, or None when the message is well-formed.
+Each check returns a reason code, or None for a well-formed message. `rules` compares messages with the log.
 """
 
 from ipchain.consensus.raft import messages, reasons
@@ -19,37 +18,37 @@ def check_candidacy(message: messages.PreVote | messages.RequestVote | messages.
     return None
 
 
-def invitation(message: messages.StandNow) -> str | None:
+def check_stand_now(message: messages.StandNow) -> str | None:
     """A term from 1 on."""
     return None if _number(message.term) and message.term >= 1 else reasons.OUT_OF_RANGE
 
 
-def read_index(message: messages.ReadIndex) -> str | None:
+def check_read_index(message: messages.ReadIndex) -> str | None:
     """Two numbers, the term from 1 on."""
     return None if _number(message.term) and message.term >= 1 and _number(message.number) else reasons.OUT_OF_RANGE
 
 
-def read_index_reply(message: messages.ReadIndexReply) -> str | None:
+def check_read_index_reply(message: messages.ReadIndexReply) -> str | None:
     """Three numbers, the term from 1 on."""
     if _number(message.term) and message.term >= 1 and _number(message.number) and _number(message.index):
         return None
     return reasons.OUT_OF_RANGE
 
 
-def ledger_wanted(message: messages.LedgerWanted) -> str | None:
+def check_ledger_wanted(message: messages.LedgerWanted) -> str | None:
     """Two numbers, the term from 1 on."""
     return None if _number(message.term) and message.term >= 1 and _number(message.height) else reasons.OUT_OF_RANGE
 
 
-def ballot(message: messages.PreVoteReply | messages.RequestVoteReply) -> str | None:
+def check_vote_reply(message: messages.PreVoteReply | messages.RequestVoteReply) -> str | None:
     """A term and a yes or no."""
     if not _number(message.term) or type(message.granted) is not bool:
         return reasons.OUT_OF_RANGE
     return None
 
 
-def append_entries(message: messages.AppendEntries) -> str | None:
-    """Terms along the entries never fall, begin no lower than the previous one and end no higher than the own."""
+def check_append_entries(message: messages.AppendEntries) -> str | None:
+    """Entry terms must not decrease, and must lie between the previous term and the message's term."""
     highest, place, term, commit = message.term, message.previous_index, message.previous_term, message.commit
     if not (_number(highest) and _number(place) and _number(term) and _number(commit)):
         return reasons.OUT_OF_RANGE
@@ -68,13 +67,13 @@ def append_entries(message: messages.AppendEntries) -> str | None:
     return reasons.MALFORMED_ENTRIES if term > highest else None
 
 
-def append_accepted(message: messages.AppendAccepted) -> str | None:
+def check_append_accepted(message: messages.AppendAccepted) -> str | None:
     """Two numbers."""
     return None if _number(message.term) and _number(message.match) else reasons.OUT_OF_RANGE
 
 
-def append_refused(message: messages.AppendRefused) -> str | None:
-    """Numbers, with a hint not behind the refused place."""
+def check_append_refused(message: messages.AppendRefused) -> str | None:
+    """Four numbers, with a hint not above the refused index."""
     if not (_number(message.term) and _number(message.previous_index)):
         return reasons.OUT_OF_RANGE
     if not (_number(message.hint_index) and _number(message.hint_term)):
@@ -82,14 +81,14 @@ def append_refused(message: messages.AppendRefused) -> str | None:
     return reasons.OUT_OF_RANGE if message.hint_index > message.previous_index else None
 
 
-def heartbeat(message: messages.Heartbeat) -> str | None:
+def check_heartbeat(message: messages.Heartbeat) -> str | None:
     """Four numbers, the term from 1 on."""
     if not (_number(message.term) and _number(message.beat) and _number(message.commit) and _number(message.expected)):
         return reasons.OUT_OF_RANGE
     return None if message.term >= 1 else reasons.OUT_OF_RANGE
 
 
-def heartbeat_reply(message: messages.HeartbeatReply) -> str | None:
+def check_heartbeat_reply(message: messages.HeartbeatReply) -> str | None:
     """Four numbers."""
     if _number(message.term) and _number(message.beat) and _number(message.expected) and _number(message.verified):
         return None
@@ -97,7 +96,7 @@ def heartbeat_reply(message: messages.HeartbeatReply) -> str | None:
 
 
 def _changes_voters(entry: object) -> bool:
-    """True for an entry that names at least one voter, and nobody twice in a group."""
+    """True for a membership change with at least one voter and no duplicate within a group."""
     if type(entry) is not messages.ChangeEntry or type(entry.voters) is not tuple or type(entry.outgoing) is not tuple:
         return False
     groups = (entry.voters, entry.outgoing)

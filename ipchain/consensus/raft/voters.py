@@ -1,9 +1,8 @@
-"""Whose word counts: a majority of the voters, and during a change of members one of the outgoing ones too.
+"""The voter configuration: one group, or two during a membership change (Raft paper, section 6).
 
-All offices of the network have a seat here, also those that only read; a set of offices is a number with one bit for
-each seat. Who votes follows from the newest entry of the log that changes it, committed or not (Raft paper, section 6).
+Every office, including observers, has a seat number. A set of offices is an integer with one bit per seat.
 
-Not here: when the voters change (`changing`), and what the ledger has to do with it (`ipchain.office.epochs`).
+Not here: when the voters change (`membership_change`), and the members on the ledger (`ipchain.office.epochs`).
 """
 
 from collections.abc import Mapping
@@ -15,8 +14,8 @@ from ipchain.names import OfficeId
 
 
 @dataclass(frozen=True, slots=True)
-class Half:
-    """Some offices of whom so many are enough. `mask` has the bit of each of their `seats`."""
+class VoterGroup:
+    """A group of voters with its majority size. `mask` has the bits of its `seats`."""
 
     seats: tuple[int, ...]
     mask: int
@@ -24,13 +23,12 @@ class Half:
 
 
 class Voters:
-    """Who votes since the entry at `since`: `offices`, and `outgoing` while a change is under way.
+    """The voters since log index `since`: `offices`, and also `outgoing` during a change.
 
-    `of_all` is how many are enough where every seat votes and no change is under way, else 0: the usual case, which is
-    counted for every acknowledgement.
+    `simple_quorum` is the majority size in the common case that all offices vote and no change is in progress; else 0.
     """
 
-    __slots__ = ("halves", "mask", "of_all", "offices", "outgoing", "seats", "since")
+    __slots__ = ("groups", "mask", "offices", "outgoing", "seats", "simple_quorum", "since")
 
     def __init__(
         self,
@@ -42,24 +40,21 @@ class Voters:
         self.offices: Final = offices
         self.outgoing: Final = outgoing
         self.since: Final = since
-        self.halves: Final = tuple(_half(group, seat_of) for group in groups_of(offices, outgoing))
+        self.groups: Final = tuple(_group(group, seat_of) for group in groups_of(offices, outgoing))
         self.seats: Final = tuple(
-            sorted((office, seat_of[office]) for office in {one for half in (offices, outgoing) for one in half})
+            sorted((office, seat_of[office]) for office in {one for group in (offices, outgoing) for one in group})
         )
-        """Everybody whose word counts, in the order of codes, with their seats."""
-        plain = len(self.halves) == 1 and len(self.offices) == len(seat_of)
-        self.of_all: Final = self.halves[0].needed if plain else 0
+        """All voters with their seat numbers, sorted by office code."""
+        plain = len(self.groups) == 1 and len(self.offices) == len(seat_of)
+        self.simple_quorum: Final = self.groups[0].needed if plain else 0
         self.mask: Final = sum(1 << seat for _, seat in self.seats)
 
 
 def groups_of(offices: tuple[OfficeId, ...], outgoing: tuple[OfficeId, ...]) -> tuple[tuple[OfficeId, ...], ...]:
-    """The groups of which each must agree by itself: two majorities during a change, never one of both together.
-
-    Source: Raft paper, section 6, "joint consensus".
-    """
+    """The groups that each need their own majority (Raft paper, section 6, "joint consensus")."""
     return (offices, outgoing) if outgoing else (offices,)
 
 
-def _half(offices: tuple[OfficeId, ...], seat_of: Mapping[OfficeId, int]) -> Half:
+def _group(offices: tuple[OfficeId, ...], seat_of: Mapping[OfficeId, int]) -> VoterGroup:
     seats = tuple(seat_of[office] for office in offices)
-    return Half(seats, sum(1 << seat for seat in seats), majority(len(seats)))
+    return VoterGroup(seats, sum(1 << seat for seat in seats), majority(len(seats)))

@@ -1,4 +1,4 @@
-"""Algorithm 1 of the paper, rule by rule: every `upon` is a function that tells whether it fired.
+"""Algorithm 1 of the paper. Each `upon` rule is a function that returns whether it fired.
 
 | lines | function | lines | function |
 | 11-21 | `start_round`, `propose` | 44-46 | `upon_nil_polka` |
@@ -7,14 +7,14 @@
 | 34-35 | `upon_any_prevotes` | 55-56 | `upon_later_round` |
 | 36-43 | `upon_polka` | 57-67 | `on_timeout_propose`, `on_timeout_prevote`, `on_timeout_precommit` |
 
-`settle` tries the rules of the present step until none fires. The order of effects is the safety argument: what a vote
-rests on is durable before the vote leaves.
-Whence: arXiv 1807.04938, Algorithm 1. The lock is given up for a later polka only, never for nil votes.
+`settle` tries the rules of the current step until none fires. Each record is durable before its vote is sent. Only a
+later polka releases the lock; nil votes never do.
+Source: arXiv 1807.04938, Algorithm 1.
 
-Departures: a proposer without work waits (`propose`), and while nobody has any, no timeout runs; a failed round's
-polka is shown to all (`start_round`); who leaves a round without a vote votes nil in it (`_abstain_until`).
+Differences: a proposer without entries waits (`propose`), and an idle network runs no timeouts; the polka of a failed
+round is broadcast (`start_round`); a validator votes nil in the rounds that it skips (`_abstain_until`).
 
-Not here: counting (`counting`), what is lost or missed (`repair`).
+Not here: vote counting (`message_log`), and message loss (`catch_up`).
 """
 
 from collections.abc import Callable, Mapping
@@ -22,7 +22,7 @@ from itertools import accumulate
 from typing import Final
 
 from ipchain.consensus.core import Broadcast, Commit, Effect, Observe, Send
-from ipchain.consensus.tendermint import timeouts as alarms
+from ipchain.consensus.tendermint import timeouts
 from ipchain.consensus.tendermint.message_log import MessageLog
 from ipchain.consensus.tendermint.messages import (
     NIL,
@@ -50,7 +50,7 @@ PHASES: Final[Mapping[type[Proposal | Vote], str]] = {Proposal: PROPOSAL, Prevot
 
 
 def cast(me: OfficeId, said: Proposal | Vote) -> Observe:
-    """For the trace: this office binds itself."""
+    """The trace event for a vote of this office."""
     choice = NIL_NAME if said.digest == NIL else said.digest.hex()
     return Observe(VoteCast(me, PHASES[type(said)], said.round, said.height, choice))
 
@@ -58,11 +58,11 @@ def cast(me: OfficeId, said: Proposal | Vote) -> Observe:
 class Algorithm:
     """The rules, over one validator's state."""
 
-    __slots__ = ("_counting", "_rules", "_state")
+    __slots__ = ("_message_log", "_rules", "_state")
 
-    def __init__(self, state: State, counting: MessageLog) -> None:
+    def __init__(self, state: State, message_log: MessageLog) -> None:
         self._state = state
-        self._counting = counting
+        self._message_log = message_log
         always: tuple[Rule, ...] = (self.upon_decision, self.upon_any_precommits, self.upon_later_round)
         self._rules: Mapping[Step, tuple[Rule, ...]] = {
             Step.PROPOSE: (self.propose, self.upon_fresh_proposal, self.upon_proposal_with_polka, *always),
@@ -72,7 +72,7 @@ class Algorithm:
         }
 
     def settle(self, now: Micros, out: list[Effect]) -> None:
-        """Let the rules draw every consequence of what is known."""
+        """Apply the rules until none fires."""
         has_fired = True
         while has_fired:
             has_fired = False
@@ -88,20 +88,20 @@ class Algorithm:
         state = self._state
         self._abstain_until(round_, out)
         self._leave_turn(why, out)
-        state.alarms.forget(alarms.PROPOSE, alarms.PREVOTE, alarms.PRECOMMIT)
+        state.timeouts.forget(timeouts.PROPOSE, timeouts.PREVOTE, timeouts.PRECOMMIT)
         state.begin_round(round_)
-        self.show_turn(why, out)
+        self.trace_round(why, out)
         valid = state.valid
         if valid is not None and valid.polka.round == round_ - 1:
-            # The paper's gossip would bring everybody these votes; without them the next proposer may not know what
-            # is valid, and others are locked on it.
+            # The paper's gossip would spread these votes. The next proposer needs them to learn the value that others
+            # have locked.
             out.append(Broadcast(valid.polka))
 
     def _abstain_until(self, round_: int, out: list[Effect]) -> None:
-        """Vote nil in every round that is left or passed over without a vote.
+        """Vote nil in every round that this validator leaves or skips without a vote.
 
-        Others may be in one of them still, and lack the votes that led this office on: those of members that are gone
-        since. The paper's gossip would bring them; here everybody repeats its own words alone, and they must be enough.
+        Peers may still be in such a round, and lack the votes of members that have since crashed. Without gossip each
+        validator repeats only its own messages, so those must suffice.
         """
         state = self._state
         if state.step is Step.OBSERVE:
@@ -116,8 +116,8 @@ class Algorithm:
                 return
             state.begin_round(following)
 
-    def show_turn(self, why: str, out: list[Effect]) -> None:
-        """For the trace: whose turn it is. A first round is shown by its proposer alone: there is one every height."""
+    def trace_round(self, why: str, out: list[Effect]) -> None:
+        """Record the round and its proposer in the trace. Only the proposer records round 0."""
         state = self._state
         turn = state.rotation.turn(state.round)
         if state.round > 0 or (why == TURN_OVER and state.proposer == state.me):
@@ -133,15 +133,15 @@ class Algorithm:
     def propose(self, now: Micros, out: list[Effect]) -> bool:
         """Lines 14 to 19: the proposer sends what is valid, else something new, as soon as there is something."""
         state = self._state
-        if state.proposer != state.me or state.now_in.proposal is not None:
+        if state.proposer != state.me or state.current_round.proposal is not None:
             return False
         if state.valid is not None:
             polka, batch = state.valid.polka, state.valid.batch
         else:
             pause_us = state.pause_us(now)
             if pause_us > 0:
-                if not state.alarms.is_set(alarms.BLOCK):
-                    state.alarms.schedule(alarms.BLOCK, now, pause_us, out)
+                if not state.timeouts.is_set(timeouts.BLOCK):
+                    state.timeouts.schedule(timeouts.BLOCK, now, pause_us, out)
                 return False
             fresh = self._fresh_value(now)
             if fresh is None:
@@ -151,15 +151,15 @@ class Algorithm:
         return True
 
     def _fresh_value(self, now: Micros) -> Batch | None:
-        """getValue(): the oldest entries of the mempool, made after the block before (checklist M-23).
+        """getValue(): a batch of the oldest entries in the mempool, dated after the previous block.
 
-        Where a round has failed and nothing waits, the value is empty: only a block ends the height, and the rounds of
-        one that never ends take longer and longer. A liar's word in a quiet hour would be enough for that.
+        After a failed round the batch may be empty. Only a block ends the height and resets the growing timeouts;
+        otherwise one faulty message in an idle network could make them grow without end.
         """
         state = self._state
         pending = state.seat.pending
         if state.offered is not None:
-            pending.take_back()  # what this office proposed in an earlier round died with it
+            pending.take_back()  # entries proposed in an earlier round are available again
         made_at = max(now, state.previous_time + 1)
         batch = pending.next_batch(made_at, state.settings.block_size)
         if batch is None and state.round > 0:
@@ -175,7 +175,7 @@ class Algorithm:
         proposal = Proposal(height, round_, digest, signature, batch, () if polka is None else (polka,))
         state.kernel.persist(Proposed(proposal), out)
         state.kernel.require_durable((height, round_), PROPOSAL, height)
-        state.now_in.proposal = proposal
+        state.current_round.proposal = proposal
         state.bodies[digest] = batch
         out.append(cast(state.me, proposal))
         out.append(Broadcast(proposal))
@@ -183,9 +183,9 @@ class Algorithm:
     # ---- lines 22 to 33: prevote ----------------------------------------------------------------
 
     def upon_fresh_proposal(self, now: Micros, out: list[Effect]) -> bool:
-        """Lines 22 to 27: a value nobody has voted for yet. One that is locked votes for nothing else."""
+        """Lines 22 to 27: prevote for a new value, unless another value is locked."""
         state = self._state
-        round_ = state.now_in
+        round_ = state.current_round
         proposal = round_.proposal
         if proposal is None or proposal.polka is not None:
             return False
@@ -196,7 +196,7 @@ class Algorithm:
     def upon_proposal_with_polka(self, now: Micros, out: list[Effect]) -> bool:
         """Lines 28 to 33: a quorum prevoted for it in an earlier round, not before this validator's lock."""
         state = self._state
-        round_ = state.now_in
+        round_ = state.current_round
         proposal = round_.proposal
         if proposal is None or proposal.polka is None:
             return False
@@ -208,40 +208,40 @@ class Algorithm:
     def prevote(self, choice: Digest, out: list[Effect]) -> None:
         """Vote in the first step, for a value or for nil."""
         vote = Prevote(self._state.height, self._state.round, choice, self._signature(PREVOTE, choice))
-        self._say(PREVOTE, vote, Prevoted(vote), out)
+        self._send_vote(PREVOTE, vote, Prevoted(vote), out)
         self._state.step = Step.PREVOTE
 
     def _signature(self, phase: str, choice: Digest) -> Signature:
-        """Under this office's only vote of this kind in this round."""
+        """Sign this office's only vote of this kind in this round."""
         state = self._state
         height, round_ = state.height, state.round
         return state.kernel.sign((height, round_), phase, height, vote_statement(phase, height, round_, choice))
 
-    def _say(self, phase: str, vote: Vote, record: TendermintRecord, out: list[Effect]) -> None:
-        """Make a vote durable, then show it, send it and count it."""
+    def _send_vote(self, phase: str, vote: Vote, record: TendermintRecord, out: list[Effect]) -> None:
+        """Persist a vote, then trace, send and count it."""
         state = self._state
         state.kernel.persist(record, out)
         state.kernel.require_durable((vote.height, vote.round), phase, vote.height)
         out.append(cast(state.me, vote))
         out.append(Broadcast(vote))
-        self._counting.count(state.now_in, state.validators.seat_of[state.me], vote, out)
+        self._message_log.count(state.current_round, state.validators.seat_of[state.me], vote, out)
 
     # ---- lines 34 to 46: precommit --------------------------------------------------------------
 
     def upon_any_prevotes(self, now: Micros, out: list[Effect]) -> bool:
-        """Lines 34 and 35: a quorum voted, for whatever: wait a little for the rest."""
+        """Lines 34 and 35: after a quorum of any prevotes, start the prevote timeout."""
         state = self._state
-        round_ = state.now_in
+        round_ = state.current_round
         if not round_.prevotes.has_quorum or round_.prevote_timed:
             return False
         round_.prevote_timed = True
-        state.alarms.schedule(alarms.PREVOTE, now, alarms.vote_wait_us(state.round, state.settings), out)
+        state.timeouts.schedule(timeouts.PREVOTE, now, timeouts.vote_wait_us(state.round, state.settings), out)
         return True
 
     def upon_polka(self, now: Micros, out: list[Effect]) -> bool:
         """Lines 36 to 43: a quorum voted for the proposal: lock it and precommit; in any case it is valid."""
         state = self._state
-        round_ = state.now_in
+        round_ = state.current_round
         polka = round_.prevotes.certificate
         if not isinstance(polka, Polka) or round_.polka_used:
             return False
@@ -257,8 +257,8 @@ class Algorithm:
         return True
 
     def upon_nil_polka(self, now: Micros, out: list[Effect]) -> bool:
-        """Lines 44 to 46: a quorum wants nothing of this round. A lock stays."""
-        if not self._state.now_in.prevotes.is_nil:
+        """Lines 44 to 46: after a quorum of nil prevotes, precommit nil. The lock stays."""
+        if not self._state.current_round.prevotes.is_nil:
             return False
         self._abstain(out)
         return True
@@ -271,14 +271,14 @@ class Algorithm:
         return Precommit(self._state.height, self._state.round, choice, self._signature(PRECOMMIT, choice))
 
     def _precommit(self, vote: Precommit, record: Abstained | Locked, out: list[Effect]) -> None:
-        self._say(PRECOMMIT, vote, record, out)
+        self._send_vote(PRECOMMIT, vote, record, out)
         self._state.step = Step.PRECOMMIT
 
     def _body_of(self, certificate: Polka | CommitCertificate, out: list[Effect]) -> Batch | None:
-        """The value a quorum voted for. A body that is missing is asked for, once until `repair` asks again.
+        """Return the value that a quorum voted for, or request its body; `catch_up` repeats the request.
 
-        Voters with a third of the power are asked: one of them is correct and holds it (checklist M-14). An office that
-        is a quorum by itself may be the only voter, and have lost the body in a crash: it asks all the others.
+        It asks voters with a third of the power, one of which is correct. If this office was the only voter and lost
+        the body in a crash, it asks all others.
         """
         state = self._state
         digest = certificate.digest
@@ -299,13 +299,13 @@ class Algorithm:
     # ---- lines 47 to 56: the end of a round -----------------------------------------------------
 
     def upon_any_precommits(self, now: Micros, out: list[Effect]) -> bool:
-        """Lines 47 and 48: a quorum precommitted, for whatever: wait a little for the rest."""
+        """Lines 47 and 48: after a quorum of any precommits, start the precommit timeout."""
         state = self._state
-        round_ = state.now_in
+        round_ = state.current_round
         if not round_.precommits.has_quorum or round_.precommit_timed:
             return False
         round_.precommit_timed = True
-        state.alarms.schedule(alarms.PRECOMMIT, now, alarms.vote_wait_us(state.round, state.settings), out)
+        state.timeouts.schedule(timeouts.PRECOMMIT, now, timeouts.vote_wait_us(state.round, state.settings), out)
         return True
 
     def upon_decision(self, now: Micros, out: list[Effect]) -> bool:
@@ -315,7 +315,7 @@ class Algorithm:
         if certificate is None:
             return False
         if not state.knows_next_members:
-            state.alarms.schedule(alarms.NEXT, now, 0, out)  # when the office has carried out this one
+            state.timeouts.schedule(timeouts.NEXT, now, 0, out)  # when the office has carried out this one
             return False
         batch = self._body_of(certificate, out)
         if batch is None:
@@ -335,7 +335,7 @@ class Algorithm:
         if state.offered not in {None, certificate.digest}:
             pending.take_back()
         state.offered = None
-        # The office settles its mempool only when it carries the commit out; the next proposal may come before.
+        # The office updates its mempool only when it executes the commit, and the next proposal may come first.
         pending.hand_out(batch)
         out.append(Commit(state.height, batch, certificate))
         why = TURN_OVER if certificate.round == state.round else "overtaken"
@@ -344,9 +344,9 @@ class Algorithm:
         decided_in = state.rounds.get(certificate.round)
         if decided_in is not None and decided_in.proposal is not None and decided_in.proposal.polka is None:
             state.usual_us = decided_in.took_us
-        state.alarms.forget(alarms.PROPOSE, alarms.PREVOTE, alarms.PRECOMMIT, alarms.BLOCK)
+        state.timeouts.forget(timeouts.PROPOSE, timeouts.PREVOTE, timeouts.PRECOMMIT, timeouts.BLOCK)
         state.begin_height(state.height + 1)
-        self.show_turn(why, out)
+        self.trace_round(why, out)
 
     def upon_later_round(self, now: Micros, out: list[Effect]) -> bool:
         """Lines 55 and 56: members with a third of the power are further: a correct one is among them."""

@@ -1,20 +1,19 @@
-"""Repair after loss and absence: saying where one stands, repeating what was lost, fetching what one missed.
+"""Catch-up after message loss or downtime: status messages, retransmission and fetching of decisions.
 
-The paper assumes gossip: what one correct process hears, all hear. Here a validator for which nothing changes asks, and
-everybody repeats its own words to it; what others said comes as certificates. Whoever is behind fetches decisions from
-one member at a time, in pages, each proved by its commit certificate.
-Whence: arXiv 1807.04938, section 2.1 (gossip communication); checklist M-09, M-14, M-20.
-Bounded: one claim and `EARLY_PER_MEMBER` early messages of each member, one page of decisions, one open question.
+The paper assumes gossip, which delivers every message to all correct processes. Here a stalled validator asks, and each
+peer repeats its own messages and its certificates. A lagging validator fetches pages of decisions with their commit
+certificates, from one member at a time.
+Source: arXiv 1807.04938, section 2.1 (gossip communication).
+Bounded: one status and `EARLY_PER_MEMBER` early messages per member, one page of decisions, one open request.
 
-Not here: state in chunks; a laggard executes every decision it missed.
+Not here: state transfer; a lagging validator executes every decision it missed.
 """
 
 from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE, page
 from ipchain.consensus.core import Broadcast, Effect, Send
-from ipchain.consensus.tendermint import refusals
-from ipchain.consensus.tendermint import timeouts as alarms
+from ipchain.consensus.tendermint import refusals, timeouts
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.consensus.tendermint.certificates import certificate_holds
 from ipchain.consensus.tendermint.message_log import MessageLog
@@ -45,24 +44,24 @@ OfHeight = Vote | Polka | Proposal
 
 
 class CatchUpSession:
-    """What this validator was told of others, and the one question it has open."""
+    """The peers' reported heights, and this validator's open request for decisions."""
 
     __slots__ = (
         "_algorithm",
         "_asked",
         "_asked_from",
         "_claims",
-        "_counting",
         "_early",
         "_mark",
+        "_message_log",
         "_repeats",
         "_state",
         "_waiting",
     )
 
-    def __init__(self, state: State, counting: MessageLog, algorithm: Algorithm) -> None:
+    def __init__(self, state: State, message_log: MessageLog, algorithm: Algorithm) -> None:
         self._state = state
-        self._counting = counting
+        self._message_log = message_log
         self._algorithm = algorithm
         self._claims: dict[OfficeId, Height] = {}
         """The height each member is deciding, where that is above ours."""
@@ -76,16 +75,16 @@ class CatchUpSession:
     # ---- noticing that nothing changes ----------------------------------------------------------
 
     def watch(self, now: Micros, out: list[Effect]) -> None:
-        """Let the repair timer run anew after every step forward, and as long as something is to be decided."""
+        """Restart the repair timer after each step, while work is pending."""
         state = self._state
         mark = (state.height, state.round, state.step)
         if mark != self._mark:
             self._mark = mark
             self._repeats = 0
-        elif state.alarms.is_set(alarms.REPAIR) or (state.is_idle and not self._is_behind()):
+        elif state.timeouts.is_set(timeouts.REPAIR) or (state.is_idle and not self._is_behind()):
             return
-        state.alarms.schedule(
-            alarms.REPAIR, now, state.pause_us(now) + alarms.repair_wait_us(self._repeats, state.settings), out
+        state.timeouts.schedule(
+            timeouts.REPAIR, now, state.pause_us(now) + timeouts.repair_wait_us(self._repeats, state.settings), out
         )
 
     def on_repair_timer(self, now: Micros, out: list[Effect]) -> None:
@@ -99,19 +98,19 @@ class CatchUpSession:
             self._fetch_from_next(state.me, now, out)
 
     def ask(self, out: list[Effect]) -> None:
-        """Tell everyone that this office makes no progress."""
+        """Broadcast a status that asks for help."""
         self._state.wanted.clear()
         out.append(Broadcast(self.status(asks=True)))
 
     def status(self, *, asks: bool) -> Status:
-        """Where this office stands."""
+        """Build this office's status message."""
         state = self._state
-        return Status(state.height, state.round, state.now_in.proposal is not None, asks)
+        return Status(state.height, state.round, state.current_round.proposal is not None, asks)
 
     # ---- helping others -------------------------------------------------------------------------
 
     def is_news(self, sender: OfficeId, message: Status) -> bool:
-        """False for a STATUS that says what is so anyway: in a quiet network nearly every one."""
+        """False for a STATUS without new information, as is usual in an idle network."""
         state = self._state
         return (
             message.asks
@@ -122,7 +121,7 @@ class CatchUpSession:
         )
 
     def on_status(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
-        """STATUS: repeat to whoever asks, and fetch from whoever is ahead."""
+        """Handle a STATUS: retransmit to a sender that asks for it, and fetch from one that is ahead."""
         state = self._state
         if not (1 <= message.height <= LARGEST and 0 <= message.round <= LARGEST):
             state.refuse(sender, message, refusals.MALFORMED, out)
@@ -134,16 +133,16 @@ class CatchUpSession:
         else:
             self._claims.pop(sender, None)
             if sender in state.validators.seat_of:
-                self._counting.hear(sender, message.round)
+                self._message_log.hear(sender, message.round)
             if message.asks:
                 for number in sorted({message.round, state.round}):
                     round_ = state.rounds.get(number)
                     if round_ is not None:
                         knows = message.knows and number == message.round
-                        out.extend(Send(sender, said) for said in self.own_words(round_, with_proposal=not knows))
+                        out.extend(Send(sender, said) for said in self.own_messages(round_, with_proposal=not knows))
 
-    def own_words(self, round_: Round, *, with_proposal: bool) -> list[Proposal | Vote]:
-        """What this office said in a round, in its order."""
+    def own_messages(self, round_: Round, *, with_proposal: bool) -> list[Proposal | Vote]:
+        """This office's messages of a round, in order."""
         state = self._state
         said: list[Proposal | Vote] = []
         if state.my_seat is None:
@@ -155,7 +154,7 @@ class CatchUpSession:
         return said
 
     def on_body_wanted(self, now: Micros, sender: OfficeId, message: BodyWanted, out: list[Effect]) -> None:
-        """Give the body if it is here; of a height that is over, the decision itself."""
+        """Send the requested body; for a decided height, send the decision."""
         state = self._state
         if not 1 <= message.height <= LARGEST or len(message.digest) != 32:
             state.refuse(sender, message, refusals.MALFORMED, out)
@@ -165,19 +164,19 @@ class CatchUpSession:
             out.append(Send(sender, BodyGiven(message.height, state.bodies[message.digest])))
 
     def on_body_given(self, now: Micros, sender: OfficeId, message: BodyGiven, out: list[Effect]) -> None:
-        """Take a body that is wanted; whoever gives it is not trusted, the digest is."""
+        """Accept a requested body if it matches the digest."""
         state = self._state
         batch = message.batch
         digest = next((wanted for wanted in state.wanted if is_body_of(batch, wanted, state.validators)), None)
         if digest is None:
             state.refuse(sender, message, refusals.NOT_WANTED, out)
-        elif not self._counting.keep_body(digest, batch):
+        elif not self._message_log.keep_body(digest, batch):
             state.refuse(sender, message, refusals.UNACCEPTABLE, out)
 
     # ---- messages of other heights --------------------------------------------------------------
 
     def on_other_height(self, now: Micros, sender: OfficeId, message: OfHeight, out: list[Effect]) -> None:
-        """Late words are no offence. Early ones wait for their height, or show that this office is behind."""
+        """Ignore a late message. Buffer an early one, or note that this office is behind."""
         state = self._state
         if message.height <= state.height:
             return
@@ -191,7 +190,7 @@ class CatchUpSession:
             self._claim(now, sender, message.height, out)
 
     def take_early(self) -> list[tuple[OfficeId, OfHeight]]:
-        """What was kept for the height that just began, in the order of senders; the rest is forgotten."""
+        """Return the buffered messages of the new height, sorted by sender, and drop the rest."""
         if not self._early:
             return []
         height = self._state.height
@@ -210,7 +209,7 @@ class CatchUpSession:
         return any(claimed > self._state.height for claimed in self._claims.values())
 
     def _claim(self, now: Micros, sender: OfficeId, height: Height, out: list[Effect]) -> None:
-        """A member that is one height ahead is nothing unusual: the last votes are on their way to us, too."""
+        """Record a member's height. A lead of one is normal, because the last votes may be in flight."""
         state = self._state
         self._claims[sender] = height
         if self._asked is None and (height > state.height + 1 or self._repeats > 0 or state.is_idle):
@@ -221,10 +220,10 @@ class CatchUpSession:
         self._asked = member
         self._asked_from = state.height
         out.append(Send(member, CatchUp(state.height)))
-        state.alarms.schedule(alarms.CATCH_UP, now, alarms.catch_up_wait_us(state.settings), out)
+        state.timeouts.schedule(timeouts.CATCH_UP, now, timeouts.catch_up_wait_us(state.settings), out)
 
     def on_catch_up_timer(self, now: Micros, out: list[Effect]) -> None:
-        """The member asked did not bring this office up to its claim: believe it no longer, ask the next one."""
+        """Handle a request that timed out: discard that member's status and ask the next one."""
         asked, self._asked = self._asked, None
         assert asked is not None, "the timer runs as long as a question is open"
         self._claims.pop(asked, None)
@@ -236,19 +235,19 @@ class CatchUpSession:
         if ahead:
             self._fetch(next((office for office in ahead if office > after), ahead[0]), now, out)
 
-    def go_on(self, now: Micros, out: list[Effect]) -> None:
-        """After progress: fetch the next page from the same member, or close the question."""
+    def on_progress(self, now: Micros, out: list[Effect]) -> None:
+        """After progress, request the next page from the same member, or finish."""
         asked, height = self._asked, self._state.height
         if asked is None:
             return
         if self._claims.get(asked, 0) <= height:
             self._asked = None
-            self._state.alarms.forget(alarms.CATCH_UP)
+            self._state.timeouts.forget(timeouts.CATCH_UP)
         elif height >= self._asked_from + PAGE:
             self._fetch(asked, now, out)
 
     def on_catch_up(self, now: Micros, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
-        """Somebody is behind: a page of decisions."""
+        """Send a lagging peer a page of decisions."""
         if not 1 <= message.first <= LARGEST:
             self._state.refuse(sender, message, refusals.MALFORMED, out)
             return
@@ -260,7 +259,7 @@ class CatchUpSession:
             out.append(Send(to, Decided(height, batch, proof)))
 
     def on_decided(self, now: Micros, sender: OfficeId, message: Decided, out: list[Effect]) -> None:
-        """A decision from somebody who has it; it may have overtaken the one before."""
+        """Buffer a fetched decision, which may arrive out of order."""
         state = self._state
         height = message.height
         if height < 1 or message.certificate.height != height:
@@ -282,7 +281,7 @@ class CatchUpSession:
         if state.knows_next_members:
             self._take(*self._waiting.pop(state.height), out)
         else:
-            state.alarms.schedule(alarms.NEXT, now, 0, out)
+            state.timeouts.schedule(timeouts.NEXT, now, 0, out)
 
     def _take(self, sender: OfficeId, message: Decided, out: list[Effect]) -> None:
         state = self._state
@@ -291,13 +290,13 @@ class CatchUpSession:
             state.refuse(sender, message, refusals.BAD_CERTIFICATE, out)
         elif not is_body_of(batch, certificate.digest, state.validators):
             state.refuse(sender, message, refusals.WRONG_DIGEST, out)
-        elif not self._counting.keep_body(certificate.digest, batch):
+        elif not self._message_log.keep_body(certificate.digest, batch):
             state.refuse(sender, message, refusals.UNACCEPTABLE, out)
         else:
             self._algorithm.decide(batch, certificate, out)
 
     def _compare(self, message: Decided, out: list[Effect]) -> None:
-        """A decision of a height that is over says the same, or more than a third of the power lied."""
+        """Compare an old decision with the ledger. They differ only if more than a third of the power is faulty."""
         state = self._state
         if message.height > state.seat.history.height:
             return

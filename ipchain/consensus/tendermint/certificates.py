@@ -1,10 +1,9 @@
-"""Are these signatures a quorum? Pure functions over certificates.
+"""Verification of certificates (arXiv 1807.04938, lines 28 and 49).
 
-A certificate proves what it says to anybody who knows the members: light clients use `verify_decision` on the
-proof beside a block. Whence: arXiv 1807.04938, lines 28 and 49; checklist M-20.
-Structure is checked before anything is encoded or verified, so no number or name can make these raise.
+Verifying needs only the list of members; light clients call `verify_decision` on a block's proof. The functions check
+the structure first, so malformed input cannot make them raise.
 
-Not here: certificates that span a change of members; each height has its own.
+Not here: certificates that span a membership change; each height has its own.
 """
 
 from ipchain.consensus.tendermint.messages import LARGEST, NIL, CommitCertificate, Polka
@@ -30,7 +29,7 @@ def certificate_holds(certificate: Polka | CommitCertificate, validators: Valida
     if not (1 <= height <= LARGEST and 0 <= round_ <= LARGEST and len(digest) == 32 and digest != NIL):
         return False
     seats = [validators.seat_of.get(office, -1) for office in signers]
-    # Members in rising order, so each once.
+    # Ascending order rules out duplicates.
     if not seats or seats[0] < 0 or any(seats[i] >= seats[i + 1] for i in range(len(seats) - 1)):
         return False
     if len(signatures) != len(signers) or validators.power_of(seats) < validators.quorum:

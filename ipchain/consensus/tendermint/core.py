@@ -1,24 +1,23 @@
-"""One Tendermint validator behind the one interface (Buchman, Kwon & Milosevic, arXiv 1807.04938).
+"""The Tendermint core of one office (Buchman, Kwon & Milosevic, arXiv 1807.04938).
 
-This file says which part handles which message, and what follows when something changed: the rules of the paper are
-tried, words that came too early are heard, timeouts run while something is to be decided.
+This module dispatches messages to its parts. After each change it applies the paper's rules, handles buffered messages,
+and runs timeouts while work is pending.
 
 | part | what |
 | `algorithm` | Algorithm 1, rule by rule |
-| `counting`, `votes`, `certificates` | messages of the height, and what a quorum of them proves |
-| `rotation`, `validators` | proposer(height, round) and voting power |
-| `records`, `recovery`, and the house's safety kernel | one answer to each question, also after a crash |
-| `repair` | what the paper leaves to gossip: loss and absence |
+| `message_log`, `votes`, `certificates` | the messages of the height, and their quorums |
+| `proposer_rotation`, `validators` | proposer(height, round) and voting power |
+| `records`, `recovery`, `consensus.safety_kernel` | no double signing, even after a crash |
+| `catch_up` | message loss and downtime, which the paper leaves to gossip |
 
-Not here: evidence as a transaction of the ledger, slashing, changes of members (the roster's), light clients.
+Not here: evidence as a transaction of the ledger, slashing, membership changes (see the roster), light clients.
 """
 
 from collections.abc import Callable, Sequence
 
 from ipchain.consensus.anti_entropy import STATUS, next_status
 from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Effect, Message, Receive, Seat
-from ipchain.consensus.tendermint import refusals
-from ipchain.consensus.tendermint import timeouts as alarms
+from ipchain.consensus.tendermint import refusals, timeouts
 from ipchain.consensus.tendermint.algorithm import Algorithm, cast
 from ipchain.consensus.tendermint.catch_up import CatchUpSession, OfHeight
 from ipchain.consensus.tendermint.message_log import MessageLog
@@ -42,84 +41,84 @@ Handler = Callable[..., None]
 
 
 class TendermintCore:
-    """One office's validator. The seat's records and ledger decide whether it starts anew or goes on."""
+    """One office's validator. It resumes from the recovered records and the ledger."""
 
-    __slots__ = ("_algorithm", "_counting", "_of_height", "_others", "_repair", "_state")
+    __slots__ = ("_algorithm", "_catch_up", "_message_log", "_of_height", "_others", "_state")
 
     def __init__(self, seat: Seat, settings: TendermintSettings) -> None:
         state = State(seat, settings)
         recover(state, seat.recovered)
         self._state = state
-        self._counting = MessageLog(state)
-        self._algorithm = Algorithm(state, self._counting)
-        self._repair = CatchUpSession(state, self._counting, self._algorithm)
+        self._message_log = MessageLog(state)
+        self._algorithm = Algorithm(state, self._message_log)
+        self._catch_up = CatchUpSession(state, self._message_log, self._algorithm)
         self._of_height: dict[type, Handler] = {
-            Proposal: self._counting.on_proposal,
-            Prevote: self._counting.on_vote,
-            Precommit: self._counting.on_vote,
-            Polka: self._counting.on_polka,
+            Proposal: self._message_log.on_proposal,
+            Prevote: self._message_log.on_vote,
+            Precommit: self._message_log.on_vote,
+            Polka: self._message_log.on_polka,
         }
         self._others: dict[type, Handler] = {
-            Status: self._repair.on_status,
-            CatchUp: self._repair.on_catch_up,
-            Decided: self._repair.on_decided,
-            BodyWanted: self._repair.on_body_wanted,
-            BodyGiven: self._repair.on_body_given,
+            Status: self._catch_up.on_status,
+            CatchUp: self._catch_up.on_catch_up,
+            Decided: self._catch_up.on_decided,
+            BodyWanted: self._catch_up.on_body_wanted,
+            BodyGiven: self._catch_up.on_body_given,
         }
 
     # ---- the four inputs ------------------------------------------------------------------------
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """A message came. Votes that are only to be counted rarely get here (see `fast_path`)."""
+        """Handle a message. Most votes take the `fast_path` instead."""
         state = self._state
-        if state.halted or (type(message) is Status and not self._repair.is_news(sender, message)):
+        if state.halted or (type(message) is Status and not self._catch_up.is_news(sender, message)):
             return NOTHING
         out: list[Effect] = []
         if isinstance(message, Prevote | Precommit | Proposal | Polka):
             self._hear(now, sender, message, out)
         elif type(message) in self._others:
-            # Observers stand somewhere, too, and fetch what was decided.
+            # Observers also send their status and fetch decisions.
             self._others[type(message)](now, sender, message, out)
         else:
             state.refuse(sender, message, refusals.UNKNOWN_KIND, out)
         return self._settled(now, out)
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """Of the 2(n - 1) votes a validator gets for one decision all but two change nothing: those go no further."""
+        """Count votes directly: only two of the 2(n - 1) votes for a decision complete a quorum."""
         return self._state.present.fast_path(fallback)
 
     def request(self, now: Micros) -> Sequence[Effect]:
-        """The mempool gained work: propose it, or begin to wait for whoever does."""
+        """Handle new entries in the mempool: propose them, or start waiting for a proposal."""
         state = self._state
-        awaits = state.proposer != state.me and state.alarms.is_set(alarms.PROPOSE)
+        awaits = state.proposer != state.me and state.timeouts.is_set(timeouts.PROPOSE)
         if state.halted or awaits or state.step is not Step.PROPOSE:
             return NOTHING
         return self._settled(now, [])
 
     def start(self, now: Micros) -> Sequence[Effect]:
-        """The office is up, for the first time or again; again, it repeats its last words and asks what it missed."""
+        """Start. After a restart, resend the last messages and ask for missed decisions."""
         state = self._state
         again = bool(state.seat.recovered) or state.height > 1
         out: list[Effect] = [next_status(state.settings.status_interval_us, state.seat.dice)]
-        self._algorithm.show_turn("restart" if again else "start", out)
+        self._algorithm.trace_round("restart" if again else "start", out)
         if again:
-            # What is durable may never have left, nor have been shown.
-            for said in self._repair.own_words(state.now_in, with_proposal=True):
+            # A crash may have come after the record, but before the message and its event.
+            for said in self._catch_up.own_messages(state.current_round, with_proposal=True):
                 out += (cast(state.me, said), Broadcast(said))
-            self._repair.ask(out)
-            self._counting.count_own(out)
+            self._catch_up.ask(out)
+            self._message_log.count_own(out)
         return self._settled(now, out)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out: it may be early for what it stands for (see `alarms`)."""
+        """Handle a timer, which may fire before its timeout is due (see `timeouts`)."""
         state = self._state
         if state.halted:
             return NOTHING
         out: list[Effect] = []
         if timer == STATUS:
-            out.append(Broadcast(self._repair.status(asks=False)))
+            out.append(Broadcast(self._catch_up.status(asks=False)))
             out.append(next_status(state.settings.status_interval_us, state.seat.dice))
-        elif state.alarms.rang(timer, now, out):
+        elif state.timeouts.on_timer(timer, now, out):
             self._due(now, timer, out)
         return self._settled(now, out)
 
@@ -136,67 +135,67 @@ class TendermintCore:
         leader = None if state.halted else state.proposer
         return CoreStatus(role, state.rotation.turn(state.round), leader, state.height - 1)
 
-    # ---- what follows ---------------------------------------------------------------------------
+    # ---- after an input --------------------------------------------------------------------------
 
     def _hear(self, now: Micros, sender: OfficeId, message: OfHeight, out: list[Effect]) -> None:
-        """A message of Algorithm 1: of this height, or of another."""
+        """Handle a message of Algorithm 1, of any height."""
         if message.height == self._state.height and sender not in self._state.validators.seat_of:
             self._state.refuse(sender, message, refusals.STRANGER, out)
         elif message.height == self._state.height:
             self._of_height[type(message)](now, sender, message, out)
         else:
-            self._repair.on_other_height(now, sender, message, out)
+            self._catch_up.on_other_height(now, sender, message, out)
 
     def _due(self, now: Micros, timer: str, out: list[Effect]) -> None:
-        """Something that was scheduled is due. NEXT needs nothing: the rules look at what has changed."""
-        if timer == alarms.BLOCK:
+        """Handle a due timeout. NEXT needs no action, because the rules run afterwards."""
+        if timer == timeouts.BLOCK:
             self._state.has_paused = True
-        elif timer == alarms.PROPOSE:
+        elif timer == timeouts.PROPOSE:
             self._proposal_is_late(now, out)
-        elif timer == alarms.PREVOTE:
+        elif timer == timeouts.PREVOTE:
             self._algorithm.on_timeout_prevote(out)
-        elif timer == alarms.PRECOMMIT:
+        elif timer == timeouts.PRECOMMIT:
             self._algorithm.on_timeout_precommit(out)
-        elif timer == alarms.REPAIR:
-            self._repair.on_repair_timer(now, out)
-        elif timer == alarms.CATCH_UP:
-            self._repair.on_catch_up_timer(now, out)
+        elif timer == timeouts.REPAIR:
+            self._catch_up.on_repair_timer(now, out)
+        elif timer == timeouts.CATCH_UP:
+            self._catch_up.on_catch_up_timer(now, out)
 
     def _settled(self, now: Micros, out: list[Effect]) -> Sequence[Effect]:
-        """Draw every consequence of what just changed."""
+        """Do everything that the last input has made possible."""
         state = self._state
         while not state.halted:
             height = state.height
-            self._repair.take_decided(now, out)
+            self._catch_up.take_decided(now, out)
             self._algorithm.settle(now, out)
             if state.height == height:
                 break
-            for sender, message in self._repair.take_early():
+            for sender, message in self._catch_up.take_early():
                 self._hear(now, sender, message, out)
         if state.halted:
             return out
-        self._repair.go_on(now, out)
-        self._repair.watch(now, out)
-        if state.step is Step.PROPOSE and not state.alarms.is_set(alarms.PROPOSE) and not state.is_idle:
+        self._catch_up.on_progress(now, out)
+        self._catch_up.watch(now, out)
+        if state.step is Step.PROPOSE and not state.timeouts.is_set(timeouts.PROPOSE) and not state.is_idle:
             self._await_proposal(now, out)
         return out or NOTHING
 
     def _await_proposal(self, now: Micros, out: list[Effect]) -> None:
         """Line 21. In the first round the proposer may first have to wait itself."""
         state = self._state
-        wait_us = alarms.propose_wait_us(state.round, state.settings)
-        state.alarms.schedule(alarms.PROPOSE, now, state.pause_us(now) + wait_us, out)
+        wait_us = timeouts.propose_wait_us(state.round, state.settings)
+        state.timeouts.schedule(timeouts.PROPOSE, now, state.pause_us(now) + wait_us, out)
 
     def _proposal_is_late(self, now: Micros, out: list[Effect]) -> None:
-        """Line 57, if there was anything to propose for so long: only now the mempool is asked since when."""
+        """Line 57, provided that an entry has waited for the whole timeout."""
         state = self._state
-        if state.round == 0 and state.now_in.is_untouched:
+        if state.round == 0 and state.current_round.is_untouched:
             since = state.seat.pending.oldest_since()
             if since is None:
                 return
-            wait_us = alarms.propose_wait_us(0, state.settings)
+            wait_us = timeouts.propose_wait_us(0, state.settings)
             left_us = max(since, state.previous_time + state.settings.block_interval_us) + wait_us - now
             if left_us > 0:
-                state.alarms.schedule(alarms.PROPOSE, now, min(left_us, wait_us), out)
+                state.timeouts.schedule(timeouts.PROPOSE, now, min(left_us, wait_us), out)
                 return
         self._algorithm.on_timeout_propose(out)

@@ -1,12 +1,11 @@
-"""What is heard of votes and proposals: kept in its round, checked when it matters, and held against liars.
+"""Stores the proposals and votes of the current height by round, and detects equivocation.
 
-Single votes are believed until a quorum of them is there; then all signatures are checked at once, over one
-statement, and wrong ones struck out. The first vote of a member counts; a different second one is evidence.
-Whence: arXiv 1807.04938, Algorithm 1; checklist C-04, M-14, M-18.
-Bounded: rounds within `ROUNDS_KEPT` of the present one. Of a round further ahead the number alone is remembered, which
-is all that line 55 needs.
+Signatures are verified together once a quorum has voted, and invalid votes are discarded. A member's first vote counts;
+a different second one is evidence.
+Source: arXiv 1807.04938, Algorithm 1.
+Bounded: rounds within `ROUNDS_KEPT` of the current one. For later rounds only the number is kept, as line 55 needs.
 
-Not here: what follows from a quorum (`algorithm`), messages of other heights (`core`).
+Not here: the effects of a quorum (`algorithm`), and messages of other heights (`core`).
 """
 
 from ipchain.consensus.core import Effect
@@ -23,13 +22,13 @@ from ipchain.consensus.tendermint.statements import (
     vote_statement,
 )
 from ipchain.consensus.tendermint.values import is_body_of, value_fault
-from ipchain.consensus.tendermint.votes import ROUNDS_KEPT, STRUCK, Ballot, Round
+from ipchain.consensus.tendermint.votes import ROUNDS_KEPT, STRUCK, Round, VoteSet
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId, Signature
 
 
 class MessageLog:
-    """The messages of Algorithm 1 as one validator takes them in. All are of the present height."""
+    """The messages of the current height at one validator."""
 
     __slots__ = ("_state",)
 
@@ -49,10 +48,10 @@ class MessageLog:
         if held is None:
             self.count(round_, seat, message, out)
         elif held.digest not in {message.digest, STRUCK}:
-            self._hold_against(sender, held, message, out)
+            self._check_equivocation(sender, held, message, out)
 
     def count(self, round_: Round, seat: int, vote: Vote, out: list[Effect]) -> None:
-        """Count a member's first vote, and see what the votes amount to if they may amount to something new."""
+        """Count a member's first vote, and check for a quorum if one is possible."""
         ballot = round_.prevotes if type(vote) is Prevote else round_.precommits
         ballot.held[seat] = vote
         ballot.left -= self._state.validators.power[seat]
@@ -60,23 +59,23 @@ class MessageLog:
             self._weigh(ballot, round_.number, out)
 
     def count_own(self, out: list[Effect]) -> None:
-        """After a restart: the vote of an office that is a quorum by itself leads on, though nobody else's comes."""
+        """Recount this office's votes after a restart, since it may be a quorum alone."""
         state = self._state
-        seat, round_ = state.my_seat, state.now_in
+        seat, round_ = state.my_seat, state.current_round
         if seat is None or state.validators.power[seat] < state.validators.quorum:
             return
         for ballot in (round_.prevotes, round_.precommits):
             if ballot.held[seat] is not None:
                 self._weigh(ballot, round_.number, out)
 
-    def _weigh(self, ballot: Ballot, round_: int, out: list[Effect]) -> None:
+    def _weigh(self, ballot: VoteSet, round_: int, out: list[Effect]) -> None:
         # A forged signature takes a vote away from its value, so they are weighed again.
         while (value := ballot.weigh(self._state.validators)) is not None:
             self._certify(ballot, round_, value, out)
         if isinstance(ballot.certificate, CommitCertificate):
             self._state.decision = ballot.certificate
 
-    def _certify(self, ballot: Ballot, round_: int, value: Digest, out: list[Effect]) -> None:
+    def _certify(self, ballot: VoteSet, round_: int, value: Digest, out: list[Effect]) -> None:
         """Make the votes for this value a certificate, or strike out those whose signature is wrong."""
         state = self._state
         offices = state.validators.offices
@@ -94,7 +93,7 @@ class MessageLog:
             certificate = Polka if kind is Prevote else CommitCertificate
             ballot.certificate = certificate(state.height, round_, value, signers, signatures)
 
-    def _hold_against(self, sender: OfficeId, first: Vote, second: Vote, out: list[Effect]) -> None:
+    def _check_equivocation(self, sender: OfficeId, first: Vote, second: Vote, out: list[Effect]) -> None:
         state = self._state
         phase = PREVOTE if type(second) is Prevote else PRECOMMIT
         for vote in (first, second):
@@ -105,7 +104,7 @@ class MessageLog:
         state.accuse(sender, phase, second.height, second.round, (first.digest, second.digest), out)
 
     def on_polka(self, now: Micros, sender: OfficeId, message: Polka, out: list[Effect]) -> None:
-        """Somebody shows that a quorum prevoted for a value; here some of those votes may be missing."""
+        """Handle a polka from a peer; this validator may lack some of its votes."""
         round_ = self._round_of(sender, message, out)
         if round_ is None or round_.prevotes.certificate is not None:
             return
@@ -141,7 +140,7 @@ class MessageLog:
                 previous_time=state.previous_time,
                 block_size=state.settings.block_size,
             )
-            # What comes at the wrong time here may be in time for a quorum.
+            # A proposal that is untimely here may be timely for a quorum.
             sound = round_.fault in {"", refusals.WRONG_TIME}
             if sound and not self.keep_body(message.digest, message.batch):
                 round_.fault = refusals.UNACCEPTABLE
@@ -151,7 +150,7 @@ class MessageLog:
                 self._learn(message.polka)
 
     def _refusal(self, sender: OfficeId, message: Proposal) -> str:
-        """Why this is no proposal at all, or an empty word."""
+        """Return the reason to reject a proposal, or an empty string."""
         state = self._state
         if sender != state.rotation.proposer(message.round):
             return refusals.NOT_PROPOSER
@@ -173,7 +172,7 @@ class MessageLog:
         return ""
 
     def _learn(self, polka: Polka) -> None:
-        """The proof inside a proposal is worth the votes it is made of."""
+        """Count the polka in a proposal like the votes it contains."""
         earlier = self._state.rounds.get(polka.round)
         if earlier is not None and earlier.prevotes.certificate is None:
             earlier.prevotes.certificate = polka
@@ -190,7 +189,7 @@ class MessageLog:
     # ---- rounds ---------------------------------------------------------------------------------
 
     def _round_of(self, sender: OfficeId, message: Vote | Polka | Proposal, out: list[Effect]) -> Round | None:
-        """The round a message belongs to; None when it is too late (no offence), too early, or refused."""
+        """The round of a message; None if it is too late, too early or rejected."""
         state = self._state
         if not 0 <= message.round <= LARGEST or len(message.digest) != 32:
             state.refuse(sender, message, refusals.MALFORMED, out)
@@ -205,7 +204,7 @@ class MessageLog:
         return state.ensure(message.round)
 
     def hear(self, sender: OfficeId, round_: int) -> None:
-        """This member is in this round, or was."""
+        """Record that this member has reached this round."""
         seat = self._state.validators.seat_of[sender]
         if round_ > self._state.latest[seat]:
             self._state.latest[seat] = round_

@@ -1,8 +1,8 @@
-"""What validators say to one another, and the certificates they carry.
+"""Tendermint's messages and certificates.
 
-Every vote bears its sender's signature, so that votes of a quorum are a certificate others can check.
-Whence: arXiv 1807.04938, Algorithm 1; repair, which the paper leaves to gossip, is ours.
-The limits in the types are enforced where bytes are decoded; the core checks again what it uses.
+Every vote is signed, so a quorum of votes is a verifiable certificate. Decoding enforces the limits in the types; the
+core checks them again.
+Source: arXiv 1807.04938, Algorithm 1. Catch-up, which the paper leaves to gossip, is our design.
 
 Not here: evidence as a transaction, blocks in parts.
 """
@@ -20,7 +20,7 @@ LARGEST: Final = 2**53
 MOST_MEMBERS: Final = 1024
 
 NIL: Final = Digest(bytes(32))
-"""What a vote for nothing names: nil is a choice like any other (checklist M-13). No batch has this digest."""
+"""The digest in a nil vote. No batch has it."""
 
 Count = Annotated[int, Meta(ge=0, le=LARGEST)]
 DigestField = Annotated[Digest, Meta(min_length=32, max_length=32)]
@@ -29,7 +29,7 @@ Signers = Annotated[tuple[OfficeId, ...], Meta(max_length=MOST_MEMBERS)]
 Signatures = Annotated[tuple[SignatureField, ...], Meta(max_length=MOST_MEMBERS)]
 
 # ---- certificates: one statement, signed by a quorum --------------------------------------------
-# Signers stand in the order of their codes, each once; `signatures` in the same order.
+# Signers are distinct and sorted by code; `signatures` has the same order.
 
 
 class Polka(Struct, frozen=True, array_like=True, gc=False, tag=93):
@@ -43,7 +43,7 @@ class Polka(Struct, frozen=True, array_like=True, gc=False, tag=93):
 
 
 class CommitCertificate(Struct, frozen=True, array_like=True, gc=False, tag=94):
-    """PRECOMMIT signatures of a quorum in one round: the proof of a decision, for anybody who knows the members."""
+    """PRECOMMIT signatures of a quorum in one round: the proof of a decision."""
 
     height: Count
     round: Count
@@ -103,9 +103,9 @@ Vote = Prevote | Precommit
 
 
 class Status(Struct, frozen=True, array_like=True, gc=False, tag=95):
-    """Where the sender stands: it has decided every height below. `asks`: it makes no progress, please repeat.
+    """The sender's height and round. `asks` is True if it is stalled and wants a retransmission.
 
-    `knows` is True when it holds the proposal of its round, so that nobody sends a body for nothing.
+    `knows` is True if it has the round's proposal, so that peers need not send the body.
     """
 
     height: Count
@@ -115,7 +115,7 @@ class Status(Struct, frozen=True, array_like=True, gc=False, tag=95):
 
 
 class CatchUp(Struct, frozen=True, array_like=True, gc=False, tag=96):
-    """To one member that is ahead: decisions from `first` on, please."""
+    """Requests the decisions from `first` on."""
 
     first: Count
 
@@ -136,7 +136,7 @@ class BodyWanted(Struct, frozen=True, array_like=True, gc=False, tag=98):
 
 
 class BodyGiven(Struct, frozen=True, array_like=True, gc=False, tag=99):
-    """The body that was wanted."""
+    """The requested body."""
 
     height: Count
     batch: Batch

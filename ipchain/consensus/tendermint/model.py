@@ -1,4 +1,7 @@
-"""Tendermint as the catalogue tells of it. Counts of offices are for one vote each."""
+"""Tendermint's entry in the catalogue, its learner and its message table. Counts assume one vote per office.
+
+Source: arXiv 1807.04938, Algorithm 1.
+"""
 
 from typing import Final
 
@@ -35,12 +38,6 @@ from ipchain.consensus.tendermint.statements import (
 from ipchain.consensus.tendermint.validators import quorum_power
 from ipchain.names import Height, OfficeId, Signature
 
-# A Tendermint validator that has forgotten what it said: it follows proven decisions, serves them, and never votes.
-#
-# Checklist M-22 asks for no more than that such a validator keeps silent.
-#
-# Not here: how it does so (`consensus.listening`).
-
 
 def _first_of(message: Message) -> Height | None:
     return message.first if isinstance(message, CatchUp) else None
@@ -50,19 +47,14 @@ def _decision_of(message: Message) -> Decision | None:
     return (message.height, message.batch, message.certificate) if isinstance(message, Decided) else None
 
 
-WORDS: Final = LearnerMessages(CatchUp, _first_of, Decided, _decision_of, verify_decision)
+LEARNER_MESSAGES: Final = LearnerMessages(CatchUp, _first_of, Decided, _decision_of, verify_decision)
 
 
 class TendermintLearner(ProofLearner):
-    """Asks and answers in the words of Tendermint."""
+    """A learner (`consensus.learner`) that uses Tendermint's messages."""
 
     def __init__(self, seat: Seat) -> None:
-        super().__init__(seat, WORDS)
-
-
-# What the messages of Tendermint say, for those who compare or forge them.
-#
-# Whence: arXiv 1807.04938, Algorithm 1.
+        super().__init__(seat, LEARNER_MESSAGES)
 
 
 _HEIGHT: Final = ("height",)
@@ -77,7 +69,7 @@ def _vote(kind: str) -> MessageKind:
     )
 
 
-SPEECH: Final = MessageTable(
+MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
     words={
         Proposal: MessageKind(
@@ -104,7 +96,7 @@ SPEECH: Final = MessageTable(
         PRECOMMIT: Question((1, 2), "double-vote"),
     },
     among=lambda _settings, _members: NOT_NAMED,
-    # A vote for nothing in the second round: enough of them take everybody there.
+    # A nil vote in the second round; enough of them move all validators there.
     campaign=lambda status, _me, _: Precommit(status.committed + 1, 1, NIL, Signature(bytes(64))),
     patience_us=lambda settings: settings.propose_timeout_us,
 )  # fmt: skip
@@ -115,7 +107,7 @@ def _signers(proof: CommitCertificate) -> tuple[OfficeId, ...]:
 
 
 def _next_epoch(_settings: TendermintSettings, height: Height) -> Height:
-    """Two blocks later: a validator may begin the next one before its office has executed this one (M-19)."""
+    """Two blocks later: a validator may begin the next one before its office has executed this one."""
     return height + 2
 
 
@@ -145,6 +137,6 @@ TENDERMINT: Final = Model(
         Locked,  # the same for a value, with the lock that later votes heed
     ),
     next_epoch=_next_epoch,
-    message_table=SPEECH,
+    message_table=MESSAGE_TABLE,
     caution="Tendermint holds while less than a third of the votes lie or fail; beyond that it may stop or break.",
 )

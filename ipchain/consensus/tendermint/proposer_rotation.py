@@ -1,11 +1,10 @@
-"""Whose turn it is to propose: weighted round robin, the same for everybody who knows the members.
+"""Proposer selection by weighted round robin.
 
-At every turn each member gains its power in priority, the highest priority proposes and pays the total power. So over
-any run of W turns of an unchanged membership with total power W, a member proposes exactly as often as its power says.
-Round r of height h is turn h + r, so a proposer that failed is followed by whoever would have come next anyway.
-Whence: arXiv 1807.04938, section 2.2, `proposer(h, round)`; the rule is CometBFT's proposer selection; checklist M-12.
+At each turn every member's priority grows by its power. The highest priority proposes and loses the total power W. So
+in any W turns with the same members, each proposes as often as its power. Round r of height h is turn h + r.
+Source: arXiv 1807.04938, section 2.2, `proposer(h, round)`; the rule is CometBFT's proposer selection.
 
-Not here: who is a member (`ipchain.identity.roster`).
+Not here: membership (`ipchain.identity.roster`).
 """
 
 from collections import deque
@@ -42,9 +41,9 @@ def after_turns(priorities: Priorities, powers: Sequence[int], turns: int) -> Pr
 
 
 def with_members(before: Mapping[OfficeId, int], members: Membership) -> Priorities:
-    """The priorities when the members change: who stays keeps its own, newcomers begin 1.125 W below.
+    """The priorities after a membership change: remaining members keep theirs, new ones start at -1.125 W.
 
-    So nobody gains a turn by leaving and coming back. The range is brought below 2 W, the middle back to 0.
+    A member therefore gains nothing by leaving and rejoining. The result is scaled to a range of 2 W and centred on 0.
     """
     total = sum(member.weight for member in members.members)
     taken = [before.get(office, -(total + total // 8)) for office in members.offices]
@@ -71,7 +70,7 @@ class ProposerRotation:
         self._roster = roster
         self._members = members
         self._seats: deque[int] = deque()
-        """Of this height from round 0 on, as far as anybody asked."""
+        """The proposers of this height from round 0, computed on demand."""
         self._turn = 1
         self.height: Height = 1
         self._priorities: Priorities = (0,) * len(members)
@@ -81,7 +80,7 @@ class ProposerRotation:
                 self._priorities = elected[1]
 
     def go_to(self, height: Height) -> None:
-        """Be at this height, which is not below the present one."""
+        """Advance to this height."""
         skipped = 0
         while self.height < height:
             self.height += 1
@@ -98,7 +97,7 @@ class ProposerRotation:
         self._skip(skipped)
 
     def proposer(self, round_: int) -> OfficeId:
-        """Who proposes in this round of the present height."""
+        """Who proposes in this round of the current height."""
         while len(self._seats) <= round_:
             seat, self._priorities = next_turn(self._priorities, self._powers)
             self._seats.append(seat)
@@ -117,7 +116,7 @@ class ProposerRotation:
             self._priorities = after_turns(self._priorities, self._powers, turns)
 
     def _enter_era(self, members: Membership) -> None:
-        # Turns that were looked at ahead of time belong to members who never had them.
+        # Turns computed in advance were for the old members.
         before = list(self._priorities)
         for seat in self._seats:
             before[seat] += sum(self._powers)

@@ -1,4 +1,4 @@
-"""What a validator must never forget, each durable before the word that rests on it leaves.
+"""Tendermint's durable records. Each is persisted before the message that depends on it is sent.
 
 | record | durable before |
 | Proposed | PROPOSAL |
@@ -6,16 +6,16 @@
 | Abstained | PRECOMMIT for nil |
 | Locked | PRECOMMIT for a value: lock, valid value and the proof of both |
 
-Whence: arXiv 1807.04938, which assumes processes that do not forget; checklist M-15 and M-16. The end of a height
-is the block itself, which the office makes durable before it executes it.
+The block, which the office persists, marks the end of a height.
+Source: arXiv 1807.04938, which assumes that memory survives.
 
-Not here: dropping old records; `recovery` skips those of heights that are decided.
+Not here: deleting old records; `recovery` skips those of decided heights.
 """
 
 from msgspec import Struct
 
 from ipchain.consensus.core import Record
-from ipchain.consensus.safety_kernel import Answer, Promise
+from ipchain.consensus.safety_kernel import Promise, Statement
 from ipchain.consensus.tendermint.messages import Polka, Precommit, Prevote, Proposal
 from ipchain.consensus.tendermint.statements import PRECOMMIT, PREVOTE, PROPOSAL, proposal_statement, vote_statement
 from ipchain.ledger.block import Batch
@@ -60,7 +60,7 @@ def promise_of(record: Record) -> Promise[Term] | None:
     match record:
         case Proposed(said):
             statement = proposal_statement(said.height, said.round, said.valid_round, said.digest)
-            return Promise((said.height, said.round), (Answer(PROPOSAL, said.height, statement),))
+            return Promise((said.height, said.round), (Statement(PROPOSAL, said.height, statement),))
         case Prevoted(vote):
             phase = PREVOTE
         case Abstained(vote) | Locked(vote):
@@ -68,4 +68,4 @@ def promise_of(record: Record) -> Promise[Term] | None:
         case _:
             return None
     statement = vote_statement(phase, vote.height, vote.round, vote.digest)
-    return Promise((vote.height, vote.round), (Answer(phase, vote.height, statement),))
+    return Promise((vote.height, vote.round), (Statement(phase, vote.height, statement),))

@@ -1,10 +1,10 @@
-"""From durable records back to a validator: what it said at this height, its lock and its valid value.
+"""Rebuilds a validator from its durable records: its messages at this height, its lock and its valid value.
 
-A restarted validator must never answer a question otherwise than before. What others said is asked for again.
-Whence: the records of `records`; checklist M-15 and M-16. Where the ledger is further than the records, the height is
-over: the block is stored before anything of the next height is said (M-17).
+A restarted validator must not contradict its earlier messages; it requests those of its peers again. A block is stored
+before any message of the next height is sent, so records at or below the ledger's height are obsolete.
+Source: our design; the paper assumes that memory survives.
 
-Not here: the ledger, which the office reads itself.
+Not here: the ledger, which the office loads.
 """
 
 from collections.abc import Sequence
@@ -17,18 +17,18 @@ from ipchain.errors import InvariantViolation
 
 
 def recover(state: State, records: Sequence[Record]) -> None:
-    """Bring a new validator to where these records, in the order they were persisted, say it was."""
+    """Replay the records, in write order, into a new validator."""
     for record in records:
         state.kernel.replay(record)
         match record:
             case Proposed(said):
                 if _is_of_this_height(state, said):
-                    state.now_in.proposal = said
+                    state.current_round.proposal = said
                     state.bodies[said.digest] = said.batch
             case Prevoted(vote):
                 if _is_of_this_height(state, vote):
                     state.step = Step.PREVOTE
-                    state.now_in.prevotes.held[state.validators.seat_of[state.me]] = vote
+                    state.current_round.prevotes.held[state.validators.seat_of[state.me]] = vote
             case Abstained(vote):
                 if _is_of_this_height(state, vote):
                     _precommitted(state, vote)
@@ -43,7 +43,7 @@ def recover(state: State, records: Sequence[Record]) -> None:
 
 
 def _is_of_this_height(state: State, said: Proposal | Prevote | Precommit) -> bool:
-    """True when this still counts; then the validator is in its round."""
+    """True if the record is of the current height; in that case, enter its round."""
     if said.height != state.height:
         return False
     if said.round != state.round:
@@ -53,4 +53,4 @@ def _is_of_this_height(state: State, said: Proposal | Prevote | Precommit) -> bo
 
 def _precommitted(state: State, vote: Precommit) -> None:
     state.step = Step.PRECOMMIT
-    state.now_in.precommits.held[state.validators.seat_of[state.me]] = vote
+    state.current_round.precommits.held[state.validators.seat_of[state.me]] = vote

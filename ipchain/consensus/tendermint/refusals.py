@@ -1,20 +1,17 @@
-"""Why a message is refused, or a value not voted for: the closed list of reason codes.
-
-A message that is merely late or repeated is no offence and leaves no event.
-"""
+"""Reason codes for rejected messages and values. Late and duplicate messages are ignored without an event."""
 
 from typing import Final
 
 UNKNOWN_KIND: Final = "unknown-kind"
 """Not a message of this protocol."""
 STRANGER: Final = "stranger"
-"""The sender is no member."""
+"""The sender is not a member."""
 MALFORMED: Final = "malformed"
 """A number is out of its range, or a digest not 32 bytes long."""
 NOT_PROPOSER: Final = "not-proposer"
 """Only the proposer of the round may say this."""
 HEIGHT_AHEAD: Final = "height-ahead"
-"""Of a height this validator is not at yet, and not to be kept until then."""
+"""The height has not started here, and the message cannot be buffered."""
 ROUND_AHEAD: Final = "round-ahead"
 """Of a round so far ahead that only its number is remembered."""
 BAD_SIGNATURE: Final = "bad-signature"

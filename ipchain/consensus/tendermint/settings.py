@@ -1,6 +1,6 @@
-"""How a Tendermint validator is tuned. All times are whole microseconds; nothing here is a safety matter.
+"""Tendermint's settings. Times are microseconds; none affects safety.
 
-Whence: arXiv 1807.04938, section 3.1 (timeouts that grow with the round); the defaults are CometBFT's.
+Source: arXiv 1807.04938, section 3.1 (timeouts that grow with the round); the defaults are CometBFT's.
 """
 
 from dataclasses import dataclass
@@ -14,13 +14,12 @@ VotingPower = Literal["equal", "weights"]
 
 @dataclass(frozen=True, slots=True)
 class TendermintSettings:
-    """Every validator of a consortium must be given the same settings.
+    """Every validator of a consortium must have the same settings.
 
-    In round r a proposal is waited for `propose_timeout_us` + r `timeout_step_us`, and votes, once a quorum has voted
-    at all, `vote_timeout_us` + r `timeout_step_us`. `block_interval_us` is the least time between two proposals,
-    0 for none; `block_size` the most entries in one. `status_interval_us` is the mean time between two messages that
-    only say where one stands. `first_leader` proposes first at height 1; None leaves it to the rotation.
-    `voting_power`: every office counts one, or its weight (whoever makes the roster heeds it).
+    In round r the timeouts are `propose_timeout_us` and `vote_timeout_us`, each plus r * `timeout_step_us`.
+    `block_interval_us` is the minimum time between proposals, `block_size` the most entries in one.
+    `status_interval_us` is the mean time between status messages. `first_leader` proposes first at height 1; None
+    leaves it to the rotation. `voting_power` says whether the roster gives each office one vote or its weight.
     """
 
     propose_timeout_us: Micros = 3 * SECOND

@@ -1,10 +1,10 @@
-"""What one validator knows, in one place, and the few deeds all its parts share: refuse, accuse, halt.
+"""The state of a validator, and the actions that its parts share.
 
-The names are those of Algorithm 1, lines 1 to 9. The parts (`counting`, `algorithm`, `repair`) change these facts
-while they handle one input; `core` then lets the rules draw what follows.
-Whence: arXiv 1807.04938, Algorithm 1; checklist M-01.
+The parts (`message_log`, `algorithm`, `catch_up`) change the state while they handle an input; `core` then applies the
+rules.
+Source: arXiv 1807.04938, Algorithm 1, with the names of lines 1 to 9.
 
-Not here: anything that decides.
+Not here: the rules (`algorithm`).
 """
 
 from dataclasses import dataclass
@@ -19,7 +19,7 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.consensus.tendermint.statements import PURPOSE
 from ipchain.consensus.tendermint.timeouts import Timeouts
 from ipchain.consensus.tendermint.validators import Validators
-from ipchain.consensus.tendermint.votes import ROUNDS_KEPT, Present, Round
+from ipchain.consensus.tendermint.votes import ROUNDS_KEPT, CurrentRound, Round
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.trace import Contradicted, OfficeHalted, Rejected
@@ -54,21 +54,21 @@ class Valid:
 
 
 class State:
-    """The facts of one validator.
+    """The state of one validator.
 
-    `height` is the one being decided; `locked` and `valid` are None where the paper has -1 and nil. `latest` is the
-    highest round of this height each seat was heard in. `bodies` are the valid values of this height by digest.
-    `offered` is the value this office took from the mempool and does not know to be decided.
-    `accused` are the questions to which a member gave two answers that were shown already. `decision` proves that this
-    height is decided; the body may still be missing. `wanted` are digests of bodies that were asked for, `asks` counts
-    how often. `previous_time` is when the block before was made; `has_paused`: this office has waited long enough.
-    `usual_us` is how long the last fresh value took that was decided (`values`).
+    - `height` is being decided. `locked` and `valid` are None where the paper has -1 and nil.
+    - `latest` is each member's highest round at this height. `bodies` are its valid values by digest.
+    - `offered` is the undecided value that this office took from the mempool.
+    - `accused` are the equivocations already reported.
+    - `decision` is the commit certificate of this height; its body may still be missing.
+    - `wanted` are the digests of requested bodies; `asks` counts the requests.
+    - `previous_time` is the previous block's timestamp. `has_paused` is True after the block interval.
+    - `usual_us` is the apparent delay of the last decided new value (`values`).
     """
 
     __slots__ = (
         "_membership",
         "accused",
-        "alarms",
         "asks",
         "bodies",
         "decision",
@@ -91,6 +91,7 @@ class State:
         "seat",
         "settings",
         "step",
+        "timeouts",
         "usual_us",
         "valid",
         "validators",
@@ -102,7 +103,7 @@ class State:
         self.seat = seat
         self.settings = settings
         self.me = seat.me
-        self.alarms = Timeouts()
+        self.timeouts = Timeouts()
         self.kernel: SafetyKernel[Term] = SafetyKernel(seat.signer, PURPOSE, (0, 0), promise_of)
         self.rotation = ProposerRotation(seat.roster, settings.first_leader)
         self._membership = seat.roster.at(executed)
@@ -113,7 +114,7 @@ class State:
         self.offered: Digest | None = None
         self.halted = False
         self.rounds: dict[int, Round] = {}
-        self.present = Present(0, Round(0, self.validators.size), self.validators)
+        self.present = CurrentRound(0, Round(0, self.validators.size), self.validators)
         self.begin_height(executed + 1)
 
     def begin_height(self, height: Height) -> None:
@@ -139,7 +140,7 @@ class State:
         self.begin_round(0)
 
     def begin_round(self, round_: int) -> None:
-        """Be in this round, in its first step."""
+        """Enter the first step of this round."""
         self.round = round_
         self.step = Step.OBSERVE if self.my_seat is None else Step.PROPOSE
         self.proposer: OfficeId = self.rotation.proposer(round_)
@@ -147,54 +148,54 @@ class State:
         self.present.open(self.height, self.ensure(round_), self.validators)
 
     def _drop_before(self, oldest: int) -> None:
-        """Forget rounds long gone, and the values that only they speak of."""
+        """Drop old rounds, and the values that only they refer to."""
         old = [number for number in self.rounds if number < oldest]
         if not old:
             return
         for number in old:
             del self.rounds[number]
-        spoken_of = {known.proposal.digest for known in self.rounds.values() if known.proposal is not None}
+        referenced = {known.proposal.digest for known in self.rounds.values() if known.proposal is not None}
         if self.valid is not None:
-            spoken_of.add(self.valid.polka.digest)
-        self.bodies = {digest: batch for digest, batch in self.bodies.items() if digest in spoken_of}
+            referenced.add(self.valid.polka.digest)
+        self.bodies = {digest: batch for digest, batch in self.bodies.items() if digest in referenced}
 
     def ensure(self, round_: int) -> Round:
-        """What is known of this round; made when it is new."""
+        """Return the state of this round, creating it if necessary."""
         known = self.rounds.get(round_)
         if known is None:
             known = self.rounds[round_] = Round(round_, self.validators.size)
         return known
 
     def pause_us(self, now: Micros) -> Micros:
-        """How long the pause after the block before still takes, by clocks that agree well enough (checklist M-23)."""
+        """The rest of the block interval, assuming roughly synchronised clocks."""
         if self.height == 1 or self.round > 0 or self.has_paused:
             return 0
         interval_us = self.settings.block_interval_us
         return min(interval_us, max(0, self.previous_time + interval_us - now))
 
     @property
-    def now_in(self) -> Round:
-        """What is known of the present round."""
+    def current_round(self) -> Round:
+        """The state of the current round."""
         return self.rounds[self.round]
 
     @property
     def is_idle(self) -> bool:
-        """True when nothing is to be decided: nobody said anything at this height, and no entry waits."""
+        """True if this height has no messages and no entry waits."""
         return self.round == 0 and self.rounds[0].is_untouched and self.seat.pending.oldest_since() is None
 
     @property
     def knows_next_members(self) -> bool:
-        """False while the office has not executed the block before: who sits two blocks later follows from it."""
+        """False until the office has executed the previous block, which determines the members two blocks later."""
         return self.seat.history.height >= self.height - 1
 
     def refuse(self, sender: OfficeId, message: Message, reason: str, out: list[Effect]) -> None:
-        """A peer's mistake is data."""
+        """Record a rejected message in the trace."""
         out.append(Observe(Rejected(self.me, sender, type(message).__name__, reason)))
 
     def accuse(
         self, against: OfficeId, phase: str, height: Height, round_: int, both: tuple[Digest, Digest], out: list[Effect]
     ) -> None:
-        """The member signed two different statements; both signatures were checked (checklist M-18). Told once."""
+        """The member signed two different statements; both signatures were checked. Told once."""
         question = (against, phase, height, round_)
         if question in self.accused:
             return
@@ -203,7 +204,7 @@ class State:
         out.append(Observe(Contradicted(self.me, against, phase, round_, height, first.hex(), second.hex())))
 
     def halt(self, why: str, out: list[Effect]) -> None:
-        """Stop for good rather than go on wrongly."""
+        """Halt permanently."""
         self.halted = True
         self.present.height = CLOSED
         out.append(Observe(OfficeHalted(self.me, why)))

@@ -1,7 +1,7 @@
 """The bytes that validators sign: one canonical encoding for each kind of statement.
 
 The kind is part of the bytes, so that no signature counts for another kind; the network is part of what the signer
-adds. Whence: arXiv 1807.04938, Algorithm 1; checklist M-13. Votes bear no time: a block's time is its proposer's.
+adds. Source: arXiv 1807.04938, Algorithm 1. Votes bear no time: a block's time is its proposer's.
 """
 
 from functools import lru_cache
@@ -16,8 +16,7 @@ PREVOTE: Final = "prevote"
 PRECOMMIT: Final = "precommit"
 
 
-# Every voter signs these very bytes and everybody checks them: where many validators live in one process, one of
-# them encodes for all.
+# All voters sign and verify the same bytes, so validators in one process share the encoding.
 @lru_cache(maxsize=1024)
 def vote_statement(kind: str, height: int, round_: int, digest: bytes) -> bytes:
     """What a PREVOTE or PRECOMMIT says; the same bytes for every voter."""

@@ -1,10 +1,9 @@
-"""The paper's timeouts, on as few timers of the host as possible.
+"""The paper's timeouts, on as few host timers as possible.
 
-A timeout that is scheduled anew for every height would cost a timer for every decision, and nearly none of them ever
-matters. So a timer that rings too early is let ring, and set again for the rest: only one that would ring too late is
-set at once. The clock that tells the moments may be wrong, or put right meanwhile: then an alarm comes at the wrong
-time by one wait at most, and one that had a timer of its own comes at the right time.
-Whence: arXiv 1807.04938, section 3.1 and lines 21, 35, 48.
+Timeouts are rescheduled at every height and rarely expire. So a host timer that is due too early keeps running, and is
+set again for the rest when it fires; only one that would be late is reset at once. If the clock jumps, a timeout is
+wrong by at most its own length, and one with its own timer stays exact.
+Source: arXiv 1807.04938, section 3.1 and lines 21, 35, 48.
 """
 
 from typing import Final
@@ -23,38 +22,38 @@ NEXT: Final = "next"
 
 
 class Timeouts:
-    """What is scheduled, and when the host's timers ring."""
+    """The scheduled timeouts, and the times at which the host's timers fire."""
 
-    __slots__ = ("_due", "_rings")
+    __slots__ = ("_due", "_fires_at")
 
     def __init__(self) -> None:
         self._due: dict[str, tuple[Micros, Micros]] = {}
-        """When, and after how long; 0 when the host's timer was set for this very wait."""
-        self._rings: dict[str, Micros] = {}
+        """Deadline and length of each timeout; the length is 0 if the host's timer was set for exactly this one."""
+        self._fires_at: dict[str, Micros] = {}
 
     def schedule(self, timer: str, now: Micros, after_us: Micros, out: list[Effect]) -> None:
-        """This is due after so long, and no more when it was due before."""
+        """Schedule a timeout, replacing its earlier deadline."""
         due = now + after_us
-        rings = self._rings.get(timer)
-        if rings is not None and now <= rings <= due:
+        fires_at = self._fires_at.get(timer)
+        if fires_at is not None and now <= fires_at <= due:
             self._due[timer] = (due, after_us)
             return
         self._due[timer] = (due, 0)
-        self._rings[timer] = due
+        self._fires_at[timer] = due
         out.append(SetTimer(timer, after_us))
 
     def forget(self, *timers: str) -> None:
-        """These are not due any more."""
+        """Cancel these timeouts."""
         for timer in timers:
             self._due.pop(timer, None)
 
     def is_set(self, timer: str) -> bool:
-        """True while this is due some time."""
+        """True if this timeout is scheduled."""
         return timer in self._due
 
-    def rang(self, timer: str, now: Micros, out: list[Effect]) -> bool:
-        """True when what the timer stands for is due. One that rings too early is set again for the rest."""
-        self._rings.pop(timer, None)
+    def on_timer(self, timer: str, now: Micros, out: list[Effect]) -> bool:
+        """Handle a host timer. Returns True if its timeout is due; otherwise sets it again for the rest."""
+        self._fires_at.pop(timer, None)
         if timer not in self._due:
             return False
         due, after_us = self._due[timer]
@@ -77,10 +76,7 @@ def vote_wait_us(round_: int, settings: TendermintSettings) -> Micros:
 
 
 def repair_wait_us(repeats: int, settings: TendermintSettings) -> Micros:
-    """How long nothing may change before others are asked to repeat themselves; twice as long each time.
-
-    Copies that come faster than a narrow line carries them would keep it busy for ever.
-    """
+    """The time without progress before asking for a retransmission. It doubles, to spare slow links."""
     longest = max(settings.vote_timeout_us, settings.status_interval_us)
     return min(settings.vote_timeout_us << min(repeats, 40), longest)
 

@@ -1,9 +1,9 @@
-"""The members of one height as Tendermint counts them: by voting power, never by head.
+"""The validator set of one height, with quorums by voting power.
 
-Whence: arXiv 1807.04938, section 2.1: the power of the faulty is below a third of the total; checklist M-01.
-With one vote each, n = 3f + 1 gives the paper's 2f + 1 and f + 1.
+Source: arXiv 1807.04938, section 2.1: faulty validators have less than a third of the power. With one vote each, n = 3f
++ 1 gives the paper's 2f + 1 and f + 1.
 
-Not here: whose turn it is (`rotation`).
+Not here: `proposer_rotation`.
 """
 
 from collections.abc import Iterable, Mapping
@@ -23,7 +23,7 @@ def weak_power(total: int) -> int:
 
 
 class Validators:
-    """A membership with its powers by seat, and how much is enough."""
+    """The members with their voting powers and quorum thresholds."""
 
     __slots__ = ("offices", "power", "quorum", "seat_of", "size", "total", "weak")
 
@@ -37,5 +37,5 @@ class Validators:
         self.weak = weak_power(self.total)
 
     def power_of(self, seats: Iterable[int]) -> int:
-        """What these seats weigh together; each must stand there once."""
+        """The total power of these distinct seats."""
         return sum(self.power[seat] for seat in seats)

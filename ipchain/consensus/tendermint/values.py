@@ -1,12 +1,11 @@
-"""valid(v): may this value become the block of this height? Pure functions that answer with a reason code.
+"""The paper's valid(v): pure functions that return a reason code for an invalid value.
 
-The time rule is that of proposer-based timestamps: a fresh value must have been made about when it came, by this
-office's own clock, and after the block before. How old it may be grows with the round, so that a slow network stops
-nobody for ever. Nor does a wrong clock stop its office, as soon as it has seen a quorum decide otherwise.
-A value that comes back with a quorum's prevotes was judged in its first round.
-Whence: arXiv 1807.04938, section 2 (the predicate `valid`); CometBFT's proposer-based timestamps; checklist M-23.
+A new value must be dated after the previous block and close to its arrival time. The allowed age grows with the round,
+so a slow network still decides. An office with a wrong clock adapts once it has seen a quorum decide. A value with a
+polka was checked in its first round.
+Source: arXiv 1807.04938, section 2; CometBFT's proposer-based timestamps.
 
-Not here: whether the entries make sense in law, which the register answers with receipts.
+Not here: the legal validity of entries, which the register decides.
 """
 
 from typing import Final
@@ -25,15 +24,15 @@ MESSAGE_DELAY_US: Final[Micros] = 15 * SECOND
 
 
 def is_body_of(batch: Batch, digest: Digest, validators: Validators) -> bool:
-    """True when the batch has this digest. The batch may be anything a peer made up; this never raises."""
+    """True if the untrusted batch has this digest. Never raises."""
     return batch.proposer in validators.seat_of and 0 <= batch.proposed_at <= LARGEST and batch.digest == digest
 
 
 def is_timely(proposed_at: Micros, received_at: Micros, round_: int, usual_us: Micros = 0) -> bool:
-    """True when a value of this moment can have been on its way until now.
+    """True if the value's timestamp is plausible for its arrival time.
 
-    `usual_us`: how long the last one took that a quorum found timely, by this office's clock; below 0 when it seemed to
-    come from the future. If that is more than anything can take, the clock is wrong, and the quorum right.
+    `usual_us` is the apparent delay, possibly negative, of the last value that a quorum found timely. If that delay is
+    impossible, the local clock is wrong and the check allows for it.
     """
     longest_us = max(MESSAGE_DELAY_US + round_ * MESSAGE_DELAY_US // 10, usual_us)
     shortest_us = min(0, usual_us)
@@ -43,7 +42,7 @@ def is_timely(proposed_at: Micros, received_at: Micros, round_: int, usual_us: M
 def value_fault(
     proposal: Proposal, *, now: Micros, usual_us: Micros, proposer: OfficeId, previous_time: Micros, block_size: int
 ) -> str:
-    """Why the proposed value is not valid, or an empty word. Signatures of entries are looked at apart."""
+    """Return why the value is invalid, or an empty string. Entry signatures are checked separately."""
     batch = proposal.batch
     # Without entries there is nothing to agree on, unless rounds have failed and the height is to end.
     if not (proposal.round == 0) <= len(batch.entries) <= block_size:

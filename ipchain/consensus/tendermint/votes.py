@@ -1,13 +1,12 @@
-"""The votes of one height: by round, by kind, the first one of every seat.
+"""The votes of one height: each member's first vote, by round and kind.
 
-Counting a vote is the hottest path of the protocol: of the 2n votes a validator counts for one decision all but two
-change nothing. So every ballot knows how much power must at least still come before anything can follow (`left`);
-until then a vote is stored and subtracted, whatever it says, and nobody looks at the rest.
+Counting is the hot path, and only two of the 2n votes for a decision complete a quorum. So each vote set stores the
+power still needed for any quorum (`left`), and until then a vote is only stored and subtracted.
 
-Whence: arXiv 1807.04938, Algorithm 1: the sets of messages its rules ask about.
-Bounded: one vote of each member and kind in each of `ROUNDS_KEPT` rounds.
+Source: arXiv 1807.04938, Algorithm 1.
+Bounded: one vote per member and kind in each of `ROUNDS_KEPT` rounds.
 
-Not here: signatures and certificates (`counting`), what a quorum leads to (`algorithm`).
+Not here: signatures and certificates (`message_log`), and the effects of a quorum (`algorithm`).
 """
 
 from collections.abc import Sequence
@@ -19,16 +18,16 @@ from ipchain.consensus.tendermint.validators import Validators
 from ipchain.names import Digest, Height, Micros, OfficeId
 
 ROUNDS_KEPT: Final = 8
-"""So many rounds behind the present one, and as many ahead, can still be voted in here."""
+"""Votes are accepted for this many rounds before and after the current one."""
 
 SETTLED: Final = 1 << 60
-"""More power than there is: no further vote of this ballot changes anything."""
+"""More than the total power; marks a vote set that no further vote can change."""
 
 STRUCK: Final = Digest(b"")
-"""The choice of a vote whose signature was wrong: it counts as a vote, for nothing."""
+"""Marks a vote with an invalid signature. It counts as cast, but for no value."""
 
 
-class Ballot:
+class VoteSet:
     """Votes of one kind in one round.
 
     `has_quorum`: members with a quorum of the power voted, for whatever. `is_nil`: they all voted nil.
@@ -91,20 +90,20 @@ class Round:
         self.proposal: Proposal | None = None
         self.fault = ""
         self.took_us: Micros = 0
-        self.prevotes = Ballot(members)
-        self.precommits = Ballot(members)
+        self.prevotes = VoteSet(members)
+        self.precommits = VoteSet(members)
         self.prevote_timed = False
         self.precommit_timed = False
         self.polka_used = False
 
     @property
     def is_untouched(self) -> bool:
-        """True when nobody has said anything in it."""
+        """True if the round has no messages."""
         return self.proposal is None and not any(self.prevotes.held) and not any(self.precommits.held)
 
 
-class Present:
-    """The present round as the sieve sees it."""
+class CurrentRound:
+    """The current round, as the fast path needs it."""
 
     __slots__ = ("height", "power", "precommits", "prevotes", "round", "seat_of")
 
@@ -112,7 +111,7 @@ class Present:
         self.open(height, round_, validators)
 
     def open(self, height: Height, round_: Round, validators: Validators) -> None:
-        """From now on this round's votes are counted quickly."""
+        """Point the fast path at this round."""
         self.height = height
         self.round = round_.number
         self.prevotes = round_.prevotes
@@ -121,10 +120,7 @@ class Present:
         self.power = validators.power
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """What counts a vote that changes nothing, drops one that is late, and gives every other message to `fallback`.
-
-        The hot path: one call for a vote. `fallback` would have done the same with the vote, only later.
-        """
+        """Return a handler that counts votes below the quorum, drops late ones, and passes the rest to `fallback`."""
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
             if type(message) is Prevote:

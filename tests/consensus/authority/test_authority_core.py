@@ -161,8 +161,8 @@ def test_offices_that_doubt_different_ones_do_not_sign_in_turns_for_ever():
     for office in made.offices:
         made.ring(office, "status")
     made.deliver()
-    made.places["AA"].core._replica.let_down = {"AB": (2, 99), "AC": (2, 99)}
-    made.places["AD"].core._replica.let_down = {"AE": (2, 99)}
+    made.places["AA"].core._replica.penalties = {"AB": (2, 99), "AC": (2, 99)}
+    made.places["AD"].core._replica.penalties = {"AE": (2, 99)}
     made.file()
     made.deliver()
 
@@ -178,7 +178,7 @@ def test_who_is_doubted_says_once_in_a_lap_that_it_is_there():
         made.ring(office, "status")
     made.deliver()
     for office in made.offices:
-        made.places[office].core._replica.let_down = {"AE": (2, 99)}
+        made.places[office].core._replica.penalties = {"AE": (2, 99)}
     said = []
     for _ in range(4):
         made.file()

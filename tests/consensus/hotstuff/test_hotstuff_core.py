@@ -89,7 +89,7 @@ def test_a_leader_that_gave_itself_up_says_its_proposal_no_more():
 
 
 def test_a_timeout_holds_and_counts_after_a_crash_too():
-    """Checklist H-09: it votes for nothing that the leader proposes after all, and two others are enough with it."""
+    """It votes for nothing that the leader proposes after all, and two others are enough with it."""
     net, timeout = given_up()
     net.crash(net.offices[3])
     net.start(net.offices[3])
@@ -103,7 +103,7 @@ def test_a_timeout_holds_and_counts_after_a_crash_too():
 
 
 def test_an_office_that_says_its_timeout_twice_is_still_one():
-    """Checklist H-09: f + 1 different ones are joined."""
+    """F + 1 different ones are joined."""
     net = silent()
     for _ in range(2):
         net.give(net.offices[3], net.offices[1], net.timeout(1, 4, net.replica(3).high))

@@ -189,7 +189,6 @@ def collecting():
 
 
 def test_two_votes_of_one_member_in_one_view_are_evidence_and_count_once():
-    """Checklist H-07."""
     net, first = collecting()
     net.give(net.offices[0], net.offices[1], net.vote(1, 1, first))
     net.give(net.offices[0], net.offices[1], net.vote(1, 1, bytes(32)))
@@ -218,7 +217,6 @@ def test_a_second_vote_nobody_signed_is_no_evidence():
 
 
 def test_two_proposals_of_one_view_are_evidence_against_their_leader():
-    """Checklist H-10."""
     net = network()
     net.give(net.offices[ME], net.offices[1], net.proposal(0, 1, 1, GENESIS, 1, at=1))
 
@@ -226,7 +224,7 @@ def test_two_proposals_of_one_view_are_evidence_against_their_leader():
 
 
 def test_two_timeouts_of_one_view_that_show_different_certificates_are_evidence():
-    """Checklist H-09: whoever hides what it knows could make a leader build on too low a node."""
+    """Whoever hides what it knows could make a leader build on too low a node."""
     net = network()
     for high in (net.one, GENESIS, GENESIS):
         net.give(net.offices[ME], net.offices[1], net.timeout(1, 4, high))

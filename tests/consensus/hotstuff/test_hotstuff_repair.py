@@ -30,7 +30,7 @@ def grown_without(net, absent, windows):
 
 @pytest.mark.parametrize("pages", [1, 3])
 def test_a_branch_of_any_length_is_fetched_by_whoever_missed_it(pages):
-    """Checklist H-12. Without the laggard's vote nothing more is decided, so decisions cannot help it out."""
+    """Without the laggard's vote nothing more is decided, so decisions cannot help it out."""
     net = Net(4, QUICK, check_safety=False).start()
     grown_without(net, 3, windows=pages * PAGE // 2)
     assert len(net.replica(0).tree) == pages * PAGE + 1
@@ -45,7 +45,7 @@ def test_a_branch_of_any_length_is_fetched_by_whoever_missed_it(pages):
 @pytest.mark.parametrize("variant", ["three-chain", "two-chain"])
 @pytest.mark.parametrize("members", [4, 7])
 def test_with_f_offices_down_every_entry_is_decided_under_the_shortest_windows(members, variant):
-    """Checklist H-17: had a new leader begun in every view, four members with one silent would decide nothing."""
+    """Had a new leader begun in every view, four members with one silent would decide nothing."""
     net = Net(members, replace(QUICK, variant=variant))
     down = net.offices[1 : 1 + (members - 1) // 3]
     up = [office for office in net.offices if office not in down]

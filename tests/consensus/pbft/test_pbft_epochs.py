@@ -1,4 +1,4 @@
-"""Members that change: when others agree, and what becomes of those who leave (checklist P-80)."""
+"""Members that change: when others agree, and what becomes of those who leave."""
 
 from dataclasses import replace
 

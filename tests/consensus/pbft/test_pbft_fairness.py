@@ -1,4 +1,4 @@
-"""No primary keeps an entry back for long, and none need stay for long (checklist P-70)."""
+"""No primary keeps an entry back for long, and none need stay for long."""
 
 from dataclasses import replace
 

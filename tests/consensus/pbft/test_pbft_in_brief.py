@@ -4,16 +4,15 @@ import pytest
 from pbft_network import MS, Net
 from pbft_schedule import drawn_run
 
-from ipchain.consensus.pbft import message_sizes as travelling
+from ipchain.consensus.pbft import message_sizes, refusals
 from ipchain.consensus.pbft import messages as m
-from ipchain.consensus.pbft import refusals
-from ipchain.consensus.pbft.message_sizes import as_it_travels, largest_checkpoint_interval, signatures_in
+from ipchain.consensus.pbft.message_sizes import abbreviate_if_large, largest_checkpoint_interval, signatures_in
 from ipchain.encoding import digest_of
 
 
 @pytest.fixture
 def always_in_brief(monkeypatch):
-    monkeypatch.setattr(travelling, "MOST_SIGNATURES", 0)
+    monkeypatch.setattr(message_sizes, "MOST_SIGNATURES", 0)
 
 
 def three_changes(net, *prepared):
@@ -26,11 +25,11 @@ def test_it_names_the_view_changes_by_digest_only_when_it_is_large(monkeypatch):
     whole = net.new_view(1, three_changes(net, net.prepared_certificate(0, 1, digest, (1, 2))), ((1, digest),))
 
     assert signatures_in(whole) == 3 * (1 + 0 + 3) + 1 + 1
-    assert as_it_travels(whole) is whole
-    monkeypatch.setattr(travelling, "MOST_SIGNATURES", signatures_in(whole) - 1)
+    assert abbreviate_if_large(whole) is whole
+    monkeypatch.setattr(message_sizes, "MOST_SIGNATURES", signatures_in(whole) - 1)
     names = tuple(digest_of(change) for change in whole.view_changes)
-    assert as_it_travels(whole) == m.NewViewInBrief(1, names, whole.carried, whole.signature)
-    assert as_it_travels(whole.view_changes[0]) is whole.view_changes[0]
+    assert abbreviate_if_large(whole) == m.NewViewInBrief(1, names, whole.carried, whole.signature)
+    assert abbreviate_if_large(whole.view_changes[0]) is whole.view_changes[0]
 
 
 def test_the_window_shrinks_only_where_many_members_sign():

@@ -1,4 +1,4 @@
-"""Read-only requests (paper, section 5.1.3; checklist P-60): a copy is confirmed only when it has everything final."""
+"""Read-only requests (paper, section 5.1.3): a copy is confirmed only when it has everything final."""
 
 import pytest
 from pbft_network import MS, Net
@@ -108,10 +108,9 @@ def test_no_read_in_drawn_schedules_misses_what_was_final():
 @pytest.mark.parametrize("planted", ["one answer is enough", "what is only committed elsewhere is forgotten"])
 def test_a_read_that_trusts_too_little_is_caught(planted, monkeypatch):
     from ipchain.consensus.pbft import member
-    from ipchain.consensus.pbft import read_only as reading
 
     if planted == "one answer is enough":
-        monkeypatch.setattr(reading, "byzantine_quorum", lambda _members: 1)
+        monkeypatch.setattr(read_only, "byzantine_quorum", lambda _members: 1)
     else:
         monkeypatch.setattr(member.PbftMember, "_may_be_final", property(lambda _self: 0))
     assert any(old_copies(seed)[1] for seed in range(12))

@@ -333,7 +333,7 @@ def test_a_halted_replica_answers_nothing():
     assert net.core(SELF).status.leader is None
 
 
-# ---- evidence, checklist P-15 -------------------------------------------------------------------
+# ---- evidence -------------------------------------------------------------------
 
 
 def test_two_proposals_for_one_sequence_are_evidence_against_the_primary():

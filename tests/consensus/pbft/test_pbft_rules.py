@@ -7,7 +7,7 @@ from pbft_network import Net
 
 from ipchain.consensus.pbft.acceptance import is_body_of
 from ipchain.consensus.pbft.certificates import (
-    RememberingVerifier,
+    CachingVerifier,
     checkpoint_certificate_holds,
     commit_certificate_holds,
     prepared_certificate_holds,
@@ -199,7 +199,7 @@ def test_a_remembered_signature_is_not_checked_again_and_a_wrong_one_is_never_re
             return NET.verifier.verify(*arguments)
 
     counting = Counting()
-    remembering = RememberingVerifier(counting, most=4)
+    remembering = CachingVerifier(counting, most=4)
     office = NET.offices[0]
     signatures = [(f"{k}".encode(), NET.signers[office].sign("pbft", f"{k}".encode())) for k in range(12)]
     for _ in range(3):

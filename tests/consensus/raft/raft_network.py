@@ -208,7 +208,7 @@ class Network(TimedTable):
         """Let the office's election timer run out now, its drawn time being over."""
         place = self.places[name]
         place.timers.pop("election", None)
-        self.carry_out(name, out_of_patience(place.core, self.now))
+        self.carry_out(name, election_timeout(place.core, self.now))
 
     def timeout(self, name: OfficeId, timer: str) -> None:
         """Let a timer run out now."""
@@ -217,9 +217,9 @@ class Network(TimedTable):
         self.carry_out(name, place.core.timeout(self.now, timer))
 
 
-def out_of_patience(core: RaftCore, now: Micros) -> Sequence[Effect]:
+def election_timeout(core: RaftCore, now: Micros) -> Sequence[Effect]:
     """Fire the election timer as if the drawn time were over."""
-    core._replica.patience._stage = _DRAWN
+    core._replica.election_timer._stage = _DRAWN
     return core.timeout(now, "election")
 
 
@@ -267,7 +267,7 @@ def log_record(*terms: int, previous: int = 0) -> LogRecord:
 def led(core: RaftCore, now: Micros = 0) -> Sequence[Effect]:
     """Make it leader of the next term with the votes of as many others as it takes; its first deeds are returned."""
     core._replica.settings = replace(core._replica.settings, pre_vote=False)
-    effects = out_of_patience(core, now)
+    effects = election_timeout(core, now)
     for peer in core._replica.peers:
         if core.status.role == "leader":
             break
@@ -311,8 +311,8 @@ def memory_of(core: RaftCore) -> tuple[object, ...]:
         r.commit,
         r.verified,
         r.heard_at,
-        r.ballots,
+        r.votes_granted,
         tuple(r.log.entry_at(index) for index in range(1, r.log.last + 1)),
         tuple(r.early),
-        None if r.leads is None else tuple(r.leads.matches),
+        None if r.leadership is None else tuple(r.leadership.matches),
     )

@@ -115,7 +115,7 @@ def _plan(network: Network, dice: RandomStream) -> None:
         network.at(dice.below(TROUBLE_US), lambda item=item: network.submit(item))
     for _ in range(dice.choose((0, 4, 12))):
         moment = dice.below(TROUBLE_US)
-        network.at(moment, lambda: _cut(network, dice))
+        network.at(moment, lambda: _truncate(network, dice))
         network.at(moment + dice.between(100_000, 3 * SECOND), network.isolate)
     for _ in range(dice.choose((0, 4, 12))):
         network.at(dice.below(TROUBLE_US), lambda: _crash_leader(network, dice))
@@ -125,7 +125,7 @@ def _plan_reads(network: WatchedNetwork, dice: RandomStream) -> None:
     """Now and then somebody wants to know what is final; at the end everybody does."""
 
     def read(name: OfficeId, reference: str) -> None:
-        network.guard.asked[name, reference] = len(network.guard.committed) - 1
+        network.guard.queued_reads[name, reference] = len(network.guard.committed) - 1
         network.read(name, reference)
 
     for number in range(dice.choose((0, 20, 100))):
@@ -143,7 +143,7 @@ def _plan_changes(network: Network, dice: RandomStream) -> None:
         network.at(dice.below(TROUBLE_US), lambda item=item: network.submit(item))
 
 
-def _cut(network: Network, dice: RandomStream) -> None:
+def _truncate(network: Network, dice: RandomStream) -> None:
     """A minority with or without the leader, or one link in one direction."""
     names = network.offices
     if dice.happens(1, 3):
@@ -179,7 +179,7 @@ def _judge_end(network: WatchedNetwork) -> None:
         demand([block.digest for block in place.ledger.batches] == ledger, "R-L1", (place.office, "lags"))
     entries = {item.body for block in leader.ledger.batches for item in block.entries}
     demand(f"last of {leader.office}".encode() in entries, "R-L1", "the leader's own entry is missing")
-    answered = {(name, "last") for name in network.offices} - network.guard.asked.keys()
+    answered = {(name, "last") for name in network.offices} - network.guard.queued_reads.keys()
     demand(len(answered) == len(network.offices), "R-L1", ("no answer", answered))
     demand(not leader.pending.waiting, "R-L1", leader.pending.waiting)
     assert leader.core is not None

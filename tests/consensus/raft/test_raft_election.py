@@ -12,11 +12,11 @@ from raft_network import (
     SECOND,
     Network,
     core_of,
+    election_timeout,
     led,
     log_record,
     memory_of,
     observed,
-    out_of_patience,
     reasons_of,
     records_of,
     sends,
@@ -45,7 +45,7 @@ PLAIN = replace(AT_ONCE, pre_vote=False, check_quorum=False)
 
 def test_a_campaign_makes_the_own_vote_durable_before_anyone_hears_of_it():
     core = core_of(HardState(4, None), log_record(2), settings=PLAIN)
-    effects = out_of_patience(core, 5 * SECOND)
+    effects = election_timeout(core, 5 * SECOND)
     assert [effect for effect in effects if not isinstance(effect, SetTimer)] == [
         Persist(HardState(5, AA)),
         Observe(RoundEntered(AA, 5, None, reasons.CAMPAIGN)),
@@ -105,17 +105,17 @@ def test_a_request_of_an_old_term_is_answered_with_the_own_term():
 def test_giving_a_vote_restarts_the_wait_and_refusing_one_does_not():
     core = core_of(HardState(1, None), log_record(1), settings=PLAIN)
     core.receive(700_000, AB, RequestVote(2, 0, 0))
-    assert core._replica.patience.since == 0
+    assert core._replica.election_timer.since == 0
     core.receive(800_000, AC, RequestVote(2, 1, 1))
-    assert core._replica.patience.since == 800_000
+    assert core._replica.election_timer.since == 800_000
 
 
 class TestPreVote:
-    """Dissertation 9.6; checklist R-13."""
+    """Dissertation 9.6."""
 
     def test_asking_beforehand_changes_neither_term_nor_vote_and_writes_nothing(self):
         core = core_of(HardState(4, None), log_record(4))
-        effects = out_of_patience(core, 5 * SECOND)
+        effects = election_timeout(core, 5 * SECOND)
         assert sends(effects) == [(None, PreVote(5, 1, 4))]
         assert records_of(effects) == []
         assert (core.status.role, core.status.round) == ("pre-candidate", 4)
@@ -145,7 +145,7 @@ class TestPreVote:
 
     def test_a_majority_of_yes_starts_the_campaign_and_the_same_yes_twice_does_not(self):
         core = core_of(n=5)
-        out_of_patience(core, 5 * SECOND)
+        election_timeout(core, 5 * SECOND)
         assert core.receive(0, AB, PreVoteReply(1, granted=True)) == NOTHING
         assert core.receive(0, AB, PreVoteReply(1, granted=True)) == NOTHING
         effects = core.receive(0, AC, PreVoteReply(1, granted=True))
@@ -154,20 +154,20 @@ class TestPreVote:
 
     def test_a_refusal_with_a_later_term_is_adopted(self):
         core = core_of()
-        out_of_patience(core, 5 * SECOND)
+        election_timeout(core, 5 * SECOND)
         effects = core.receive(0, AB, PreVoteReply(6, granted=False))
         assert records_of(effects) == [HardState(6, None)]
         assert (core.status.role, core.status.round) == ("follower", 6)
 
     def test_a_refusal_of_the_own_term_changes_nothing(self):
         core = core_of()
-        out_of_patience(core, 5 * SECOND)
+        election_timeout(core, 5 * SECOND)
         assert core.receive(0, AB, PreVoteReply(0, granted=False)) == NOTHING
         assert core.status.role == "pre-candidate"
 
     def test_a_leader_heard_meanwhile_ends_the_question(self):
         core = core_of(HardState(3, None))
-        out_of_patience(core, 5 * SECOND)
+        election_timeout(core, 5 * SECOND)
         core.receive(5 * SECOND, AB, Heartbeat(3, 1, 0, 0))
         assert core.status.role == "follower"
         effects = core.receive(5 * SECOND, AC, PreVoteReply(4, granted=True))
@@ -175,7 +175,7 @@ class TestPreVote:
 
 
 class TestStickiness:
-    """Dissertation 4.2.3 and 6.2; checklist R-14."""
+    """Dissertation 4.2.3 and 6.2."""
 
     @pytest.mark.parametrize("question", [PreVote(9, 9, 9), RequestVote(9, 9, 8)], ids=["pre-vote", "vote"])
     def test_a_follower_that_hears_its_leader_ignores_candidates_of_later_terms(self, question):
@@ -208,20 +208,20 @@ class TestStickiness:
 class TestWinning:
     def test_the_same_vote_twice_elects_nobody(self):
         core = core_of(n=5, settings=PLAIN)
-        out_of_patience(core, 0)
+        election_timeout(core, 0)
         assert core.receive(0, AB, RequestVoteReply(1, granted=True)) == NOTHING
         assert core.receive(0, AB, RequestVoteReply(1, granted=True)) == NOTHING
         assert core.status.role == "candidate"
 
     def test_a_new_leader_appends_an_empty_entry_of_its_term_at_once(self):
-        """Checklist R-17; paper section 8."""
+        """Paper section 8."""
         core = core_of(HardState(2, None), log_record(1, 2))
         effects = led(core, 7)
         (record,) = records_of(effects)
         assert record.previous_index == 2
         assert [(item.term, item.batch.proposer, item.batch.entries) for item in record.entries] == [(3, AA, ())]
         assert [message for _, message in sends(effects)] == [AppendEntries(3, 2, 2, record.entries, 0)] * 2
-        assert core._replica.leads.matches == [3, 0, 0]
+        assert core._replica.leadership.matches == [3, 0, 0]
         assert observed(effects, LeaderChosen) == [LeaderChosen(AA, 3)]
 
     def test_a_leader_runs_the_timers_of_a_leader_and_no_election_timer(self):
@@ -253,8 +253,6 @@ class TestWinning:
 
 
 class TestResigning:
-    """Checklist R-11 and R-15."""
-
     @pytest.mark.parametrize(
         "message",
         [

@@ -55,7 +55,6 @@ def test_a_newer_term_is_durable_before_anything_else():
 
 
 def test_the_log_is_cut_only_from_the_first_conflicting_entry():
-    """Checklist R-21."""
     core = follower(1, 1, 2, 2)
     effects = core.receive(0, AB, AppendEntries(5, 1, 1, (entry(1, "2"), entry(3, "new")), 0))
     assert records_of(effects) == [LogRecord(2, (entry(3, "new"),))]
@@ -63,7 +62,6 @@ def test_the_log_is_cut_only_from_the_first_conflicting_entry():
 
 
 def test_an_older_or_shorter_message_never_shortens_a_log_that_matches():
-    """Checklist R-21."""
     core = follower(1, 1, 5, 5)
     for message in (AppendEntries(5, 1, 1, (entry(1, "2"),), 0), AppendEntries(5, 0, 0, (), 0)):
         effects = core.receive(0, AB, message)
@@ -72,19 +70,18 @@ def test_an_older_or_shorter_message_never_shortens_a_log_that_matches():
 
 
 def test_an_acknowledgement_never_speaks_of_entries_behind_the_message():
-    """Checklist R-24: entries 3 and 4 may be of a dead leader."""
+    """Entries 3 and 4 may be of a dead leader."""
     effects = follower(1, 1, 2, 2).receive(0, AB, AppendEntries(5, 1, 1, (entry(1, "2"),), 0))
     assert sends(effects) == [(AB, AppendAccepted(5, 2))]
 
 
 def test_a_message_about_committed_places_is_answered_with_the_commit_index():
-    """Checklist R-20."""
     effects = follower(1, 1, 2, committed=3).receive(0, AB, AppendEntries(5, 1, 1, (), 0))
     assert sends(effects) == [(AB, AppendAccepted(5, 3))]
 
 
 def test_commits_reach_no_further_than_the_message_verified():
-    """Checklist R-23: the leader's commit index is 4, our entries 3 and 4 are of a dead leader."""
+    """The leader's commit index is 4, our entries 3 and 4 are of a dead leader."""
     core = follower(1, 1, 2, 2)
     core.receive(0, AB, AppendEntries(5, 2, 1, (), 4))
     assert core.status.committed == 2
@@ -105,7 +102,6 @@ def test_a_heartbeat_is_answered_with_what_was_verified_in_this_term():
 
 
 def test_a_log_that_does_not_fit_is_refused_with_the_place_to_look_next():
-    """Checklist R-22."""
     effects = follower(1, 1, 2, 2).receive(0, AB, AppendEntries(5, 4, 1, (), 0))
     assert sends(effects) == [(AB, AppendRefused(5, 4, 2, 1))]
     assert reasons_of(effects) == [reasons.LOG_MISMATCH]
@@ -121,20 +117,20 @@ def test_a_log_that_does_not_fit_is_refused_with_the_place_to_look_next():
     ],
 )
 def test_a_leader_of_an_old_term_is_told_the_own_term_and_restarts_no_wait(message, reply):
-    """Checklist R-11; mutant R29."""
+    """Mutant R29."""
     core = follower(1)
     before = memory_of(core)
     effects = core.receive(1 * SECOND, AB, message)
     assert sends(effects) == [(AB, reply)]
     assert reasons_of(effects) == [reasons.STALE_TERM]
     assert memory_of(core) == before
-    assert core._replica.patience.since == 0
+    assert core._replica.election_timer.since == 0
 
 
 def test_hearing_the_leader_restarts_the_wait_also_when_the_log_does_not_fit():
     core = follower(1)
     core.receive(300, AB, AppendEntries(5, 9, 4, (), 0))
-    assert core._replica.patience.since == core._replica.heard_at == 300
+    assert core._replica.election_timer.since == core._replica.heard_at == 300
 
 
 class TestOvertaking:
@@ -159,7 +155,6 @@ class TestOvertaking:
         assert reasons_of(follower(1).receive(0, AB, self.message(2))) == [reasons.LOG_MISMATCH]
 
     def test_only_so_many_are_set_aside(self):
-        """Checklist C-06."""
         core = follower(1, settings=replace(AT_ONCE, max_early_appends=2))
         core.receive(0, AB, self.message(1, 1))
         for previous in (5, 6):

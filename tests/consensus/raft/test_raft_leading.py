@@ -11,10 +11,10 @@ from raft_network import (
     SECOND,
     FakePending,
     core_of,
+    election_timeout,
     led,
     log_record,
     observed,
-    out_of_patience,
     reasons_of,
     records_of,
     sends,
@@ -59,7 +59,7 @@ def ask(core: RaftCore, pending: FakePending, *texts: str, now: int = 0):
 
 class TestProposing:
     def test_the_message_leaves_before_the_own_record_and_the_leader_commits_only_after_answers(self):
-        """Dissertation 10.2.1; checklist R-02."""
+        """Dissertation 10.2.1."""
         core, pending = leader()
         effects = ask(core, pending, "x")
         assert [type(effect) for effect in effects] == [Broadcast, Persist]
@@ -111,7 +111,6 @@ class TestProposing:
         assert len(message.entries[0].batch.entries) == 1
 
     def test_beyond_the_limit_of_uncommitted_bytes_work_waits_until_something_commits(self):
-        """Checklist R-28."""
         one = size_of(leader()[0]._replica.log.batch_at(1))
         core, pending = leader(settings=replace(AT_ONCE, max_uncommitted_bytes=one + 1))
         assert len(sends(ask(core, pending, "a", "b"))) == 1
@@ -143,18 +142,16 @@ class TestCounting:
         assert core.status.committed == 1
 
     def test_a_match_never_decreases_and_a_refusal_moves_neither_match_nor_commit(self):
-        """Checklist R-26."""
         core, pending = leader()
         ask(core, pending, "x")
         core.receive(0, AB, AppendAccepted(6, 2))
         core.receive(0, AB, AppendAccepted(6, 1))
         effects = core.receive(0, AB, AppendRefused(6, 2, 0, 0))
         assert reasons_of(effects) == [reasons.STALE_REFUSAL]
-        assert core._replica.leads.matches == [2, 2, 1]
+        assert core._replica.leadership.matches == [2, 2, 1]
         assert core.status.committed == 2
 
     def test_old_entries_commit_together_with_the_no_op_one_event_each(self):
-        """Checklist R-25."""
         core, _ = leader(1, 3, in_step=False)
         core.receive(0, AB, AppendAccepted(6, 2))
         assert core.status.committed == 0
@@ -203,7 +200,6 @@ class TestProbing:
         assert (to, message.previous_index, len(message.entries)) == (AB, 1, 2)
 
     def test_one_message_carries_no_more_bytes_than_allowed_but_one_entry_at_least(self):
-        """Checklist R-29."""
         core, _ = leader(1, 1, 1, settings=replace(AT_ONCE, max_append_bytes=1), in_step=False)
         ((_, message),) = sends(core.receive(0, AB, AppendRefused(6, 3, 0, 0)))
         assert len(message.entries) == 1
@@ -212,8 +208,6 @@ class TestProbing:
 
 
 class TestWindow:
-    """Checklist R-27."""
-
     def test_a_full_window_stops_sending_and_an_answer_opens_it(self):
         core, pending = leader(settings=replace(AT_ONCE, max_in_flight_entries=2))
         assert len(sends(ask(core, pending, "a"))) == 1
@@ -232,7 +226,7 @@ class TestWindow:
         ask(core, pending, "a", "b", "c")
         for beat in (1, 2):
             core.timeout(beat * SECOND, "heartbeat")
-        due = core._replica.leads.progress[AB].due
+        due = core._replica.leadership.progress[AB].due
         ((to, message),) = sends(core.receive(0, AB, HeartbeatReply(6, 2, due, 1)))
         assert (to, message.previous_index) == (AB, 1)
 
@@ -242,7 +236,7 @@ class TestWindow:
         ask(core, pending, "a", "b", "c")
         for beat in (1, 2):
             core.timeout(beat * SECOND, "heartbeat")
-        due = core._replica.leads.progress[AB].due
+        due = core._replica.leadership.progress[AB].due
         sent = sends(core.receive(0, AB, HeartbeatReply(6, 2, due, 0)))
         assert [(to, message.previous_index) for to, message in sent] == [(AB, 0)]
 
@@ -253,7 +247,6 @@ class TestHeartbeats:
         assert sends(core.timeout(0, "heartbeat")) == [(None, Heartbeat(6, 1, 1, 0))]
 
     def test_each_carries_what_is_committed_and_known_to_be_held(self):
-        """Checklist R-23."""
         core, pending = leader()
         ask(core, pending, "x")
         core.receive(0, AB, AppendAccepted(6, 2))
@@ -345,6 +338,6 @@ def test_a_leader_that_campaigns_anew_starts_from_its_whole_log():
     ask(core, pending, "x")
     core.timeout(0, "quorum")
     core.timeout(0, "quorum")
-    assert sends(out_of_patience(core, 9 * SECOND))[0][1] == RequestVote(7, 2, 6)
+    assert sends(election_timeout(core, 9 * SECOND))[0][1] == RequestVote(7, 2, 6)
     assert isinstance(records_of(led(core))[-1], LogRecord)
     assert not any(isinstance(effect, Send) for effect in core.request(0))

@@ -40,7 +40,7 @@ def entries_sent(network: Network, *to: OfficeId) -> list[tuple[OfficeId, int]]:
 
 
 def test_the_log_forgets_what_is_on_the_ledger_but_keeps_the_newest():
-    """Checklist R-43: at least `kept_entries`, at most twice as many, at leaders and followers alike."""
+    """At least `kept_entries`, at most twice as many, at leaders and followers alike."""
     network = network_with(40)
     for place in network.places.values():
         assert place.core is not None
@@ -57,7 +57,7 @@ def test_who_lacks_more_than_can_be_under_way_is_sent_the_log_as_if_all_of_it_we
     network.start(AB)
     for name in (AA, AB):
         log = network.places[name].core._replica.log
-        assert log.first == 1 < log.aside
+        assert log.first == 1 < log.evicted
     network.start(AC)
     network.run(5 * SECOND)
     assert network.places[AC].ledger.batches == network.places[AA].ledger.batches
@@ -65,7 +65,7 @@ def test_who_lacks_more_than_can_be_under_way_is_sent_the_log_as_if_all_of_it_we
 
 
 def test_one_far_behind_is_sent_the_ledger_a_page_at_a_time():
-    """Checklist R-40: each page waits for the answer to the one before, and is no larger than a message may be."""
+    """Each page waits for the answer to the one before, and is no larger than a message may be."""
     network = network_with(40, AC)
     sent = entries_sent(network, AC)
     network.start(AC)
@@ -77,7 +77,7 @@ def test_one_far_behind_is_sent_the_ledger_a_page_at_a_time():
 
 
 def test_of_an_unlike_log_only_what_differs_is_replaced():
-    """Checklist R-41: the office led alone for a while, and what it proposed then was never committed."""
+    """The office led alone for a while, and what it proposed then was never committed."""
     network = network_with(2)
     network.isolate((AA,), (AB, AC))
     for number in range(3):
@@ -97,7 +97,6 @@ def test_of_an_unlike_log_only_what_differs_is_replaced():
 
 
 def test_only_so_many_are_sent_the_ledger_at_a_time_and_nobody_who_is_silent():
-    """Checklist R-42."""
     network = network_with(40, AC, AD, n=5)
     sent = entries_sent(network, AC, AD)
     network.run(5 * SECOND)

@@ -44,11 +44,11 @@ def test_terms_never_fall_along_the_log():
 def test_a_stretch_has_as_many_entries_as_fit_but_always_one():
     log = log_with(1, 1, 1, 1)
     one = size_of(batch("1"))
-    assert len(log.stretch(1, 1)) == 1
-    assert len(log.stretch(1, 2 * one)) == 2
-    assert len(log.stretch(1, 3 * one - 1)) == 2
-    assert len(log.stretch(3, 1000 * one)) == 2
-    assert log.stretch(4, 1) == (entry(1, "4"),)
+    assert len(log.entries_from(1, 1)) == 1
+    assert len(log.entries_from(1, 2 * one)) == 2
+    assert len(log.entries_from(1, 3 * one - 1)) == 2
+    assert len(log.entries_from(3, 1000 * one)) == 2
+    assert log.entries_from(4, 1) == (entry(1, "4"),)
 
 
 @settings(deadline=None)
@@ -62,12 +62,12 @@ def test_a_log_that_set_entries_aside_answers_like_one_that_holds_them(terms, as
     plain = log_with(*terms)
     lean = Log(lambda height: batch(f"{height}"))
     lean.extend(0, [entry(term, f"{place}") for place, term in enumerate(terms, 1)], floor=0)
-    for aside in asides:
-        lean.set_aside(min(aside, lean.last))
+    for evicted in asides:
+        lean.evict(min(evicted, lean.last))
     forgotten = data.draw(st.integers(0, plain.last))
     cut = data.draw(st.integers(forgotten, plain.last))
     for log in (plain, lean):
-        log.forget(forgotten)
+        log.compact(forgotten)
         log.extend(cut, [entry(9, f"{place}") for place in range(cut + 1, cut + 4)], floor=0)
 
     assert (lean.first, lean.last, lean.last_term) == (plain.first, plain.last, plain.last_term)
@@ -75,7 +75,7 @@ def test_a_log_that_set_entries_aside_answers_like_one_that_holds_them(terms, as
         assert lean.entry_at(first) == plain.entry_at(first)
         assert lean.batch_at(first) == plain.batch_at(first)
         for limit in (1, 200, 10_000):
-            assert lean.stretch(first, limit) == plain.stretch(first, limit)
+            assert lean.entries_from(first, limit) == plain.entries_from(first, limit)
         assert lean.size_between(first - 1, lean.last) == plain.size_between(first - 1, plain.last)
 
 
@@ -111,7 +111,7 @@ def test_sizes_stay_right_through_any_cuts(cuts: list[tuple[int, int]]):
 
 def test_a_log_without_a_ledger_cannot_give_back_what_it_forgot():
     log = log_with(1, 1, 2)
-    log.forget(2)
+    log.compact(2)
     assert (log.first, log.term_at(1), log.batch_at(3)) == (3, 1, batch("3"))
     with pytest.raises(InvariantViolation, match=r"raft\.log-forgot-without-ledger"):
         log.entry_at(2)

@@ -11,25 +11,25 @@ from ipchain.random_streams import RandomStream
 LOWEST, HIGHEST = 100 * MILLISECOND, 200 * MILLISECOND
 
 
-def campaign_moment(patience: ElectionTimer, heard: list[int]) -> int:
+def campaign_moment(election_timer: ElectionTimer, heard: list[int]) -> int:
     """When the wait is over, for a leader heard at these moments."""
     effects: list = []
-    patience.restart(0, effects)
+    election_timer.restart(0, effects)
     fires, heard = effects.pop().after_us, sorted(heard)
     while True:
         while heard and heard[0] < fires:
             moment = heard.pop(0)
-            patience.restart(moment, effects)
+            election_timer.restart(moment, effects)
             if effects:
                 fires = moment + effects.pop().after_us
-        if patience.is_over(fires, effects):
+        if election_timer.is_over(fires, effects):
             return fires
         fires += effects.pop().after_us
 
 
 def test_the_wait_lies_between_the_lowest_and_the_highest_after_the_last_word():
-    patience = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t"))
-    moments = [campaign_moment(patience, [30_000, 60_000, 90_000]) for _ in range(2000)]
+    election_timer = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t"))
+    moments = [campaign_moment(election_timer, [30_000, 60_000, 90_000]) for _ in range(2000)]
     assert min(moments) >= 90_000 + LOWEST
     assert max(moments) <= 90_000 + HIGHEST
     assert abs(sum(moments) / len(moments) - (90_000 + (LOWEST + HIGHEST) / 2)) < 2_000
@@ -38,10 +38,10 @@ def test_the_wait_lies_between_the_lowest_and_the_highest_after_the_last_word():
 
 def test_the_waits_have_the_distribution_of_a_plain_timer_also_when_words_come_late():
     """A leader heard once, 150 ms after the start: some waits end before, the others begin anew."""
-    patience, plain = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "a")), RandomStream(2, "b")
+    election_timer, plain = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "a")), RandomStream(2, "b")
     ours, theirs = [], []
     for _ in range(4000):
-        ours.append(campaign_moment(patience, [150_000]))
+        ours.append(campaign_moment(election_timer, [150_000]))
         first = plain.between(LOWEST, HIGHEST)
         theirs.append(first if first <= 150_000 else 150_000 + plain.between(LOWEST, HIGHEST))
     ours.sort()
@@ -51,27 +51,27 @@ def test_the_waits_have_the_distribution_of_a_plain_timer_also_when_words_come_l
 
 
 def test_words_of_a_leader_within_the_lowest_timeout_set_no_timer():
-    patience, effects = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t")), []
-    patience.restart(0, effects)
+    election_timer, effects = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t")), []
+    election_timer.restart(0, effects)
     assert effects == [SetTimer(ELECTION, LOWEST)]
-    patience.restart(10, effects)
-    patience.restart(20, effects)
+    election_timer.restart(10, effects)
+    election_timer.restart(20, effects)
     assert len(effects) == 1
-    assert not patience.is_over(LOWEST, effects)
+    assert not election_timer.is_over(LOWEST, effects)
     assert effects[1:] == [SetTimer(ELECTION, 20)]
 
 
 def test_a_timer_that_fires_long_after_its_time_ends_the_wait():
-    patience, effects = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t")), []
-    patience.restart(0, effects)
-    assert patience.is_over(2 * HIGHEST, effects)
+    election_timer, effects = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t")), []
+    election_timer.restart(0, effects)
+    assert election_timer.is_over(2 * HIGHEST, effects)
     assert effects == [SetTimer(ELECTION, LOWEST)]
 
 
 def test_a_stopped_wait_cancels_its_timer_and_must_not_fire():
-    patience, effects = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t")), []
-    patience.restart(0, effects)
-    patience.stop(effects)
+    election_timer, effects = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t")), []
+    election_timer.restart(0, effects)
+    election_timer.stop(effects)
     assert effects[-1] == CancelTimer(ELECTION)
     with pytest.raises(InvariantViolation, match=r"raft\.election-timer-runs"):
-        patience.is_over(LOWEST, effects)
+        election_timer.is_over(LOWEST, effects)

@@ -29,7 +29,7 @@ def confirmed(network: Network) -> list[tuple[str, str, int]]:
 
 
 def test_leader_and_follower_confirm_by_the_next_heartbeat():
-    """Checklist R-70: one question and one answer more, whoever asks."""
+    """One question and one answer more, whoever asks."""
     network = led()
     network.submit(transaction("x"))
     network.run(SECOND // 5)

@@ -27,7 +27,6 @@ from ipchain.trace import VotersChanged
 
 
 def test_term_and_vote_come_back_together():
-    """Checklist R-01."""
     core = core_of(HardState(3, AA), HardState(4, AB))
     assert (core.status.round, core._replica.voted_for) == (4, AB)
 
@@ -41,7 +40,6 @@ def test_a_later_record_at_a_lower_place_means_the_tail_is_gone():
 
 
 def test_the_commit_index_is_the_height_of_the_durable_ledger():
-    """Checklist R-04."""
     core = core_of(HardState(4, None), log_record(1, 1, 2), committed=2)
     assert core.status.committed == 2
     effects = core.receive(0, AB, AppendEntries(4, 3, 2, (), 3))
@@ -56,7 +54,7 @@ def test_a_change_of_members_in_the_durable_log_counts_again_at_once_and_is_told
 
 
 def test_a_ledger_ahead_of_the_log_is_our_own_bug():
-    """Checklist R-04: a commit index above the durable log would mean that the disk forgot."""
+    """A commit index above the durable log would mean that the disk forgot."""
     held = seat("AA", offices_of(3), (HardState(1, None),), Ledger([batch("1")]))
     with pytest.raises(InvariantViolation, match=r"raft\.log-covers-ledger"):
         RaftCore(held, AT_ONCE)

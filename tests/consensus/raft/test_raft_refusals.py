@@ -12,11 +12,11 @@ from raft_network import (
     AC,
     batch,
     core_of,
+    election_timeout,
     entry,
     led,
     log_record,
     memory_of,
-    out_of_patience,
     reasons_of,
 )
 
@@ -70,7 +70,7 @@ def leader() -> RaftCore:
 
 def candidate() -> RaftCore:
     core = core_of(HardState(4, None), log_record(1, 1), committed=2, n=5)
-    out_of_patience(core, 0)
+    election_timeout(core, 0)
     for peer in core._replica.peers[:2]:
         core.receive(0, peer, PreVoteReply(5, granted=True))
     assert core.status.role == "candidate"
@@ -175,12 +175,12 @@ REFUSALS = [
     (reasons.NOT_LEADING, candidate, AC, HeartbeatReply(5, 1, 0, 1)),
     (reasons.LOG_MISMATCH, follower, AB, AppendEntries(5, 8, 5, (), 0)),
     (reasons.STALE_REFUSAL, leader, AB, AppendRefused(5, 1, 0, 0)),
-    (reasons.NOT_ITS_HEIR, follower, AC, StandNow(5)),
+    (reasons.NOT_THE_TRANSFEREE, follower, AC, StandNow(5)),
     (reasons.NOT_LEADING, follower, AC, ReadIndex(5, 1)),
     (reasons.STALE_TERM, leader, AC, ReadIndex(4, 1)),
     (reasons.READ_SETTLED, follower, AB, ReadIndexReply(5, 1, 2)),
-    (reasons.NOT_ITS_HEIR, follower, AB, StandNow(4)),
-    (reasons.NOT_ITS_HEIR, leader, AB, StandNow(5)),
+    (reasons.NOT_THE_TRANSFEREE, follower, AB, StandNow(4)),
+    (reasons.NOT_THE_TRANSFEREE, leader, AB, StandNow(5)),
 ]
 
 
@@ -202,7 +202,6 @@ def test_each_reason_has_its_occasion(reason: str, make: Callable[[], RaftCore],
 
 
 def test_every_reason_of_the_closed_list_is_shown_above():
-    """Checklist C-05."""
     assert {row[0] for row in REFUSALS} == reasons.SUSPICIOUS | reasons.ORDINARY
     assert not reasons.SUSPICIOUS & reasons.ORDINARY
 
@@ -249,7 +248,7 @@ def test_no_lie_of_a_peer_makes_a_core_fail_or_lose_what_is_committed(make, talk
         core.receive(7, OfficeId(sender), message)
         if timers:
             timer = timers.pop()
-            if timer != "election" or core._replica.patience._stage:
+            if timer != "election" or core._replica.election_timer._stage:
                 core.timeout(8, timer)
     assert [core._replica.log.entry_at(index) for index in (1, 2)] == held
     assert core.status.committed >= 2

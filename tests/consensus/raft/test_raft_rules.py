@@ -61,9 +61,9 @@ def test_a_vote_is_free_once_per_term(voted_for: OfficeId | None, leader: Office
     [(True, EM, 99, True), (False, EM, 9, True), (False, EM, 10, False), (False, None, 0, False)],
 )
 def test_a_leader_is_alive_for_the_lowest_timeout_after_it_was_heard(
-    leads: bool, leader: OfficeId | None, silent_us: int, alive: bool
+    leadership: bool, leader: OfficeId | None, silent_us: int, alive: bool
 ):
-    assert rules.leader_is_alive(leads, leader, silent_us, 10) is alive
+    assert rules.leader_is_alive(leadership, leader, silent_us, 10) is alive
 
 
 def test_a_seat_counts_once_however_often_it_votes():
@@ -156,7 +156,6 @@ def diverging_logs(rows: int) -> tuple[Log, Log]:
 
 
 def test_back_off_over_1000_diverging_entries_takes_no_more_probes_than_terms_plus_2():
-    """Checklist R-22."""
     leader, follower = diverging_logs(1000)
     terms = len({leader.term_at(index) for index in range(1, leader.last + 1)})
     previous, probes = leader.last, 1
@@ -174,7 +173,7 @@ def test_batches_of_the_same_entries_have_equal_digests():
 
 
 def test_one_step_at_a_time_and_none_before_an_own_entry_is_committed():
-    """Checklist R-52, R-53, R-54; Raft paper, section 6."""
+    """Raft paper, section 6."""
     seat_of = {office: seat for seat, office in enumerate((AU, EM, RU))}
     all_of_them = (AU, EM, RU)
     begun = Voters((AU, EM), (), seat_of, since=4)

@@ -55,7 +55,6 @@ def certificate(net, batch, height=1, round_=0, signers=("AA", "AB", "AC"), kind
 
 
 def test_a_body_that_comes_after_the_votes_is_fetched_from_one_who_voted_for_it():
-    """Checklist M-14."""
     net = Net(fate=lambda _, receiver, message: () if (type(message), receiver) == (Proposal, "AD") else (10 * MS,))
     net.start()
     entry = net.file()
@@ -67,7 +66,7 @@ def test_a_body_that_comes_after_the_votes_is_fetched_from_one_who_voted_for_it(
 
 
 def test_a_value_that_a_quorum_wants_is_locked_when_its_body_is_here():
-    """Checklist M-14, for whoever gave the proposer up."""
+    """For whoever gave the proposer up."""
     net = Net(checks=False)
     net.start("AD")
     proposal = net.proposal("AA", 1, 0)
@@ -137,7 +136,6 @@ def test_an_office_that_is_a_quorum_by_itself_asks_the_others_for_a_body_it_lost
 
 
 def test_two_answers_to_one_question_are_shown_once_and_only_with_both_signatures():
-    """Checklist M-18, M-I12."""
     net = Net(checks=False)
     net.start("AD")
     first, second = net.vote(Prevote, "AA", 1, 0), net.vote(Prevote, "AA", 1, 0, b"x" * 32)
@@ -190,7 +188,6 @@ def test_a_forged_vote_does_not_count_and_does_not_spoil_the_others():
 
 @pytest.mark.parametrize("round_", [0, 3])
 def test_a_value_is_timely_within_precision_and_delay_and_no_microsecond_longer(round_):
-    """Checklist M-23."""
     now, longest = 10**9, MESSAGE_DELAY_US + round_ * MESSAGE_DELAY_US // 10 + PRECISION_US
     moments = (now - longest - 1, now - longest, now + PRECISION_US, now + PRECISION_US + 1)
 
@@ -198,7 +195,7 @@ def test_a_value_is_timely_within_precision_and_delay_and_no_microsecond_longer(
 
 
 def test_a_value_from_the_future_or_before_the_last_block_gets_no_vote():
-    """Checklist M-23: the time of blocks rises."""
+    """The time of blocks rises."""
     net = settled(settings=replace(QUICK, status_interval_us=LATE))
     last = net.places["AD"].ledger.decisions[0][0].proposed_at
     for moment in (last, net.now + PRECISION_US + 1):
@@ -282,19 +279,19 @@ def test_an_office_with_a_wrong_clock_votes_again_when_a_quorum_has_decided_with
 
 def test_a_wrong_clock_moves_an_alarm_by_one_wait_at_most():
     """Waits are counted by the host's timers; the clock only tells how much of one is left."""
-    alarms, out = Timeouts(), []
-    alarms.schedule("propose", 1_000, 100, out)
-    assert alarms.rang("propose", 0, out), "the timer was set for this wait, whatever the clock says now"
+    timeouts, out = Timeouts(), []
+    timeouts.schedule("propose", 1_000, 100, out)
+    assert timeouts.on_timer("propose", 0, out), "the timer was set for this wait, whatever the clock says now"
 
-    alarms.schedule("propose", 1_000, 100, out)
-    alarms.forget("propose")
-    alarms.schedule("propose", 1_090, 100, out)
-    assert not alarms.rang("propose", 0, out), "the clock was put back: all of the wait again, and no more"
-    assert alarms.rang("propose", 100, out)
+    timeouts.schedule("propose", 1_000, 100, out)
+    timeouts.forget("propose")
+    timeouts.schedule("propose", 1_090, 100, out)
+    assert not timeouts.on_timer("propose", 0, out), "the clock was put back: all of the wait again, and no more"
+    assert timeouts.on_timer("propose", 100, out)
 
-    alarms.schedule("propose", 1_000, 100, out)
-    alarms.forget("propose")
-    alarms.schedule("propose", 9_000, 50, out)
+    timeouts.schedule("propose", 1_000, 100, out)
+    timeouts.forget("propose")
+    timeouts.schedule("propose", 9_000, 50, out)
     assert out == [SetTimer("propose", after_us) for after_us in (100, 100, 100, 100, 50)]
 
 
@@ -315,7 +312,7 @@ def test_a_proposer_whose_clock_is_behind_waits_one_interval_and_not_until_its_c
 
 
 def test_every_reason_to_refuse_is_given_and_nothing_else_changes():
-    """Checklist C-05: the list is closed. Nothing here makes a validator vote."""
+    """The list is closed. Nothing here makes a validator vote."""
     net = Net(checks=False)
     net.start("AD")
     batch = Batch("AA", 0, (net.entry(),))
@@ -377,7 +374,6 @@ def test_a_value_that_cannot_be_gets_a_vote_for_nothing(made, reason):
 
 
 def test_a_flood_of_one_member_fills_nothing_beyond_its_bounds():
-    """Checklist C-06."""
     net = Net(checks=False)
     net.start("AD")
     for number in range(2_000):
@@ -387,14 +383,14 @@ def test_a_flood_of_one_member_fills_nothing_beyond_its_bounds():
 
     assert len(state.rounds) <= 2 * ROUNDS_KEPT + 1
     assert state.round == 0
-    assert sum(len(held) for held in net.places["AD"].core._repair._early.values()) <= 16
+    assert sum(len(held) for held in net.places["AD"].core._catch_up._early.values()) <= 16
 
 
 # ---- crashes ------------------------------------------------------------------------------------
 
 
 def test_after_a_crash_a_validator_says_the_same_again_and_keeps_its_lock():
-    """Checklist M-15, M-16. Its votes are shown again, too: the trace may not have got them."""
+    """Its votes are shown again, too: the trace may not have got them."""
     net = Net(fate=lambda *_: (10 * MS,))
     net.start()
     net.file()
@@ -419,7 +415,7 @@ def test_after_a_crash_a_validator_says_the_same_again_and_keeps_its_lock():
 
 
 def test_a_precommit_for_nothing_stands_after_a_crash_until_its_height_is_over():
-    """Checklist M-15: votes for the value that come together later do not change it."""
+    """Votes for the value that come together later do not change it."""
     net = Net(checks=False)
     net.start("AD")
     proposal = net.proposal("AA", 1, 0)
@@ -442,7 +438,7 @@ def test_a_precommit_for_nothing_stands_after_a_crash_until_its_height_is_over()
 
 @pytest.mark.parametrize("records", range(1, 9))
 def test_a_crash_behind_any_record_loses_nothing(records):
-    """Checklist M-17: the gaps between proposal, votes, block and the next height."""
+    """The gaps between proposal, votes, block and the next height."""
     net = Net()
     net.start()
     net.records_left["AB"] = records
@@ -491,7 +487,7 @@ def test_whoever_does_not_bring_what_it_claims_is_believed_no_longer():
 
 
 def test_a_height_is_decided_only_when_the_office_has_carried_out_the_one_before():
-    """Checklist M-17, M-19: who sits there may follow from it."""
+    """Who sits there may follow from it."""
     net = Net(checks=False)
     net.start("AD")
     core = net.places["AD"].core
@@ -534,7 +530,6 @@ def listens(net, office):
 
 
 def test_an_office_that_forgot_its_votes_follows_and_says_nothing_that_counts():
-    """Checklist M-22."""
     net = Net(checks=False)
     net.start("AA", "AB", "AC")
     listens(net, "AD")
@@ -583,7 +578,7 @@ def test_a_ledger_that_a_quorum_contradicts_halts_its_office(round_):
 
 
 def test_new_members_sit_two_blocks_after_their_decision_and_expelled_ones_count_no_more():
-    """Checklist M-19. AE is admitted and AA expelled in block 2."""
+    """AE is admitted and AA expelled in block 2."""
     net = Net((1,) * 5, checks=False)
     net.membership = net.membership.seating(net.offices[:4])
     net.joins = lambda height, _batch: net.offices[1:] if height == 2 else None
@@ -610,7 +605,7 @@ def test_new_members_sit_two_blocks_after_their_decision_and_expelled_ones_count
 
 
 def test_a_decision_proves_itself_to_whoever_knows_the_members_and_nothing_else_does():
-    """Checklist M-20, M-21: block after block."""
+    """Block after block."""
     net = settled()
     batch, proof = net.places["AA"].ledger.decisions[0]
     members = net.roster.at(0)

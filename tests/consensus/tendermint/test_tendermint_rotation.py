@@ -28,7 +28,7 @@ def turns(rotation, heights, rounds=(0,)):
 @settings(deadline=None)
 @given(POWERS, st.integers(0, 100))
 def test_over_any_w_turns_every_member_proposes_exactly_as_often_as_its_power(powers, start):
-    """Checklist M-12, M-I15; the priorities never spread over more than 2 W."""
+    """The priorities never spread over more than 2 W."""
     priorities, total, chosen = after_turns((0,) * len(powers), powers, start), sum(powers), Counter()
     for _ in range(total):
         seat, priorities = next_turn(priorities, powers)
@@ -65,7 +65,7 @@ def test_whoever_is_named_first_proposes_first():
 
 
 def test_a_newcomer_waits_and_leaving_and_coming_back_gains_no_turn():
-    """Checklist M-12: it begins 1.125 W below the middle, and the spread stays within 2 W."""
+    """It begins 1.125 W below the middle, and the spread stays within 2 W."""
     old = {"AA": 4, "AB": -4}
     came = dict(zip("ABC", with_members(old, members(4, 4, 8)), strict=True))
 
