@@ -24,6 +24,8 @@ def calm(model):
 def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_like_any(monkeypatch):
     """Found by this schedule: all offices waited for one whose delay was 16 timeouts."""
     schedule = drawn("raft", 641)
+    settings = replace(schedule.consensus.settings, commit_notice=False)  # the timing with which it was found
+    schedule = replace(schedule, consensus=replace(schedule.consensus, settings=settings))
     assert play(schedule).broken == ()
 
     honest = Leadership.reset_quorum_check

@@ -86,7 +86,7 @@ def _forking_leader(_model: str, seed: int) -> Shown:
 
 def _power_cuts(_model: str, seed: int) -> Shown:
     """The lives of one disk, until its power was cut fifteen times."""
-    _at("runtime")
+    _at("node")
     from power_cut_lives import cuts
 
     return _unless(cuts(seed).violations, STORE)
@@ -94,7 +94,7 @@ def _power_cuts(_model: str, seed: int) -> Shown:
 
 def _damage(_model: str, seed: int) -> Shown:
     """One store, damaged in ten ways."""
-    _at("runtime")
+    _at("node")
     from rot_schedules import damaged
 
     return _unless(damaged(seed, most=10).violations, DAMAGE)

@@ -73,8 +73,8 @@ def _any_way_in_is_enough(_self, branch, proposal, _lock):
 def _newest_first(honest):
     """Of several nodes that get final together, the newest is committed first."""
 
-    def carry_out(self, now, out):
-        if self._final is not None and self.under_way is None:
+    def commit_ready(self, now, out):
+        if self._final is not None and self.unexecuted is None:
             height, end, certificate = self._final
             chain = end.proposals()
             place = height - chain[0].node.height if chain else 0
@@ -85,7 +85,7 @@ def _newest_first(honest):
                 return
         honest(self, now, out)
 
-    return carry_out
+    return commit_ready
 
 
 def _votes_again(honest):
@@ -238,7 +238,7 @@ MUTANTS = (
         "nodes that get final together are committed newest first",
         "asonnino/hotstuff",
         FORKS,
-        around(Chaining, "carry_out", _newest_first),
+        around(Chaining, "commit_ready", _newest_first),
     ),
     Mutant(
         "H19", "a vote leaves before it is durable", "textbook", TWO_VOTES, record_late(HotStuffCore, Accepted, Send)

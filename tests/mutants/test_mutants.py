@@ -41,6 +41,13 @@ def test_where_nothing_is_planted_no_judge_sees_anything(judge):
     assert [shown(judge, model, seed)[0] for seed in range(3)] == [()] * 3
 
 
+def test_every_mutant_still_applies_to_the_code():
+    for mutant in (*ALL, *CONTROLS):
+        with pytest.MonkeyPatch.context() as patches:
+            mutant.plant(patches)  # raises if the patched name is gone
+            assert patches._setattr or patches._setitem, mutant.id
+
+
 def test_every_mutant_has_an_id_of_its_own_and_guarantees_to_break():
     assert len(BY_ID) == len(ALL) + len(CONTROLS)
     assert all(one.fires and one.models for one in ALL)

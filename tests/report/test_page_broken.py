@@ -23,7 +23,7 @@ offices:
   QP: {name: Pacifica, near: AU}
   QR: {name: Rivana, near: KR}
   QX: {name: Examplia, near: SG}
-consensus: {model: raft, first_leader: QX}
+consensus: {model: raft, first_leader: QX, commit_notice: no}
 load:
   - {id: filings, register: {kind: patent}, rate: 2 / s, share: equal}
 faults:

@@ -82,10 +82,18 @@ class Committee:
 
         If all available offices are barred, it is one that is away, and the chain waits for it.
         """
-        barred = self.barred(recent)
-        seat = self.membership.seat_of.get(after, -1)
-        allowed = [office for office in (*self.offices[seat + 1 :], *self.offices[: seat + 1]) if office not in barred]
-        return next((office for office in allowed if office not in away), allowed[0])
+        offices, barred = self.offices, self.barred(recent)
+        start = self.membership.seat_of.get(after, -1) + 1
+        first_away = None
+        for seat in range(start, start + len(offices)):
+            office = offices[seat % len(offices)]
+            if office in barred:
+                continue
+            if office not in away:
+                return office
+            first_away = first_away or office
+        assert first_away is not None  # the spacing never bars all members
+        return first_away
 
     def barred(self, recent: Sequence[OfficeId]) -> Sequence[OfficeId]:
         """The offices that have signed too recently to sign the next block."""

@@ -9,7 +9,7 @@ from one_table import Table
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send, with_fast_path
 from ipchain.consensus.hub import refusals
-from ipchain.consensus.hub.core import hub_of, listen, take_seat
+from ipchain.consensus.hub.core import core_for, hub_of, learner_core
 from ipchain.consensus.hub.follower import ASK
 from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Seal, Standing
 from ipchain.consensus.hub.orderer import BATCH, REMIND
@@ -27,7 +27,7 @@ AT_ONCE = HubSettings(block_interval_us=0, block_size=1)
 
 def table(size=4, settings=AT_ONCE, seats=None):
     """A hub, AA, and its members, after their first words."""
-    seats = seats or (lambda seat: take_seat(seat, settings))
+    seats = seats or (lambda seat: core_for(seat, settings))
     made = Table(size, seats)
     made.start()
     made.deliver()
@@ -334,7 +334,7 @@ def test_a_listener_copies_everything_and_says_nothing_that_counts():
         made.deliver()
     made.crash("AD")
     made.places["AD"].ledger.decisions.clear()
-    made.take_seat = listen
+    made.take_seat = learner_core
     made.start("AD")
     said = made.deliver()
 
@@ -351,7 +351,7 @@ def test_a_hub_that_forgot_its_words_orders_nothing_and_learns_from_the_others()
     made.deliver()
     made.crash("AA")
     made.places["AA"].ledger.decisions.clear()
-    made.take_seat = listen
+    made.take_seat = learner_core
     made.start("AA")
     made.file()
     made.pass_time(10 * SECOND)
@@ -360,7 +360,7 @@ def test_a_hub_that_forgot_its_words_orders_nothing_and_learns_from_the_others()
 
 
 def test_a_lone_office_that_forgot_has_nobody_to_ask():
-    made = table(size=1, seats=listen)
+    made = table(size=1, seats=learner_core)
 
     assert made.places["AA"].timers == {}
 

@@ -4,6 +4,7 @@ import pytest
 from pbft_network import MS, Net
 from pbft_schedule import CHAOS_US, drawn_run
 
+from ipchain.consensus.pbft import read_only
 from ipchain.consensus.pbft.messages import ReadReply
 from ipchain.trace import CopyConfirmed
 

@@ -75,7 +75,7 @@ class Guard(Safety):
         self.committed: list[int] = [0]
         self.applied: dict[OfficeId, int] = dict.fromkeys(network.offices, 0)
         self.counted: dict[OfficeId, int] = {}
-        self.queued_reads: dict[tuple[OfficeId, str], int] = {}
+        self.committed_when_read: dict[tuple[OfficeId, str], int] = {}
         """How much was committed when an office was asked for its latest copy."""
         self.hands_over: dict[OfficeId, int] = {}
         """Until when each leader that gives its lead away takes in no work."""
@@ -201,7 +201,7 @@ class Guard(Safety):
                 self.leading[me] = term
             case CopyConfirmed(reference=reference, height=height):
                 self.probes["reads"] = self.probes.get("reads", 0) + 1
-                asked = self.queued_reads.pop((me, reference))
+                asked = self.committed_when_read.pop((me, reference))
                 self.demand(height == self.applied[me] >= asked, "R-I13", (me, reference, height, asked))
             case SteppedDown():
                 self.leading.pop(me, None)

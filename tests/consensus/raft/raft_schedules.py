@@ -115,7 +115,7 @@ def _plan(network: Network, dice: RandomStream) -> None:
         network.at(dice.below(TROUBLE_US), lambda item=item: network.submit(item))
     for _ in range(dice.choose((0, 4, 12))):
         moment = dice.below(TROUBLE_US)
-        network.at(moment, lambda: _truncate(network, dice))
+        network.at(moment, lambda: _cut(network, dice))
         network.at(moment + dice.between(100_000, 3 * SECOND), network.isolate)
     for _ in range(dice.choose((0, 4, 12))):
         network.at(dice.below(TROUBLE_US), lambda: _crash_leader(network, dice))
@@ -143,7 +143,7 @@ def _plan_changes(network: Network, dice: RandomStream) -> None:
         network.at(dice.below(TROUBLE_US), lambda item=item: network.submit(item))
 
 
-def _truncate(network: Network, dice: RandomStream) -> None:
+def _cut(network: Network, dice: RandomStream) -> None:
     """A minority with or without the leader, or one link in one direction."""
     names = network.offices
     if dice.happens(1, 3):

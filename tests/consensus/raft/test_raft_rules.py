@@ -57,13 +57,13 @@ def test_a_vote_is_free_once_per_term(voted_for: OfficeId | None, leader: Office
 
 
 @pytest.mark.parametrize(
-    ("leads", "leader", "silent_us", "alive"),
+    ("is_leader", "leader", "silent_us", "alive"),
     [(True, EM, 99, True), (False, EM, 9, True), (False, EM, 10, False), (False, None, 0, False)],
 )
 def test_a_leader_is_alive_for_the_lowest_timeout_after_it_was_heard(
-    leadership: bool, leader: OfficeId | None, silent_us: int, alive: bool
+    is_leader: bool, leader: OfficeId | None, silent_us: int, alive: bool
 ):
-    assert rules.leader_is_alive(leadership, leader, silent_us, 10) is alive
+    assert rules.leader_is_alive(is_leader, leader, silent_us, 10) is alive
 
 
 def test_a_seat_counts_once_however_often_it_votes():
