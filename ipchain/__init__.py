@@ -10,6 +10,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Final
 
 from ipchain import old_names
+from ipchain.version import VERSION
 
 if TYPE_CHECKING:
     from ipchain.api.comparison import Comparison, compare
@@ -19,7 +20,7 @@ if TYPE_CHECKING:
     from ipchain.api.stored_runs import load_runs
     from ipchain.checkers.verdict import Verdict
 
-__version__ = "0.1.0"
+__version__ = VERSION
 __all__ = [
     "Comparison",
     "Result",

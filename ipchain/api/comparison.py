@@ -66,15 +66,15 @@ def compare(
     if jobs is not None and scheduler:
         raise UsageError("jobs and scheduler exclude each other: a cluster knows how many workers it has")
     if jobs is not None and jobs < 1:
-        raise UsageError(f"jobs={jobs} leaves nobody to work; write jobs=1 or more")
-    with _shower(progress) as look:
+        raise UsageError(f"jobs={jobs} is too few; write jobs=1 or more")
+    with _progress_display(progress) as look:
         made = experiment.compare(
             asked.value,
             seeds=asked.seeds if asked.compares else None,
             where=WorkerPool(jobs, scheduler or None),
             signatures=signatures,
             strict=strict,
-            shelf=None if finished is None else RunCache(Path(finished)),
+            cache=None if finished is None else RunCache(Path(finished)),
             budget_us=wall_time_us,
             allow_large=asked.allow_large,
             progress=look,
@@ -192,7 +192,7 @@ class Comparison:
         return list(_NAMES)
 
 
-def _shower(progress: Watching) -> AbstractContextManager[Callable[[Standing], None] | None]:
+def _progress_display(progress: Watching) -> AbstractContextManager[Callable[[Standing], None] | None]:
     if not isinstance(progress, bool):
         return nullcontext(progress)
     if not progress:

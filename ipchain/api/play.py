@@ -61,7 +61,7 @@ def run(
     """
     asked = asked_of(scenario)
     began_at, began_ns = datetime.now(UTC), monotonic_ns()
-    with _shower(progress) as look:
+    with _progress_display(progress) as look:
         played = runner.run(
             asked.value,
             seed=seed,
@@ -94,7 +94,7 @@ async def arun(
     stop = Event()
 
     def play() -> Result:
-        with _shower(progress) as look:
+        with _progress_display(progress) as look:
             return run(
                 scenario,
                 seed=seed,
@@ -136,7 +136,7 @@ def _until(stop: Event, look: Callable[[Progress], None] | None) -> Callable[[Pr
     return told
 
 
-def _shower(progress: Watching) -> AbstractContextManager[Callable[[Progress], None] | None]:
+def _progress_display(progress: Watching) -> AbstractContextManager[Callable[[Progress], None] | None]:
     if not isinstance(progress, bool):
         return nullcontext(progress)
     if not progress:

@@ -16,7 +16,7 @@ from ipchain.errors import UsageError
 from ipchain.report import run_tables, tables
 from ipchain.report.comparison import tables as comparison_tables
 from ipchain.report.comparison.folder import is_comparison, read_comparison
-from ipchain.report.folder import VARIES
+from ipchain.report.folder import PROVENANCE
 from ipchain.report.run_folder import DamagedRun, RunTold, read_summary
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.files import ScenarioText
@@ -29,7 +29,7 @@ _HEAD: Final = (
     "trace_sha256",
 )
 _AXES_AFTER: Final = 3
-_OURS: Final = ("summary.json", VARIES, "scenario.resolved.yaml")
+_OURS: Final = ("summary.json", PROVENANCE, "scenario.resolved.yaml")
 """Files that identify a run folder."""
 
 
@@ -88,11 +88,11 @@ def _vouched(folder: Path, name: str) -> None:
     """Raise DamagedRun unless the file is the one that the run wrote."""
     try:
         content = (folder / name).read_bytes()
-        vouching = msgspec.json.decode((folder / VARIES).read_bytes(), type=_Vouching)
+        vouching = msgspec.json.decode((folder / PROVENANCE).read_bytes(), type=_Vouching)
     except OSError as error:
         raise DamagedRun(f"{folder} is damaged: it has no {Path(error.filename).name}") from error
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
-        raise DamagedRun(f"{folder / VARIES} is damaged: {error}") from error
+        raise DamagedRun(f"{folder / PROVENANCE} is damaged: {error}") from error
     if vouching.files_sha256.get(name) != hashlib.sha256(content).hexdigest():
         raise DamagedRun(f"{folder / name} is damaged: it is not the file that the run wrote; run the scenario again")
 

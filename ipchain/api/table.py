@@ -83,7 +83,7 @@ class Table:
     def to_pandas(self) -> "pd.DataFrame":
         """The table as a pandas frame, with types that know missing values. Raises ComputerError without pandas."""
         _need("pandas")
-        import pandas as pd  # noqa: PLC0415 - an extra, which nobody pays for who does not ask
+        import pandas as pd  # noqa: PLC0415 - an optional dependency
 
         rows, columns = self._told.rows, self._told.columns
         return pd.DataFrame(

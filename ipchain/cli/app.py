@@ -33,33 +33,31 @@ class Verb:
 
 
 VERBS: Final = (
+    Verb("init", "ipchain.cli.init:init", "Start here", "Create a folder with a commented example scenario."),
     Verb(
-        "init", "ipchain.cli.init:init", "Start here", "Make a folder with a scenario that works and explains itself."
+        "check", "ipchain.cli.check:check", "Start here", "Report errors and advice for scenarios without running them."
     ),
-    Verb("check", "ipchain.cli.check:check", "Start here", "Say what is wrong or doubtful in scenarios; run nothing."),
-    Verb(
-        "explain", "ipchain.cli.explain:explain", "Start here", "Say a scenario, a word or an error in plain language."
-    ),
+    Verb("explain", "ipchain.cli.explain:explain", "Start here", "Explain a scenario, a keyword or an error code."),
     Verb(
         "run",
         "ipchain.cli.run:run",
         "Start here",
-        "Run scenarios, judge them and keep what they leave.",
-        "Exit codes: 0 holds, 1 does not hold, 2 wrong usage or scenario, 3 not tested, 4 this computer stopped us, "
-        "5 nothing to run, 70 a fault in ipchain, 130 interrupted.",
+        "Run scenarios, judge them and save the results.",
+        "Exit codes: 0 holds, 1 does not hold, 2 wrong usage or scenario, 3 not tested, 4 disk or memory problem, "
+        "5 nothing to run, 70 a bug in ipchain, 130 interrupted.",
     ),
     Verb(
         "report",
         "ipchain.cli.report:report",
         "Start here",
         "Write the page of a run again, in another language or for another reader.",
-        "Exit codes: 0 done, 2 wrong usage or no whole run folder, 4 this computer stopped us.",
+        "Exit codes: 0 done, 2 wrong usage or damaged run folder, 4 disk or memory problem.",
     ),
     Verb(
         "compare",
         "ipchain.cli.compare:compare",
         "Study",
-        "Put runs side by side with intervals, or weigh a comparison again.",
+        "Compare stored runs, or analyse a stored comparison again.",
         "Exit codes: 0 done or holds, 1 does not hold, 2 wrong usage, 3 not tested.",
     ),
     Verb(
@@ -67,13 +65,13 @@ VERBS: Final = (
         "ipchain.cli.export:export",
         "Study",
         "Write the tables of a run or comparison as CSV, JSON lines or Parquet.",
-        "Exit codes: 0 done, 2 wrong usage, 4 this computer stopped us, such as a missing extra.",
+        "Exit codes: 0 done, 2 wrong usage, 4 disk problem or missing extra.",
     ),
     Verb(
         "validate",
         "ipchain.cli.validate:validate",
         "Study",
-        "Make published measurements of the protocols again, and compare.",
+        "Repeat published measurements of the protocols, and compare.",
         "Exit codes: 0 all hold, 1 one does not hold, 2 wrong usage, 3 one is not tested.",
     ),
     Verb(
@@ -87,16 +85,16 @@ VERBS: Final = (
         "fuzz",
         "ipchain.cli.fuzz:fuzz",
         "Study",
-        "Draw faults by the thousand and look for a promise that breaks.",
+        "Run random fault schedules and look for violations.",
         "Exit codes: 0 all hold, 1 something broke, 2 wrong usage or scenario, 3 not all was played or reached, "
-        "5 nothing to play, 70 a fault in ipchain.",
+        "5 nothing to play, 70 a bug in ipchain.",
     ),
     Verb(
         "shrink",
         "ipchain.cli.shrink:shrink_scenario",
         "Study",
         "Make the smallest scenario that still breaks the same check.",
-        "Exit codes: 0 written, 2 wrong usage or scenario, 3 nothing breaks, 70 a fault in ipchain.",
+        "Exit codes: 0 written, 2 wrong usage or scenario, 3 nothing breaks, 70 a bug in ipchain.",
     ),
     Verb(
         "list",
@@ -114,47 +112,47 @@ VERBS: Final = (
     Verb(
         "calibrate",
         "ipchain.cli.calibrate:calibrate",
-        "For real",
-        "Measure what offices cost on this computer, so that simulations can count with it.",
-        "Exit codes: 0 done, 2 wrong usage or scenario, 4 this computer stopped us, such as a missing broker.",
+        "Real offices",
+        "Measure what offices cost on this computer, as settings for simulations.",
+        "Exit codes: 0 done, 2 wrong usage or scenario, 4 system problem, such as a missing broker.",
     ),
-    Verb("node", "ipchain.cli.node:node", "For real", "Run one office for real, and make its keys.", exits=""),
+    Verb("node", "ipchain.cli.node:node", "Real offices", "Run one office for real, and make its keys.", exits=""),
     Verb(
         "replay",
         "ipchain.cli.replay:replay_lives",
-        "For real",
-        "Live the recorded life of an office again, and compare all it does.",
+        "Real offices",
+        "Replay the recording of an office and compare every output.",
         "Exit codes: 0 all as recorded, 1 something differs, 2 wrong usage or no recording, 5 nothing to replay.",
     ),
     Verb(
         "consortium",
         "ipchain.cli.consortium:consortium",
-        "For real",
+        "Real offices",
         "Make and compare the file that every office of a real network has.",
         exits="",
     ),
     Verb(
         "network",
         "ipchain.cli.network:network",
-        "For real",
-        "Start and end the broker between offices that are processes.",
+        "Real offices",
+        "Start and stop the broker and the offices of a network.",
         exits="",
     ),
     Verb(
         "contents",
         "ipchain.cli.contents:contents",
-        "For real",
-        "Read confidential texts, and check those that somebody shows.",
+        "Real offices",
+        "Read confidential texts, and verify disclosed ones.",
         exits="",
     ),
     Verb(
         "doctor",
         "ipchain.cli.doctor:doctor",
-        "Keep house",
+        "Tools",
         "Check this computer and say how to fix it.",
         "Exit codes: 0 fit, 4 something stops ipchain from running.",
     ),
-    Verb("schema", "ipchain.cli.schema:schema", "Keep house", "Print the JSON Schema of scenario, summary or events."),
+    Verb("schema", "ipchain.cli.schema:schema", "Tools", "Print the JSON Schema of scenario, summary or events."),
 )
 
 TEN_LINES: Final = """\
@@ -163,9 +161,9 @@ Everything is simulated and has no legal effect.
 
   ipchain init demo              make a folder with a scenario that works
   ipchain run cable-cut          run a scenario and read the verdict
-  ipchain check FILE             say what is wrong in a scenario
-  ipchain explain FILE           say a scenario in plain language
-  ipchain list examples          see what there is
+  ipchain check FILE             find errors in a scenario
+  ipchain explain FILE           explain a scenario in plain language
+  ipchain list examples          list the shipped scenarios
 
 All verbs: ipchain --help        One verb: ipchain run --help"""
 
@@ -173,15 +171,12 @@ _NARROWEST: Final = 20
 """The minimum width. Wrapping help to a single column would not terminate."""
 
 _BEFORE_THE_VERB: Final = ("-q", "--quiet", "-v", "-vv", "-vvv", "--verbose", "--json", "--no-color")
-_ABOUT_US: Final = ("--help", "-h", "--version")
+_WITHOUT_VERB: Final = ("--help", "-h", "--version")
 
 MORE: Final = "\nMore: "
 """Separates a usage error from its hint."""
 
-_OUR_FAULT: Final = (
-    "This is a fault in ipchain, not in what you did. "
-    "Please report it with the lines above and with 'ipchain doctor --bug-report'."
-)
+_BUG: Final = "This is a bug in ipchain. Please report it with the lines above and with 'ipchain doctor --bug-report'."
 
 
 def main(words: Sequence[str] | None = None) -> int:
@@ -228,7 +223,7 @@ def _verb_first(asked: tuple[str, ...]) -> tuple[str, ...]:
 
 def _known(word: str) -> None:
     names = [verb.name for verb in VERBS]
-    if word in names or word in _ABOUT_US:
+    if word in names or word in _WITHOUT_VERB:
         return
     if word.startswith("-"):
         raise UsageError(f"a verb comes first, for example 'ipchain run'; {word} follows it{MORE}ipchain --help")
@@ -241,18 +236,18 @@ def _guarded(act: Callable[[], Exit], asked: tuple[str, ...] = ()) -> Exit:
     try:
         code = act()
         sys.stdout.flush()
-    except Exception as error:  # noqa: BLE001 - the one place where every error gets its words and its code
-        return _answer(error, asked)
+    except Exception as error:  # noqa: BLE001 - every error gets its message and exit code here
+        return _report_error(error, asked)
     except KeyboardInterrupt:
-        _complain("interrupted")
+        _print_error("interrupted")
         return Exit.INTERRUPTED
     return code
 
 
-def _answer(error: Exception, asked: tuple[str, ...]) -> Exit:
+def _report_error(error: Exception, asked: tuple[str, ...]) -> Exit:
     match error:
         case InvariantViolation():
-            return _our_fault()
+            return _report_bug()
         case ScenarioError():
             return _wrong_scenario(error, asked)
         case UsageError():
@@ -273,38 +268,38 @@ def _answer(error: Exception, asked: tuple[str, ...]) -> Exit:
         case ComputerError() | OSError():
             return _explained(error, Exit.COMPUTER)
         case MemoryError():
-            _complain("this computer has not enough memory for this run")
+            _print_error("this computer does not have enough memory for this run")
             return Exit.COMPUTER
         case _:
-            return _our_fault()
+            return _report_bug()
 
 
 def _explained(error: Exception, code: Exit) -> Exit:
     # Only the hint gets its own line; line breaks in the user's text are escaped.
     said, hint, more = str(error).partition(MORE)
-    _complain(f"ipchain: {visible_text(said)}{hint}{more}\n(exit {code.value})")
+    _print_error(f"ipchain: {visible_text(said)}{hint}{more}\n(exit {code.value})")
     return code
 
 
 def _wrong_scenario(error: ScenarioError, asked: tuple[str, ...]) -> Exit:
-    from ipchain.cli.diagnostics import tell  # noqa: PLC0415 - only a wrong scenario needs it
+    from ipchain.cli.diagnostics import print_problems  # noqa: PLC0415 - only a wrong scenario needs it
 
-    tell(error.problems, "text")
+    print_problems(error.problems, "text")
     if not has_errors(error.problems):
         print("With --strict advice counts as an error, so nothing was run.", file=sys.stderr)
     if "--json" in asked:
-        tell(error.problems, "json")
+        print_problems(error.problems, "json")
     elif os.environ.get("GITHUB_ACTIONS") == "true":
-        tell(error.problems, "github")
+        print_problems(error.problems, "github")
     return Exit.USAGE
 
 
-def _our_fault() -> Exit:
-    _complain(f"{traceback.format_exc()}\n{_OUR_FAULT} (exit {Exit.OUR_FAULT.value})")
+def _report_bug() -> Exit:
+    _print_error(f"{traceback.format_exc()}\n{_BUG} (exit {Exit.OUR_FAULT.value})")
     return Exit.OUR_FAULT
 
 
-def _complain(text: str) -> None:
+def _print_error(text: str) -> None:
     for line in text.splitlines():
         print(visible_text(line), file=sys.stderr)
 

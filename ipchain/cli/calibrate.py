@@ -44,7 +44,7 @@ def calibrate(
         Literal["memory", "mqtt"], flag("--transport", help="How the live run is played: mqtt takes its real time.")
     ] = "memory",
     overrides: Annotated[tuple[str, ...], flag("--set", help="Override a key of the scenarios. Repeatable.")] = (),
-    disk: Annotated[Path, flag("--disk", help="A folder on the disk that is meant.")] = Path(),
+    disk: Annotated[Path, flag("--disk", help="A folder on the disk to measure.")] = Path(),
     out: Annotated[Path | None, flag("--out", help="Also write what was found as Markdown.")] = None,
     force: Force = False,
     output: Output = PLAIN,

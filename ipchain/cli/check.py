@@ -5,7 +5,7 @@ from typing import Annotated
 
 from cyclopts import Parameter
 
-from ipchain.cli.diagnostics import Format, tell
+from ipchain.cli.diagnostics import Format, print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import PLAIN, AllowLarge, Output, flag
 from ipchain.consensus.catalogue import MODELS
@@ -24,7 +24,7 @@ def check(
     *files: Annotated[str, Parameter(help="Files (*.ipchain.yaml), folders, or names of shipped scenarios.")],
     strict: Annotated[bool, flag("--strict", help="Advice counts as an error.")] = False,
     allow_large: AllowLarge = False,
-    form: Annotated[Format | None, flag("--format", help="How problems are told.")] = None,
+    form: Annotated[Format | None, flag("--format", help="The format of the messages.")] = None,
     output: Output = PLAIN,
 ) -> Exit:
     """Report errors and advice for scenarios without running them."""
@@ -38,7 +38,9 @@ def check(
         problems += told
         if scenario is not None:
             sound.append((where, scenario))
-    tell(in_order(problems), form or ("json" if output.json else "github" if is_github(os.environ) else "text"))
+    print_problems(
+        in_order(problems), form or ("json" if output.json else "github" if is_github(os.environ) else "text")
+    )
     if form is None and not output.json and not output.quiet:
         for where, scenario in sound:
             print(visible_text(f"{where}: no errors; {promises(scenario)}"))

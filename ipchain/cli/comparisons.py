@@ -16,12 +16,11 @@ from time import monotonic_ns
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.play import KeepTrace, Manner
+from ipchain.cli.play import KeepTrace, RunSettings
 from ipchain.errors import UsageError
 from ipchain.experiment.comparison import Comparison, Standing, compare
 from ipchain.experiment.finished_runs import RunCache
 from ipchain.experiment.plan import PlannedComparison
-from ipchain.experiment.program import code_sha256
 from ipchain.experiment.workers import WorkerPool, each
 from ipchain.names import Micros
 from ipchain.report.comparison.folder import FiledComparison, file_comparison
@@ -30,8 +29,9 @@ from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.folder_names import LONGEST, slug
 from ipchain.report.provenance import Making
 from ipchain.scenario.writer import kept_source
+from ipchain.version import code_sha256
 
-SHELF: Final = ".finished"
+CACHE: Final = ".finished"
 """The cache of finished runs, below the runs folder."""
 
 MOST_KEPT_FAILURES: Final = 3
@@ -62,38 +62,38 @@ class ComparisonDone:
 
 
 def compare_and_file(
-    planned: PlannedComparison, manner: Manner, work: Work, look: Callable[[Standing], None]
+    planned: PlannedComparison, settings: RunSettings, work: Work, look: Callable[[Standing], None]
 ) -> ComparisonDone:
     """Play the missing runs, judge all, and write the folder. Ctrl-C and SIGTERM keep the results so far.
 
     Raises ComputerError and InvariantViolation.
     """
     began_at, began_ns = datetime.now(UTC), monotonic_ns()
-    shelf = RunCache(_shelf_of(planned, manner.runs))
+    cache = RunCache(_cache_path(planned, settings.runs))
     comparison = compare(
         planned.scenario,
         cells=[cell.choice for cell in planned.cells],
         seeds=planned.seeds,
         where=work.where,
-        signatures=manner.signatures,
-        transport=manner.transport,
-        speed=manner.speed,
-        strict=manner.strict,
-        shelf=shelf,
+        signatures=settings.signatures,
+        transport=settings.transport,
+        speed=settings.speed,
+        strict=settings.strict,
+        cache=cache,
         fresh=work.fresh,
         budget_us=work.budget_us,
         fail_fast=work.fail_fast,
         allow_large=planned.selection.allow_large,
         progress=look,
     )
-    again = reproduce(planned, manner)
-    stage = manner.runs / f".{slug(planned.scenario.name, LONGEST)}.kept"
+    again = reproduce(planned, settings)
+    stage = settings.runs / f".{slug(planned.scenario.name, LONGEST)}.kept"
     try:
-        _keep_runs(comparison, manner, work, stage)
+        _keep_runs(comparison, settings, work, stage)
         took_us = (monotonic_ns() - began_ns) // 1000
-        making = Making(manner.command, began_at, took_us)
+        making = Making(settings.command, began_at, took_us)
         kept = stage if stage.is_dir() else None
-        filed = file_comparison(comparison, manner.runs, making, again, kept, manner.language)
+        filed = file_comparison(comparison, settings.runs, making, again, kept, settings.language)
     finally:
         gone(stage)
     told = tuple(str(damaged) for damaged in comparison.damaged)
@@ -111,7 +111,7 @@ def code_of(summary: ComparisonSummary) -> Exit:
     return Exit.HELD
 
 
-def reproduce(planned: PlannedComparison, manner: Manner) -> str:
+def reproduce(planned: PlannedComparison, settings: RunSettings) -> str:
     """The one command that makes this comparison again."""
     selection = planned.selection
     words = ["ipchain", "run", planned.named]
@@ -121,40 +121,40 @@ def reproduce(planned: PlannedComparison, manner: Manner) -> str:
         words += ["--seeds", ",".join(_ranges(selection.seeds))]
     for override in selection.overrides:
         words += ["--set", override]
-    if manner.signatures != "ideal":
-        words += ["--signatures", manner.signatures]
-    if manner.transport != "simulated":
-        words += ["--transport", manner.transport]
-    if manner.speed != 1:
-        words += ["--speed", str(manner.speed)]
-    if manner.strict:
+    if settings.signatures != "ideal":
+        words += ["--signatures", settings.signatures]
+    if settings.transport != "simulated":
+        words += ["--transport", settings.transport]
+    if settings.speed != 1:
+        words += ["--speed", str(settings.speed)]
+    if settings.strict:
         words.append("--strict")
     if selection.allow_large:
         words.append("--allow-large")
     return shlex.join(words)
 
 
-def where_of(jobs: int | None, scheduler: str) -> WorkerPool:
+def worker_pool(jobs: int | None, scheduler: str) -> WorkerPool:
     """The worker pool for these flags. Raises UsageError if both are given."""
     if scheduler and jobs is not None:
         raise UsageError("--jobs and --scheduler exclude each other: a cluster knows how many workers it has")
     return WorkerPool(jobs, scheduler or None)
 
 
-def _shelf_of(planned: PlannedComparison, runs: Path) -> Path:
+def _cache_path(planned: PlannedComparison, runs: Path) -> Path:
     """The cache file: one per scenario text and code version, which keeps it small."""
     made_by = hashlib.sha256(kept_source(planned.scenario) + code_sha256().encode()).hexdigest()[:12]
-    return runs / SHELF / f"{slug(planned.scenario.name, LONGEST - 13)}-{made_by}.jsonl"
+    return runs / CACHE / f"{slug(planned.scenario.name, LONGEST - 13)}-{made_by}.jsonl"
 
 
-def _keep_runs(comparison: Comparison, manner: Manner, work: Work, stage: Path) -> None:
+def _keep_runs(comparison: Comparison, settings: RunSettings, work: Work, stage: Path) -> None:
     """Save the selected runs in full by playing them again. Live runs cannot be repeated, and are skipped."""
     gone(stage)
-    named = tuple(_named(comparison, manner.keep_trace))
+    named = tuple(_named(comparison, settings.keep_trace))
     if not named or comparison.ended == "interrupted" or comparison.transport != "simulated":
         return
     jobs = WorkerPool(work.where.jobs)
-    tasks = wanted(comparison, named, stage, manner.command, manner.language)
+    tasks = wanted(comparison, named, stage, settings.command, settings.language)
     try:
         tuple(each(keep, tasks, jobs))
     except KeyboardInterrupt:

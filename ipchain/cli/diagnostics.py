@@ -12,7 +12,7 @@ from ipchain.scenario.yaml.problems import Problem, render
 Format = Literal["text", "json", "github"]
 
 
-def tell(problems: Sequence[Problem], form: Format) -> None:
+def print_problems(problems: Sequence[Problem], form: Format) -> None:
     """Print the problems: text for people on standard error, JSON and annotations on standard output."""
     match form:
         case "json":

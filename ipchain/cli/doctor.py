@@ -132,7 +132,7 @@ def _settings() -> Finding:
 
 
 def _for_people(findings: Iterable[Finding], *, quiet: bool) -> Iterable[str]:
-    words = {"fine": "FINE", "advice": "ADVICE", "stops": "STOPS US"}
+    words = {"fine": "FINE", "advice": "ADVICE", "stops": "BLOCKING"}
     for finding in findings:
         if quiet and finding.state != "stops":
             continue

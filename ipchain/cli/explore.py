@@ -30,17 +30,17 @@ def explore(
     ] = None,
     surprises: Annotated[
         int,
-        flag("--surprises", help="How often things may go another way than the usual one in one story.", whole=True),
+        flag("--surprises", help="How often one story may deviate from the default order of events.", whole=True),
     ] = 3,
     rings: Annotated[
         int,
         flag(
             "--rings",
-            help="A story ends after so many rings of timers; fewer leave time for more surprises.",
+            help="A story ends after this many timeouts; fewer leave time for more surprises.",
             whole=True,
         ),
     ] = USUAL.rings,
-    worlds: Annotated[int, flag("--worlds", help="End after so many different worlds.", whole=True)] = 1_000_000,
+    worlds: Annotated[int, flag("--worlds", help="Stop after this many distinct states.", whole=True)] = 1_000_000,
     to: Annotated[Path | None, flag("--save", help="Write the story of what broke into this file.")] = None,
 ) -> Exit:
     """Check every order of events of a consensus MODEL among a few offices, or replay a saved story (FILE)."""
@@ -101,7 +101,7 @@ def _again(path: Path) -> Exit:
     try:
         explored, story, broken = replay(path)
     except NoLongerApplies as changed:
-        print(f"NOT TESTED  {path}: {changed}; nobody says any more what was said there")
+        print(f"NOT TESTED  {path}: {changed}; the offices now send other messages")
         return Exit.NOT_TESTED
     print(f"BROKEN   {broken}\n" if broken else "HOLDS    the story breaks nothing any more\n")
     _tell(explored, story)

@@ -60,7 +60,7 @@ class Search:
         tuple[str, ...], flag("--where", help="Only these cells of a comparison: --where consensus=raft. Repeatable.")
     ] = ()
     liars: Annotated[
-        bool, flag("--liars", help="Somebody lies in every schedule, not in one of five; for a model that bears it.")
+        bool, flag("--liars", help="Add liars to every schedule, not to one in five. Byzantine models only.")
     ] = False
     shard: Annotated[str, flag("--shard", help="Only this part of them: 1/4, 2/4, ... on four computers.")] = ""
     time_budget: Annotated[str, flag("--time-budget", help="Start no more schedules after this real time: 8min.")] = ""
@@ -75,7 +75,7 @@ class Search:
     shrink: Annotated[
         bool, flag("--shrink", help="Also keep the smallest case of each finding in 'regressions'; a minute for each.")
     ] = False
-    record: Annotated[Path | None, flag("--record", help="Also write what came of it as JSON here.")] = None
+    record: Annotated[Path | None, flag("--record", help="Also write the results to this JSON file.")] = None
     digests: Annotated[Path | None, flag("--digests", help="Also write the hash of every trace here.")] = None
 
 
@@ -93,14 +93,14 @@ def fuzz(
     usual = _AS_MANY_AS_THERE_IS_TIME_FOR if only_time else "0-999"
     seeds = _seeds(usual if search.seeds is None else search.seeds, search.shard, target)
     if search.jobs is not None and search.jobs < 1:
-        raise UsageError(f"--jobs {search.jobs} leaves nobody to work; write --jobs 1 or more")
+        raise UsageError(f"--jobs {search.jobs} is too few; write --jobs 1 or more")
     if not seeds:
         print(f"no seed of {search.seeds or 'these'} is in the shard {search.shard}", file=sys.stderr)
         return Exit.NOTHING
     cells = _cells(target, search.where)
     if search.liars and (target not in MODELS or MODELS[target].trust != "may lie"):
         able = ", ".join(name for name, model in MODELS.items() if model.trust == "may lie")
-        raise UsageError(f"--liars is for a model that bears them ({able}), not for '{shortened(target)}'")
+        raise UsageError(f"--liars is for a model that tolerates them ({able}), not for '{shortened(target)}'")
     schedule_of(target, seeds[0], cells)  # report an invalid scenario before the first run
     budget_us = time_budget_us(search.time_budget) if search.time_budget else None
     if budget_us == 0:
@@ -214,7 +214,7 @@ def _one(target: str, cells: tuple[Choice, ...], search: Search, seed: int) -> P
         (played,) = find_violations(target, (seed,), signatures=search.signatures, cells=cells, liars=search.liars)
     except (MemoryError, ComputerError):
         raise
-    except Exception:  # noqa: BLE001 - whatever it is, the seed and all schedules before it are kept
+    except Exception:  # noqa: BLE001 - the seed and all schedules before it are kept
         said = traceback.format_exc().rstrip()
         return Played(seed, "", 0, 0, (OUR_FAULT,), (), (Breach(OUR_FAULT, said, (said.rpartition("\n")[2],)),))
     return played
@@ -254,7 +254,7 @@ def _conclude(campaign: Campaign, record: dict[str, object], planned: int | None
     for name, count in campaign.tested.items():
         broke = f", broke in {campaign.broken[name]:,}" if campaign.broken[name] else ""
         if campaign.uncounted[name]:
-            broke += f", broke in {campaign.uncounted[name]:,} where nobody promised it"
+            broke += f", broke in {campaign.uncounted[name]:,} (not guaranteed)"
         print(f"  {name:<32} tested in {count:,}{broke}")
     for name, count in campaign.reached.items():
         print(f"  reached in {count:>7,}  {name}")

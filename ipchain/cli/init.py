@@ -24,9 +24,9 @@ Run it and read the verdict:
 $ ipchain run {file}
 ```
 
-What the run leaves lies in `runs/`; begin with `report.html`.
+The results are in `runs/`; begin with `report.html`.
 
-Hear the scenario in plain language:
+Read the scenario in plain language:
 
 ```console
 $ ipchain explain {file}
@@ -38,7 +38,7 @@ Change something in the file, for example how long a fault lasts, and check it b
 $ ipchain check {file}
 ```
 
-Play it on a worse network, or with other seeds of chance:
+Play it on a worse network, or with other random seeds:
 
 ```console
 $ ipchain run {file} --set "network.loss=1 %"
@@ -57,7 +57,7 @@ def init(
     template: Annotated[str, flag("--template", help="A name of 'ipchain list examples'.")] = "cable-cut",
     force: Force = False,
 ) -> Exit:
-    """Make a folder with a scenario that works and explains itself."""
+    """Create a folder with a commented example scenario."""
     file, content = example(template)
     if folder.exists() and not folder.is_dir():
         raise UsageError(f"{folder} is a file; name a folder to make")

@@ -14,7 +14,7 @@ from types import FrameType
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.play import Done, Manner, play
+from ipchain.cli.play import Done, RunSettings, play
 from ipchain.errors import ComputerError, IpchainError, UsageError
 from ipchain.experiment.plan import Plan, PlannedRun
 from ipchain.experiment.runner import Progress
@@ -23,13 +23,13 @@ from ipchain.report.folder_names import first_name
 from ipchain.report.progress import Look
 from ipchain.scenario.yaml.values import InvalidValue, duration
 
-Enough = Callable[[Done], bool]
+ShouldStop = Callable[[Done], bool]
 """True when no more runs shall begin after this one."""
 
-Shower = Callable[[PlannedRun], AbstractContextManager[Look]]
+ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[Look]]
 
 
-class FaultInWorker(IpchainError):
+class BugInWorker(IpchainError):
     """Our own bug, seen in a worker; carries its traceback."""
 
 
@@ -70,20 +70,24 @@ class Deadline:
         return self.at_ns is not None and monotonic_ns() >= self.at_ns
 
 
-def one_by_one(plan: Plan, manner: Manner, deadline: Deadline, enough: Enough, shower: Shower) -> Iterator[Done]:
+def one_by_one(
+    plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, progress_display: ProgressDisplay
+) -> Iterator[Done]:
     """Play the runs here, each with its progress shown, until there are enough or the deadline is over."""
     for planned, scenario in plan:
         if deadline.is_over:
             return
-        with shower(planned) as look:
+        with progress_display(planned) as look:
             left_us = deadline.left_us()
-            done = play(planned, manner, scenario=scenario, progress=look, writes=look, wall_time_us=left_us)
+            done = play(planned, settings, scenario=scenario, progress=look, writes=look, wall_time_us=left_us)
         yield done
-        if enough(done):
+        if should_stop(done):
             return
 
 
-def in_processes(plan: Plan, manner: Manner, deadline: Deadline, enough: Enough, jobs: int) -> Iterator[Done]:
+def in_processes(
+    plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, jobs: int
+) -> Iterator[Done]:
     """Play the runs in `jobs` processes. An interruption lets the runs under way end early and keep what they have."""
     context = multiprocessing.get_context("spawn")
     stop = context.Event()
@@ -107,7 +111,7 @@ def in_processes(plan: Plan, manner: Manner, deadline: Deadline, enough: Enough,
                     place, name, planned = waiting.pop(free)
                     folders[place] = name
                     with _interrupts_ignored():
-                        under_way[pool.submit(_work, planned, manner, deadline.left_us())] = place
+                        under_way[pool.submit(_work, planned, settings, deadline.left_us())] = place
                 if not under_way:
                     return
                 try:
@@ -121,7 +125,7 @@ def in_processes(plan: Plan, manner: Manner, deadline: Deadline, enough: Enough,
                     place = under_way.pop(future)
                     del folders[place]
                     finished[place] = done
-                    if enough(done):
+                    if should_stop(done):
                         waiting.clear()
                 while told in finished:
                     yield finished.pop(told)
@@ -175,15 +179,15 @@ def _begin_work(stop: Event) -> None:
     _STOP.append(stop)
 
 
-def _work(planned: PlannedRun, manner: Manner, left_us: Micros | None) -> Done | Failed:
+def _work(planned: PlannedRun, settings: RunSettings, left_us: Micros | None) -> Done | Failed:
     """In a worker: errors come back as values, because not every error can travel."""
     try:
-        return play(planned, manner, progress=_look, wall_time_us=left_us)
+        return play(planned, settings, progress=_look, wall_time_us=left_us)
     except ComputerError as error:
         return Failed(Exit.COMPUTER, str(error))
     except MemoryError:
-        return Failed(Exit.COMPUTER, "this computer has not enough memory for this run")
-    except Exception:  # noqa: BLE001 - every other error is ours, and is told with its traceback
+        return Failed(Exit.COMPUTER, "this computer does not have enough memory for this run")
+    except Exception:  # noqa: BLE001 - every other error is a bug, and is reported with its traceback
         return Failed(Exit.OUR_FAULT, traceback.format_exc())
 
 
@@ -199,4 +203,4 @@ def _raised(answer: Done | Failed) -> Done:
         case Exit.COMPUTER:
             raise ComputerError(answer.said)
         case _:
-            raise FaultInWorker(answer.said)
+            raise BugInWorker(answer.said)

@@ -36,7 +36,7 @@ _LATER: Final = "not available yet"
 
 
 def show(
-    what: Annotated[What | None, Parameter(help="What to list; left out, what there is to list.")] = None,
+    what: Annotated[What | None, Parameter(help="What to list; without it, the available lists.")] = None,
     /,
     *,
     output: Output = PLAIN,

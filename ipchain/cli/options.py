@@ -55,7 +55,7 @@ _MOST_DIGITS: Final = 18
 """As in scenario files."""
 
 Quiet = Annotated[bool, flag("--quiet", "-q", help="Print nothing but what failed.")]
-Verbose = Annotated[int, flag("--verbose", "-v", help="Say more; repeat for still more.", count=True)]
+Verbose = Annotated[int, flag("--verbose", "-v", help="Print more; repeatable.", count=True)]
 Json = Annotated[bool, flag("--json", help="Print JSON on standard output, everything else on standard error.")]
 NoColor = Annotated[bool, flag("--no-color", help="No colours (so does NO_COLOR).")]
 
@@ -73,6 +73,6 @@ class Output:
 
 PLAIN: Final = Output()
 
-RunsFolder = Annotated[Path, flag("--runs", help="The folder that keeps what runs leave.")]
+RunsFolder = Annotated[Path, flag("--runs", help="The folder for the results.")]
 Force = Annotated[bool, flag("--force", help="Replace files that are there.")]
 AllowLarge = Annotated[bool, flag("--allow-large", help="Accept scenarios beyond the usual size.")]

@@ -25,7 +25,7 @@ KeepTrace = Literal["all", "failures", "none"]
 
 
 @dataclass(frozen=True, slots=True)
-class Manner:
+class RunSettings:
     """Settings for all runs of a command, as picklable values."""
 
     runs: Path
@@ -49,7 +49,7 @@ class Done:
 
 def play(
     planned: PlannedRun,
-    manner: Manner,
+    settings: RunSettings,
     *,
     scenario: Scenario | None = None,
     progress: Callable[[Progress], None] | None = None,
@@ -67,22 +67,22 @@ def play(
     began_at, began_ns = datetime.now(UTC), monotonic_ns()
     result = run(
         scenario,
-        signatures=manner.signatures,
-        strict=manner.strict,
+        signatures=settings.signatures,
+        strict=settings.strict,
         progress=progress,
-        wall_time_us=_smaller(wall_time_us, budget_us(scenario, manner.transport, manner.speed)),
-        transport=manner.transport,
-        speed=manner.speed,
+        wall_time_us=_smaller(wall_time_us, budget_us(scenario, settings.transport, settings.speed)),
+        transport=settings.transport,
+        speed=settings.speed,
     )
     took_us = (monotonic_ns() - began_ns) // 1000
     if writes is not None:
         writes(Progress(result.ended_at_us, scenario.duration_us, 0, 0, is_over=True))
     filed = file_run(
         result,
-        manner.runs,
-        Making(manner.command, began_at, took_us),
-        keep_trace=manner.keep_trace == "all" or (manner.keep_trace == "failures" and not result.ok),
-        language=manner.language,
+        settings.runs,
+        Making(settings.command, began_at, took_us),
+        keep_trace=settings.keep_trace == "all" or (settings.keep_trace == "failures" and not result.ok),
+        language=settings.language,
     )
     again = reproduce_run(filed.summary, planned.scenario)
     again += " --allow-large" if planned.allow_large else ""

@@ -12,12 +12,11 @@ from typing import Annotated, Final, Literal
 import msgspec
 from cyclopts import Parameter
 
-import ipchain
-from ipchain.cli.comparisons import ComparisonDone, Work, compare_and_file, where_of
+from ipchain.cli.comparisons import ComparisonDone, Work, compare_and_file, worker_pool
 from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
 from ipchain.cli.jobs import Deadline, in_processes, one_by_one, terminated_like_interrupted, time_budget_us
 from ipchain.cli.options import PLAIN, AllowLarge, Output, RunsFolder, flag
-from ipchain.cli.play import Done, Manner
+from ipchain.cli.play import Done, RunSettings
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun, Selection, plan, seeds_of
@@ -43,9 +42,10 @@ from ipchain.scenario.comparison import comparison_told
 from ipchain.scenario.explain import timeline
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import language_of
+from ipchain.version import VERSION
 
 
-def tell_plan(
+def print_plan(
     planned: Sequence[tuple[PlannedRun, Scenario]],
     comparisons: Sequence[PlannedComparison],
     runs: Path,
@@ -116,7 +116,7 @@ SLOWEST: Final = Fraction(1, 100)
 FASTEST: Final = Fraction(1000)
 
 
-def live_or_not(transport: Transport, speed: str) -> tuple[Transport, Speed]:
+def transport_and_speed(transport: Transport, speed: str) -> tuple[Transport, Speed]:
     """The transport, and how fast a live run is played. Raises UsageError."""
     if transport == "simulated":
         if speed:
@@ -159,7 +159,7 @@ class Choice:
 
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Conduct:
+class RunFlags:
     """Flags for running and judging."""
 
     transport: Annotated[
@@ -179,7 +179,7 @@ class Conduct:
     scheduler: Annotated[
         str, flag("--scheduler", help="Play comparisons on the Dask cluster of this address: tcp://host:8786.")
     ] = ""
-    fresh: Annotated[bool, flag("--fresh", help="Play also the runs of a comparison that are there already.")] = False
+    fresh: Annotated[bool, flag("--fresh", help="Ignore the cached runs of a comparison.")] = False
     time_budget: Annotated[str, flag("--time-budget", help="Start no more runs after this real time: 5min.")] = ""
     fail_fast: Annotated[bool, flag("--fail-fast", help="Stop at the first run that does not hold.")] = False
     strict: Annotated[bool, flag("--strict", help="'should' counts as 'must', advice as error.")] = False
@@ -189,7 +189,7 @@ class Conduct:
 
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Keeping:
+class FileFlags:
     """Flags for the files to write."""
 
     runs: RunsFolder = Path("runs")
@@ -203,60 +203,60 @@ class Keeping:
 
 
 _CHOICE: Final = Choice()
-_CONDUCT: Final = Conduct()
-_KEEPING: Final = Keeping()
+_RUN_FLAGS: Final = RunFlags()
+_FILE_FLAGS: Final = FileFlags()
 
 
 def run(
     *scenarios: Annotated[str, Parameter(help="Files (*.ipchain.yaml), folders, or names of shipped scenarios.")],
     choice: Choice = _CHOICE,
-    conduct: Conduct = _CONDUCT,
-    keeping: Keeping = _KEEPING,
+    flags: RunFlags = _RUN_FLAGS,
+    files: FileFlags = _FILE_FLAGS,
     output: Output = PLAIN,
 ) -> Exit:
     """Run scenarios, judge them and save the results."""
-    transport, speed = live_or_not(conduct.transport, conduct.speed)
-    if conduct.jobs is not None and conduct.jobs < 1:
-        raise UsageError(f"--jobs {conduct.jobs} leaves nobody to work; write --jobs 1 or more")
-    budget_us = time_budget_us(conduct.time_budget) if conduct.time_budget else None
-    language = language_of(keeping.lang) if keeping.lang else None
-    work = Work(where_of(conduct.jobs, conduct.scheduler), budget_us, conduct.fail_fast, conduct.fresh)
-    planned, comparisons = plan(scenarios, _selection(choice), strict=conduct.strict)
-    if comparisons and transport != "simulated" and conduct.scheduler:
+    transport, speed = transport_and_speed(flags.transport, flags.speed)
+    if flags.jobs is not None and flags.jobs < 1:
+        raise UsageError(f"--jobs {flags.jobs} is too few; write --jobs 1 or more")
+    budget_us = time_budget_us(flags.time_budget) if flags.time_budget else None
+    language = language_of(files.lang) if files.lang else None
+    work = Work(worker_pool(flags.jobs, flags.scheduler), budget_us, flags.fail_fast, flags.fresh)
+    planned, comparisons = plan(scenarios, _selection(choice), strict=flags.strict)
+    if comparisons and transport != "simulated" and flags.scheduler:
         raise UsageError("a cluster plays simulated comparisons; live runs need a computer to themselves")
-    if conduct.dry_run:
-        return tell_plan(planned, comparisons, keeping.runs, as_json=output.json)
-    ready(keeping.runs)
-    for path in filter(None, (keeping.junit, keeping.summary_md)):
+    if flags.dry_run:
+        return print_plan(planned, comparisons, files.runs, as_json=output.json)
+    ready(files.runs)
+    for path in filter(None, (files.junit, files.summary_md)):
         writable(path, _ANOTHER)
-    manner = Manner(
-        runs=keeping.runs,
-        signatures=conduct.signatures,
-        keep_trace=keeping.trace or ("failures" if _is_ci() else "all"),
-        strict=conduct.strict,
+    settings = RunSettings(
+        runs=files.runs,
+        signatures=flags.signatures,
+        keep_trace=files.trace or ("failures" if _is_ci() else "all"),
+        strict=flags.strict,
         command=("ipchain", *sys.argv[1:]),
         language=language,
         transport=transport,
         speed=speed,
     )
-    stage = _Stage(output, alone=len(planned) == 1 and not comparisons)
-    stage.open(planned, manner)
+    printer = _Printer(output, alone=len(planned) == 1 and not comparisons)
+    printer.open(planned, settings)
     deadline = Deadline.after(budget_us)
     finished: list[Done] = []
     compared: list[ComparisonDone] = []
     try:
         with terminated_like_interrupted():
-            for done in _played(planned, manner, conduct, deadline, stage):
+            for done in _played(planned, settings, flags, deadline, printer):
                 finished.append(done)
-                stage.tell(done)
-            usual = replace(manner, keep_trace=keeping.trace or "failures")
-            compared.extend(stage.compared(comparisons, usual, work, deadline, finished))
+                printer.print_run(done)
+            usual = replace(settings, keep_trace=files.trace or "failures")
+            compared.extend(printer.compared(comparisons, usual, work, deadline, finished))
     finally:
         # Write the reports of finished runs even after an error.
-        _keep(finished, compared, keeping)
-    code = _code(finished, compared, len(planned), len(comparisons), conduct)
+        _write_reports(finished, compared, files)
+    code = _code(finished, compared, len(planned), len(comparisons), flags)
     if planned:
-        stage.conclude(finished, len(planned), code)
+        printer.conclude(finished, len(planned), code)
     if output.json:
         sys.stdout.write(_documents(finished, compared, len(planned)))
     return code
@@ -278,42 +278,44 @@ def _selection(choice: Choice) -> Selection:
     return Selection(seeds, choice.overrides, choice.only, choice.tags, choice.allow_large, choice.where)
 
 
-def _played(planned: Plan, manner: Manner, conduct: Conduct, deadline: Deadline, stage: "_Stage") -> Iterator[Done]:
-    def enough(done: Done) -> bool:
-        return done.code is Exit.INTERRUPTED or (conduct.fail_fast and done.code is not Exit.HELD)
+def _played(
+    planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: "_Printer"
+) -> Iterator[Done]:
+    def should_stop(done: Done) -> bool:
+        return done.code is Exit.INTERRUPTED or (flags.fail_fast and done.code is not Exit.HELD)
 
     # Live runs at the same time would make one another late.
-    usual = 1 if manner.transport != "simulated" else os.cpu_count() or 1
-    jobs = min(len(planned), conduct.jobs or usual)
+    usual = 1 if settings.transport != "simulated" else os.cpu_count() or 1
+    jobs = min(len(planned), flags.jobs or usual)
     if jobs <= 1:
-        return one_by_one(planned, manner, deadline, enough, stage.shower)
-    return in_processes(planned, manner, deadline, enough, jobs)
+        return one_by_one(planned, settings, deadline, should_stop, printer.progress_display)
+    return in_processes(planned, settings, deadline, should_stop, jobs)
 
 
 def _code(
-    finished: Sequence[Done], compared: Sequence[ComparisonDone], planned: int, comparisons: int, conduct: Conduct
+    finished: Sequence[Done], compared: Sequence[ComparisonDone], planned: int, comparisons: int, flags: RunFlags
 ) -> Exit:
     codes = [*(done.code for done in finished), *(done.code for done in compared)]
     if len(finished) < planned or len(compared) < comparisons:
         # Runs that never started count as not tested.
         codes.append(Exit.NOT_TESTED)
     code = strongest(codes)
-    return under_exit_zero(code) if conduct.exit_zero else code
+    return under_exit_zero(code) if flags.exit_zero else code
 
 
 _ANOTHER: Final = "another file"
 
 
-def _keep(finished: Sequence[Done], compared: Sequence[ComparisonDone], keeping: Keeping) -> None:
+def _write_reports(finished: Sequence[Done], compared: Sequence[ComparisonDone], files: FileFlags) -> None:
     """Update `latest`, and write the JUnit file and the Markdown summaries."""
     if not finished and not compared:
         return
     newest = compared[-1].filed.folder if compared else finished[-1].shown.folder
-    point_latest(keeping.runs, newest.name)
-    if keeping.junit is not None:
+    point_latest(files.runs, newest.name)
+    if files.junit is not None:
         suites = [Suite(done.shown.summary, done.planned.scenario, done.shown.took_us) for done in finished]
         told = [comparison_junit(done.filed.summary, done.planned.named, done.reproduce) for done in compared]
-        write_whole(keeping.junit, together_in_junit([*([junit(suites)] if suites else []), *told]), _ANOTHER)
+        write_whole(files.junit, together_in_junit([*([junit(suites)] if suites else []), *told]), _ANOTHER)
     pages = [(done.shown.summary, Path(done.planned.scenario).name) for done in finished]
     markdown = "\n".join(
         [
@@ -321,8 +323,8 @@ def _keep(finished: Sequence[Done], compared: Sequence[ComparisonDone], keeping:
             *(comparison_sheet(done.filed.summary, done.reproduce) for done in compared),
         ]
     )
-    if keeping.summary_md is not None:
-        write_whole(keeping.summary_md, markdown, _ANOTHER)
+    if files.summary_md is not None:
+        write_whole(files.summary_md, markdown, _ANOTHER)
     if is_github(os.environ):
         append_job_summary(os.environ, markdown)
 
@@ -331,13 +333,13 @@ def _is_ci() -> bool:
     return os.environ.get("CI", "").lower() not in ("", "0", "false")
 
 
-def _how(manner: Manner) -> str:
+def _how(settings: RunSettings) -> str:
     """How runs are played, in two or three words."""
-    how = "simulated" if manner.transport == "simulated" else f"live over {manner.transport}"
-    return how if manner.speed == 1 else f"{how}, speed {manner.speed}"
+    how = "simulated" if settings.transport == "simulated" else f"live over {settings.transport}"
+    return how if settings.speed == 1 else f"{how}, speed {settings.speed}"
 
 
-class _Stage:
+class _Printer:
     """Prints progress, verdicts and the conclusion."""
 
     def __init__(self, output: Output, *, alone: bool) -> None:
@@ -348,13 +350,13 @@ class _Stage:
         colour = self._terminal and not output.no_color and not os.environ.get("NO_COLOR")
         self._voice = Voice(stream, colour=colour)
 
-    def open(self, planned: Plan, manner: Manner) -> None:
+    def open(self, planned: Plan, settings: RunSettings) -> None:
         """The first line, before anything runs; among several runs each has a line of its own instead."""
         if self._alone and not self._output.quiet:
             run, scenario = planned[0]
-            self._voice.say((header(replace(scenario, seed=run.seed), ipchain.__version__, _how(manner)),))
+            self._voice.say((header(replace(scenario, seed=run.seed), VERSION, _how(settings)),))
 
-    def shower(self, planned: PlannedRun) -> AbstractContextManager[progress.Look]:
+    def progress_display(self, planned: PlannedRun) -> AbstractContextManager[progress.Look]:
         """The progress display of this run."""
         if self._output.quiet:
             return nullcontext(progress.silence)
@@ -362,7 +364,7 @@ class _Stage:
         shown = progress.bar if self._terminal else progress.plain_lines
         return shown(self._voice.stream, name)
 
-    def tell(self, done: Done) -> None:
+    def print_run(self, done: Done) -> None:
         """The verdicts of a run that is over."""
         shown, verbose = done.shown, self._output.verbose
         if self._output.quiet:
@@ -372,12 +374,12 @@ class _Stage:
         else:
             self._voice.say(one_of_several(shown, verbose=verbose))
         if is_github(os.environ):
-            self._plainly(annotations(shown.summary, done.planned.scenario))
+            self.print_lines(annotations(shown.summary, done.planned.scenario))
 
     def compared(
         self,
         comparisons: Sequence[PlannedComparison],
-        manner: Manner,
+        settings: RunSettings,
         work: Work,
         deadline: Deadline,
         finished: Sequence[Done],
@@ -391,11 +393,11 @@ class _Stage:
             if not self._output.quiet:
                 names = [cell.name for cell in planned.cells]
                 overrides = planned.selection.overrides
-                name, how = planned.scenario.name, _how(manner)
-                told = comparison_header(name, ipchain.__version__, names, planned.seeds, overrides, how)
+                name, how = planned.scenario.name, _how(settings)
+                told = comparison_header(name, VERSION, names, planned.seeds, overrides, how)
                 self._voice.say((told,))
             with self._comparison_shower() as look:
-                done = compare_and_file(planned, manner, replace(work, budget_us=deadline.left_us()), look)
+                done = compare_and_file(planned, settings, replace(work, budget_us=deadline.left_us()), look)
             self._tell_comparison(done)
             yield done
             if done.code is Exit.INTERRUPTED or (work.fail_fast and done.code is not Exit.HELD):
@@ -409,27 +411,27 @@ class _Stage:
 
     def _tell_comparison(self, done: ComparisonDone) -> None:
         for damaged in done.damaged:
-            self._plainly([f"  damaged: {visible_text(damaged)}"])
+            self.print_lines([f"  damaged: {visible_text(damaged)}"])
         summary, quiet = done.filed.summary, self._output.quiet
         if not quiet:
             self._voice.say(
                 comparison_lines(summary, made=done.made, took_us=done.took_us, verbose=self._output.verbose)
             )
             if done.filed.outcome == "identical":
-                self._plainly([f"  Identical to the comparison that was in {visible_text(str(done.filed.folder))}."])
+                self.print_lines([f"  Identical to the comparison that was in {visible_text(str(done.filed.folder))}."])
             elif summary.beside:
-                self._plainly([f"  Beside {visible_text(summary.beside)}, which was made from something else."])
+                self.print_lines([f"  Beside {visible_text(summary.beside)}, which was made from something else."])
         if not quiet or done.code is not Exit.HELD:
             self._voice.say(comparison_conclusion(summary, done.filed.folder, done.reproduce, done.code.value))
 
     def conclude(self, finished: Sequence[Done], planned: int, code: Exit) -> None:
         """The last lines."""
         if len(finished) < planned:
-            self._plainly([f"not started: {planned - len(finished)} of {planned} runs"])
+            self.print_lines([f"not started: {planned - len(finished)} of {planned} runs"])
         quiet = self._output.quiet and code is Exit.HELD
         if finished and not quiet:
             verdict = together([done.shown.summary for done in finished]).verdict
             self._voice.say(conclusion([done.shown for done in finished], verdict, code.value))
 
-    def _plainly(self, lines: Iterable[str]) -> None:
+    def print_lines(self, lines: Iterable[str]) -> None:
         self._voice.say(((line, ""),) for line in lines)

@@ -46,7 +46,7 @@ def write_files(files: Mapping[Path, bytes], *, force: bool) -> None:
 scenarios = App(
     name="scenarios",
     help="Copy a shipped scenario to change it.",
-    help_epilogue="Exit codes: 0 done, 2 wrong usage, 4 this computer stopped us.",
+    help_epilogue="Exit codes: 0 done, 2 wrong usage, 4 disk or memory problem.",
 )
 
 

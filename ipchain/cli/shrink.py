@@ -34,7 +34,7 @@ def shrink_scenario(
     *,
     seed: Annotated[int | None, flag("--seed", help="Play it with this seed instead of its own.", whole=True)] = None,
     check: Annotated[str, flag("--check", help="Keep this check broken; the first that breaks by default.")] = "",
-    time_budget: Annotated[str, flag("--time-budget", help="Be content after this real time: 2min.")] = "2min",
+    time_budget: Annotated[str, flag("--time-budget", help="Stop after this real time: 2min.")] = "2min",
     jobs: Annotated[
         int | None, flag("--jobs", help="Processes; one for each processor by default.", whole=True)
     ] = None,
@@ -47,7 +47,7 @@ def shrink_scenario(
     """Reduce a failing scenario to the smallest file that breaks the same check."""
     budget_us = time_budget_us(time_budget)
     if jobs is not None and jobs < 1:
-        raise UsageError(f"--jobs {jobs} leaves nobody to work; write --jobs 1 or more")
+        raise UsageError(f"--jobs {jobs} is too few; write --jobs 1 or more")
     if seed is not None and seed < 0:
         raise UsageError(f"a seed is a whole number from 0; {seed} is not")
     scenarios = tuple(cells_of(load(file, seed=seed)))

@@ -19,7 +19,6 @@ from typing import Literal
 from ipchain.errors import InvariantViolation, UsageError, invariant
 from ipchain.experiment.comparison_run import Task, data_of
 from ipchain.experiment.finished_runs import DamagedRecord, Finding, FinishedRun, RunCache, Word
-from ipchain.experiment.program import code_sha256
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.tally import (
     Asked,
@@ -39,6 +38,7 @@ from ipchain.scenario.comparison import Choice, ComparisonPlan
 from ipchain.scenario.loader import cells_of, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import every_expectation, without_secrets
+from ipchain.version import code_sha256
 
 Ended = Literal["completed", "interrupted", "budget", "failed"]
 """`budget`: the time budget ran out; `failed`: stopped at the first failure, as requested."""
@@ -124,7 +124,7 @@ def compare(
     transport: Transport = "simulated",
     speed: Speed = Fraction(1),
     strict: bool = False,
-    shelf: RunCache | None = None,
+    cache: RunCache | None = None,
     fresh: bool = False,
     budget_us: Micros | None = None,
     fail_fast: bool = False,
@@ -145,9 +145,9 @@ def compare(
     scenario = without_secrets(scenario, allow_large=allow_large)
     chosen = _chosen(scenario, comparing, cells, allow_large=allow_large)
     played = tuple(comparing.seeds if seeds is None else dict.fromkeys(seeds))
-    kept = RunCache(None) if shelf is None else shelf
+    kept = RunCache(None) if cache is None else cache
     asked = {name: asked_of(cell, strict=strict) for name, cell in chosen.items()}
-    work = _Work(asked, strict=strict, fail_fast=fail_fast, shelf=kept, fresh=fresh, progress=progress)
+    work = _Work(asked, strict=strict, fail_fast=fail_fast, cache=kept, fresh=fresh, progress=progress)
     text = text_of(scenario, allow_large=allow_large)
     data = {name: data_of(cell) for name, cell in chosen.items()}
     tasks = [
@@ -262,7 +262,7 @@ class _Work:
         *,
         strict: bool,
         fail_fast: bool,
-        shelf: RunCache,
+        cache: RunCache,
         fresh: bool,
         progress: Callable[[Standing], None] | None,
     ) -> None:
@@ -271,7 +271,7 @@ class _Work:
         self._asked = asked
         self._strict = strict
         self._fail_fast = fail_fast
-        self._shelf = shelf
+        self._cache = cache
         self._fresh = fresh
         self._progress = progress
         self._total = 0
@@ -282,7 +282,7 @@ class _Work:
         self._total = len(tasks)
         to_do: list[Task] = []
         for task in tasks:
-            run = None if self._fresh else self._shelf.get(task.key)
+            run = None if self._fresh else self._cache.get(task.key)
             if run is None:
                 to_do.append(task)
             else:
@@ -307,12 +307,12 @@ class _Work:
         return "budget" if gate.is_late else "failed"
 
     def _keep(self, task: Task, run: FinishedRun) -> None:
-        before = self._shelf.get(task.key)
+        before = self._cache.get(task.key)
         if before is not None and before.is_whole and run.is_whole and before.trace_sha256 != run.trace_sha256:
             raise InvariantViolation("run.same-seed-same-trace", cell=run.cell, seed=run.seed)
         # A run that exceeded its time budget is not cached: it may finish next time.
         if run.is_whole and before is None:
-            self._shelf.put(task.key, run)
+            self._cache.put(task.key, run)
         self.made += 1
         self._take(run)
 

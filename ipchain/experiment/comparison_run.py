@@ -14,7 +14,6 @@ from typing import Final, cast
 from ipchain.checkers.verdict import Verdict
 from ipchain.errors import ComputerError
 from ipchain.experiment.finished_runs import Finding, FinishedRun, Word, key_of
-from ipchain.experiment.program import code_sha256
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics.table import DEFINITIONS, GAUGES, measure
@@ -26,6 +25,7 @@ from ipchain.scenario.loader import cell_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
 from ipchain.sentences.sentence import packed
+from ipchain.version import code_sha256
 
 KNOWN_CELLS: Final = 64
 

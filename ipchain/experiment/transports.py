@@ -113,7 +113,7 @@ def world_for(
             from ipchain.live.processes.world import ProcessWorld  # noqa: PLC0415 - the same
 
             if speed == "max":
-                raise UsageError("processes cannot leave out the time in which nobody works; let the speed be a number")
+                raise UsageError("separate processes cannot skip idle time; let the speed be a number")
             if changes_keys(scenario):
                 raise UsageError(
                     "offices that are processes keep their keys to themselves, so no scenario can change them there; "

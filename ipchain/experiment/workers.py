@@ -35,7 +35,7 @@ Given = TypeVar("Given")
 Made = TypeVar("Made")
 
 
-class FaultInWorker(IpchainError):
+class BugInWorker(IpchainError):
     """Our own bug, seen in a worker; carries its traceback."""
 
 
@@ -201,8 +201,8 @@ def _answer(task: Task) -> Answer:
     except ComputerError as error:
         return Answer(task, None, 0, "computer", str(error))
     except MemoryError:
-        return Answer(task, None, 0, "computer", "this computer has not enough memory for this run")
-    except Exception:  # noqa: BLE001 - every other error is ours, and is told with its traceback
+        return Answer(task, None, 0, "computer", "this computer does not have enough memory for this run")
+    except Exception:  # noqa: BLE001 - every other error is a bug, and is reported with its traceback
         return Answer(task, None, 0, "ours", traceback.format_exc())
 
 
@@ -211,4 +211,4 @@ def _checked(answer: Answer) -> Answer:
         return answer
     if answer.whose == "computer":
         raise ComputerError(answer.said)
-    raise FaultInWorker(answer.said)
+    raise BugInWorker(answer.said)

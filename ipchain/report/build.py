@@ -6,14 +6,12 @@ import sys
 from functools import cache
 from pathlib import Path
 
-import ipchain
-
-_PACKAGE = Path(ipchain.__file__).parent
+from ipchain.version import PACKAGE, VERSION
 
 
 def version_line() -> str:
     """One line for `ipchain --version` and for bug reports."""
-    return f"ipchain {ipchain.__version__} (commit {commit() or 'unknown'}, {python_line()})"
+    return f"ipchain {VERSION} (commit {commit() or 'unknown'}, {python_line()})"
 
 
 def python_line() -> str:
@@ -26,7 +24,7 @@ def commit() -> str | None:
     """The commit of ipchain's own checkout, with `-dirty` when files differ; None outside a checkout or without git."""
     root = _git("rev-parse", "--show-toplevel")
     # An installed package may be inside another project's repository, whose commit is not ours.
-    if root is None or Path(root).resolve() != _PACKAGE.parent.resolve():
+    if root is None or Path(root).resolve() != PACKAGE.parent.resolve():
         return None
     return _git("describe", "--always", "--dirty", "--abbrev=40", "--exclude=*")
 
@@ -34,7 +32,7 @@ def commit() -> str | None:
 def _git(*words: str) -> str | None:
     try:
         done = subprocess.run(  # noqa: S603 - fixed words, no text of a user
-            ("git", "-C", str(_PACKAGE.parent), *words),  # noqa: S607 - whichever git the user has
+            ("git", "-C", str(PACKAGE.parent), *words),  # noqa: S607 - whichever git the user has
             capture_output=True,
             text=True,
             timeout=5,

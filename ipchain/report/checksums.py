@@ -10,7 +10,7 @@ import msgspec
 from msgspec import Struct
 
 from ipchain.errors import UsageError
-from ipchain.report.folder import VARIES
+from ipchain.report.folder import PROVENANCE
 
 
 class Damaged(UsageError):
@@ -24,29 +24,27 @@ class Checksums(Struct):
     files_sha256: dict[str, str]
 
 
-def vouching(folder: Path) -> Checksums:
+def read_checksums(folder: Path) -> Checksums:
     """The checksums of this folder. Raises Damaged if they cannot be read."""
-    path = folder / VARIES
+    path = folder / PROVENANCE
     try:
         return msgspec.json.decode(path.read_bytes(), type=Checksums)
     except FileNotFoundError:
-        raise Damaged(f"{folder} has no {VARIES}, so nobody can tell whether its files are what was written") from None
+        raise Damaged(f"{folder} has no {PROVENANCE}, so its files cannot be verified") from None
     except OSError as error:
         raise Damaged(f"{path} cannot be read: {error.strerror or type(error).__name__}") from error
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
-        raise Damaged(
-            f"{path} is damaged, so nobody can tell whether the files beside it are what was written"
-        ) from error
+        raise Damaged(f"{path} is damaged, so the other files cannot be verified") from error
 
 
-def is_what_was_written(folder: Path, file: str, content: bytes) -> bool:
+def matches_checksum(folder: Path, file: str, content: bytes) -> bool:
     """Whether the content matches the file's checksum. Raises Damaged without checksums."""
-    return vouching(folder).files_sha256.get(file) == hashlib.sha256(content).hexdigest()
+    return read_checksums(folder).files_sha256.get(file) == hashlib.sha256(content).hexdigest()
 
 
 def written(folder: Path, file: str) -> bytes:
     """Read a file and verify its checksum. Raises OSError and Damaged."""
     content = (folder / file).read_bytes()
-    if not is_what_was_written(folder, file, content):
+    if not matches_checksum(folder, file, content):
         raise Damaged(f"{folder / file} is damaged: it is not the file that was written; make the run again")
     return content

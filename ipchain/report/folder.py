@@ -22,7 +22,7 @@ Contents = Iterable[tuple[str, Iterable[bytes]]]
 
 LATEST: Final = "latest"
 LATEST_TEXT: Final = "latest.txt"
-VARIES: Final = "provenance.json"
+PROVENANCE: Final = "provenance.json"
 """The only file that differs between identical runs: it holds clock times and machine details."""
 
 
@@ -130,15 +130,17 @@ def _keep_what_others_left(aside: Path, folder: Path, *, same: bool) -> None:
 def _written(folder: Path) -> list[str]:
     """The files that were written with the folder, as its `provenance.json` lists them; all where it cannot tell."""
     try:
-        told = json.loads((folder / VARIES).read_bytes())["files_sha256"]
-        return sorted({VARIES, *told}.intersection(_files(folder)))
+        told = json.loads((folder / PROVENANCE).read_bytes())["files_sha256"]
+        return sorted({PROVENANCE, *told}.intersection(_files(folder)))
     except (OSError, ValueError, LookupError, TypeError, RecursionError):
         return _files(folder)
 
 
 def _same(made: Path, folder: Path) -> bool:
     ours, theirs = _files(made), _written(folder)
-    return ours == theirs and all(_equal(made / name, folder / name) for name in ours if PurePath(name).name != VARIES)
+    return ours == theirs and all(
+        _equal(made / name, folder / name) for name in ours if PurePath(name).name != PROVENANCE
+    )
 
 
 def _files(folder: Path) -> list[str]:

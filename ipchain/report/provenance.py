@@ -14,11 +14,10 @@ from typing import Final
 
 from msgspec import Struct, json
 
-import ipchain
-from ipchain.experiment.program import code_sha256
 from ipchain.report.build import commit, dependencies, python_line
 from ipchain.report.summary import Summary
 from ipchain.report.visible_text import json_visible
+from ipchain.version import VERSION, code_sha256
 
 FORMAT: Final = "ipchain.provenance/1"
 
@@ -60,7 +59,7 @@ def provenance(
     """The bytes of provenance.json."""
     made = Provenance(
         schema=FORMAT,
-        ipchain=ipchain.__version__,
+        ipchain=VERSION,
         commit=commit(),
         code_sha256=code_sha256(),
         python=python_line(),

@@ -9,7 +9,7 @@ from typing import Final
 import msgspec
 
 from ipchain.errors import ComputerError, InvariantViolation, UsageError
-from ipchain.report.checksums import Damaged, is_what_was_written
+from ipchain.report.checksums import Damaged, matches_checksum
 from ipchain.report.comparison.data import ComparisonShown
 from ipchain.report.comparison.page import comparison_page
 from ipchain.report.data.file import FILE, read_dossier
@@ -48,7 +48,7 @@ def _page(dossier: RunData, language: Language, reader: Reader, run: Path, *, is
         # Failing on data that this code wrote is a bug. Other data may be invalid.
         if is_vouched:
             raise
-        told = "is damaged, or of another version of ipchain: it says what no run of this version says"
+        told = "is damaged, or of another version of ipchain: its contents are invalid"
         raise Damaged(f"{run / FILE} {told}; run the scenario again") from error
 
 
@@ -76,7 +76,7 @@ def write_comparison_page_again(folder: Path, language: Language | None, into: P
     try:
         content = comparison_page(shown, wanted)
     except (LookupError, ArithmeticError, ValueError, TypeError) as error:
-        told = "is damaged, or of another version of ipchain: it says what no comparison says"
+        told = "is damaged, or of another version of ipchain: its contents are invalid"
         raise Damaged(f"{folder / SHOWN} {told}; run the comparison again") from error
     path = into or folder / ("report.html" if wanted == shown.language else f"report.{wanted}.html")
     try:
@@ -95,7 +95,7 @@ def read_shown(folder: Path) -> ComparisonShown:
         raise UsageError(f"{folder} is no comparison: it has no {SHOWN}") from None
     except OSError as error:
         raise UsageError(f"cannot read {path}: {error.strerror or type(error).__name__}") from error
-    if not is_what_was_written(folder, SHOWN, content):
+    if not matches_checksum(folder, SHOWN, content):
         raise Damaged(f"{path} is damaged: it is not the file that was written; run the comparison again")
     try:
         return msgspec.json.decode(content, type=ComparisonShown)

@@ -15,14 +15,13 @@ from msgspec import json
 
 from ipchain.encoding import encode
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.program import code_sha256
 from ipchain.experiment.runner import Result
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.report.data import file as dossier_file
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.folder import VARIES, Contents, PlaceTaken, write_again, write_new
+from ipchain.report.folder import PROVENANCE, Contents, PlaceTaken, write_again, write_new
 from ipchain.report.folder_names import Kept, Place, place_for
 from ipchain.report.junit import Suite, junit
 from ipchain.report.markdown import sheet
@@ -32,6 +31,7 @@ from ipchain.report.rewrite import PAGE
 from ipchain.report.summary import Summary, as_json, made_from, summarise
 from ipchain.scenario.writer import kept_source, resolved
 from ipchain.sentences.catalogue import Language
+from ipchain.version import code_sha256
 
 FORMAT: Final = "ipchain.ledger/1"
 _NOTE: Final = "Simulated, no legal effect."
@@ -173,7 +173,7 @@ def _with_provenance(
     for name, pieces in files:
         yield name, _hashed(name, pieces, hashes)
     yield (
-        VARIES,
+        PROVENANCE,
         (
             provenance(
                 making,

@@ -12,7 +12,6 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta, Struct
 
-import ipchain
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Result
@@ -24,6 +23,7 @@ from ipchain.scenario.guarantees import promises
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import kept_source
 from ipchain.trace import FaultBegan, FaultEnded, StepDecided
+from ipchain.version import VERSION
 
 FORMAT: Final = "ipchain.summary/1"
 FORMAT_OF_SEVERAL: Final = "ipchain.summaries/1"
@@ -232,7 +232,7 @@ def made_from(result: Result, resolved: bytes) -> MadeFrom:
         resolved_sha256=hashlib.sha256(resolved).hexdigest(),
         transport="simulated" if result.live is None else result.live.transport,
         signatures=result.signatures,
-        ipchain=ipchain.__version__,
+        ipchain=VERSION,
         cell=dict(scenario.cell),
     )
 

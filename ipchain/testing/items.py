@@ -14,7 +14,6 @@ from typing import Any, Final
 
 import pytest
 
-import ipchain
 from ipchain.errors import IpchainError, NothingToRun
 from ipchain.experiment import comparison, runner
 from ipchain.experiment.plan import cells_where, seeds_of
@@ -31,7 +30,11 @@ from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
 from ipchain.testing.lock import difference
-from ipchain.testing.plugin import REGRESSIONS, WishUnmet
+from ipchain.testing.unmet import Unmet, WishUnmet
+from ipchain.version import VERSION
+
+REGRESSIONS: Final = "regressions"
+"""Scenarios in a folder of this name run first."""
 
 MOST_LINES: Final = 25
 _MOST_CHECKS: Final = 4
@@ -110,14 +113,10 @@ def _check(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
         yield visible_text(f"    {path}:{check.line} > {lines[check.line - 1].strip()}")
 
 
-_ORDERS: Final = frozenset(
+_PYTEST_MARKS: Final = frozenset(
     {"asyncio", "filterwarnings", "parametrize", "skip", "skipif", "timeout", "usefixtures", "xfail"}
 )
 """Marks that control pytest. Tags only select tests, so these are not applied."""
-
-
-class Unmet(Exception):
-    """A required check failed or was not tested. Reported without a traceback."""
 
 
 class ScenarioFile(pytest.File):
@@ -163,13 +162,13 @@ class _ScenarioItem(pytest.Item):
         """The test of this name, with the tags of the scenario as marks."""
         item: _ScenarioItem = cls.from_parent(parent, name=name, scenario=scenario, **what)
         for tag in scenario.tags:
-            if tag not in _ORDERS:
+            if tag not in _PYTEST_MARKS:
                 item.config.addinivalue_line("markers", f"{tag}: a tag of scenarios")
                 item.add_marker(tag)
         return item
 
     @property
-    def broke_once(self) -> bool:
+    def is_regression(self) -> bool:
         """True for files in a folder named `regressions`."""
         root = self.config.rootpath
         return REGRESSIONS in (self.path.relative_to(root) if self.path.is_relative_to(root) else self.path).parts
@@ -208,7 +207,7 @@ class RunItem(_ScenarioItem):
         # An incomplete run does not pass.
         word = "not-tested" if summary.verdict == "holds" and not result.complete else summary.verdict
         self.user_properties += [
-            ("ipchain", ipchain.__version__),
+            ("ipchain", VERSION),
             ("seed", str(self.seed)),
             ("verdict", word),
             ("trace_sha256", summary.trace_sha256),

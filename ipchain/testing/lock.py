@@ -9,9 +9,9 @@ from typing import Final
 
 import pytest
 
-import ipchain
 from ipchain.errors import ComputerError
 from ipchain.report.folder import writable
+from ipchain.version import VERSION
 
 NAME: Final = "ipchain.lock"
 
@@ -67,5 +67,5 @@ class Writer:
         """Write the file, in the order of tests."""
         if self._played:
             lines = [f"{digest}  {test}" for test, digest in sorted((read(self._root) | self._played).items())]
-            head = f"# Traces of ipchain {ipchain.__version__}. Written by pytest --ipchain-update-lock."
+            head = f"# Traces of ipchain {VERSION}. Written by pytest --ipchain-update-lock."
             (self._root / NAME).write_text("\n".join([head, *lines]) + "\n", encoding="utf-8")

@@ -6,26 +6,17 @@ pytest loads this module at every start, so the simulator is imported only when 
 from collections.abc import Callable, Iterator
 from fnmatch import fnmatch
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any
 
 import pytest
 
-import ipchain
+from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
+from ipchain.version import VERSION
 
 if TYPE_CHECKING:
     from ipchain.api.play import Playable
     from ipchain.api.result import Result
     from ipchain.node.broker.server import RunningBroker
-
-REGRESSIONS: Final = "regressions"
-"""What lies in a folder of this name broke once: it is played before everything else."""
-
-
-class WishUnmet(pytest.PytestWarning):
-    """What should hold does not: a warning, as the file's writer asked for.
-
-    It stands here so that `filterwarnings` can name it without the simulator.
-    """
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -43,9 +34,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         "--ipchain-untested",
         choices=("fail", "skip"),
         default="fail",
-        help="what becomes of a run in which something that must hold was not tested",
+        help="fail or skip a run in which a required check was not tested",
     )
-    group.addoption("--ipchain-lock", action="store_true", help="fail where a run is another than in ipchain.lock")
+    group.addoption("--ipchain-lock", action="store_true", help="fail if a trace hash differs from ipchain.lock")
     group.addoption("--ipchain-update-lock", action="store_true", help="write the traces of these runs to ipchain.lock")
     parser.addini("ipchain_files", "names of the files that are scenarios", type="args", default=["*.ipchain.yaml"])
 
@@ -75,7 +66,7 @@ def pytest_configure(config: pytest.Config) -> None:
 def pytest_report_header(config: pytest.Config) -> str:
     """Show the version and the seeds."""
     seeds = config.getoption("ipchain_seeds")
-    return f"ipchain: {ipchain.__version__}, {f'seeds {seeds}' if seeds else 'seeds of the scenarios'}, simulated"
+    return f"ipchain: {VERSION}, {f'seeds {seeds}' if seeds else 'seeds of the scenarios'}, simulated"
 
 
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Collector | None:
@@ -90,15 +81,16 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Run regressions first, and keep the order otherwise."""
-    items.sort(key=lambda item: not getattr(item, "broke_once", False))
+    items.sort(key=lambda item: not getattr(item, "is_regression", False))
 
 
 @pytest.fixture
 def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
     """`ipchain.run`, which also notes seed, verdict and trace hash in the JUnit file."""
+    from ipchain.api import play  # noqa: PLC0415 - see above
 
     def run(scenario: "Playable", **how: Any) -> "Result":
-        result = ipchain.run(scenario, **how)
+        result = play.run(scenario, **how)
         request.node.user_properties += [
             ("scenario", result.scenario.name),
             ("seed", str(result.seed)),

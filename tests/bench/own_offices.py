@@ -110,7 +110,7 @@ class Unsigned:
         return self
 
 
-class Forgetful:
+class NullWriter:
     """A record writer that acknowledges at once and stores nothing."""
 
     def __init__(self, *_store):
@@ -315,7 +315,7 @@ def in_one_process(model, size, *, bare=False, durable=False, signed=False):
             clock = RunClock.starting_now()
             for code in furnished:
                 office = BareOffice(code, scenario) if bare else Office(config_at_start(furnished[code], 1, 1, ()))
-                writer = ends.enter_context(_store(folder / code, code)) if durable else Forgetful()
+                writer = ends.enter_context(_store(folder / code, code)) if durable else NullWriter()
                 port = DirectPort(code, hosts)
                 says = leave if code == first else _unheard
                 hosts[code] = AsyncOfficeHost(office, port, writer, clock, leave=says, failed=failed), port
@@ -487,7 +487,7 @@ def _forked(config, log, *, durable):
     try:
         with ExitStack() as ends:
             if not durable:
-                ends.enter_context(patch.object(inside, "StoreWriter", Forgetful))
+                ends.enter_context(patch.object(inside, "StoreWriter", NullWriter))
             said = ends.enter_context(log.open("w"))
             ends.enter_context(configure_process())
             identity = StoreIdentity(NETWORK, config.me, b"the key of a benchmark")

@@ -65,7 +65,7 @@ def elected(leaders):
         yield
 
 
-def parts_the_ledger(model, rounds):
+def forks(model, rounds):
     """Whether this schedule forks the ledger under the current leader order."""
     running = Running(usual(model, **SETTINGS[model]), MEMBERS, Lines(40 * MILLISECOND), twins=1)
     honest = running.places[1:MEMBERS]
@@ -92,7 +92,7 @@ def with_leaders(order, model, every):
     first = order * len(PARTINGS)
     chosen = range(-first % every, len(PARTINGS), every)
     with elected(LEADERS[order]):
-        return len(chosen), [first + one for one in chosen if parts_the_ledger(model, PARTINGS[one])]
+        return len(chosen), [first + one for one in chosen if forks(model, PARTINGS[one])]
 
 
 def every_schedule(model, every=1, jobs=None):

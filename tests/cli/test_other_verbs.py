@@ -7,11 +7,11 @@ import pytest
 from commands import BROKEN, HEALTHY, WRONG, ipchain, write
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.program import code_sha256
 from ipchain.report import build
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.lexicon import LEXICON
 from ipchain.scenario.offices import known_codes, names_of
+from ipchain.version import code_sha256
 
 SHIPPED = [name.rpartition("/")[2] for name, _ in shipped_scenarios()]
 DOUBTFUL = HEALTHY.replace(
@@ -262,8 +262,8 @@ def test_doctor_says_what_stops_us_and_what_helps(tmp_path, monkeypatch):
     monkeypatch.setattr("ipchain.cli.doctor.dependencies", lambda: {"msgspec": "missing"})
     said = ipchain("doctor", "-q", "--runs", "/proc/x", cwd=tmp_path)
     assert said.code == 4
-    assert "STOPS US  package msgspec      missing  -> python -m pip install msgspec" in said.out
-    assert "STOPS US  runs folder" in said.out
+    assert "BLOCKING  package msgspec      missing  -> python -m pip install msgspec" in said.out
+    assert "BLOCKING  runs folder" in said.out
     assert len(said.out.splitlines()) == 2
 
 

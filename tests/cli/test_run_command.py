@@ -90,7 +90,7 @@ def test_70_a_fault_of_ours_shows_a_traceback_and_says_whose_fault_it_is(here, m
     assert said.code == 70
     assert "Traceback" in said.err
     assert "planted: height=7" in said.err
-    assert "This is a fault in ipchain" in said.err
+    assert "This is a bug in ipchain" in said.err
 
 
 def test_70_the_same_program_makes_another_trace(here):

@@ -69,7 +69,7 @@ def test_help_names_every_verb_in_groups(tmp_path):
     assert said.code == 0
     for verb in VERBS:
         assert verb.name in said.out
-    assert said.out.index("Start here") < said.out.index("Study") < said.out.index("Keep house")
+    assert said.out.index("Start here") < said.out.index("Study") < said.out.index("Tools")
 
 
 def test_options_may_stand_before_the_verb(tmp_path):
@@ -129,5 +129,5 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
     for name in [*flags.split(), *["signatures", "runs", "no-color", "quiet", "verbose", "json"]]:
         assert f"--{name}" in page
         assert f"IPCHAIN_{name.replace('-', '_').upper()}" in "".join(page.split())
-    for code in ("0 holds", "1 does not hold", "3 not tested", "70 a fault"):
+    for code in ("0 holds", "1 does not hold", "3 not tested", "70 a bug"):
         assert code in page

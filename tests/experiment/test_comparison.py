@@ -12,7 +12,7 @@ from ipchain.experiment.comparison_run import do
 from ipchain.experiment.estimates import Manner, figures_of, weigh
 from ipchain.experiment.finished_runs import RunCache
 from ipchain.experiment.runner import run
-from ipchain.experiment.workers import Answer, FaultInWorker, StartGate, WorkerPool, answers
+from ipchain.experiment.workers import Answer, BugInWorker, StartGate, WorkerPool, answers
 from ipchain.scenario.loader import cells_of
 
 ONE = WorkerPool(jobs=1)
@@ -129,24 +129,24 @@ def test_over_two_processes_it_is_the_same(whole):
 
 
 def test_finished_runs_are_not_played_again(tmp_path, whole, monkeypatch):
-    shelf = tmp_path / "runs.jsonl"
-    assert compare(small(), where=ONE, shelf=RunCache(shelf), seeds=[1, 2]).made == 8
-    found = compare(small(), where=ONE, shelf=RunCache(shelf))
+    cache = tmp_path / "runs.jsonl"
+    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1, 2]).made == 8
+    found = compare(small(), where=ONE, cache=RunCache(cache))
     assert found.made == 4
     assert same(found, whole)
     monkeypatch.setattr("ipchain.experiment.workers.do", lambda _task: 1 / 0)
-    assert same(compare(small(), where=ONE, shelf=RunCache(shelf)), whole)
+    assert same(compare(small(), where=ONE, cache=RunCache(cache)), whole)
 
 
 def test_another_scenario_or_program_takes_nothing_from_the_shelf(tmp_path, monkeypatch):
-    shelf = tmp_path / "runs.jsonl"
-    compare(small(), where=ONE, shelf=RunCache(shelf), seeds=[1])
-    assert compare(small(TEXT + "# a remark\n"), where=ONE, shelf=RunCache(shelf), seeds=[1]).made == 4
-    assert compare(small(overrides=("duration=31 s",)), where=ONE, shelf=RunCache(shelf), seeds=[1]).made == 4
-    assert compare(small(), where=ONE, shelf=RunCache(shelf), seeds=[1], signatures="ed25519").made == 4
+    cache = tmp_path / "runs.jsonl"
+    compare(small(), where=ONE, cache=RunCache(cache), seeds=[1])
+    assert compare(small(TEXT + "# a remark\n"), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
+    assert compare(small(overrides=("duration=31 s",)), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
+    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], signatures="ed25519").made == 4
     for module in ("comparison", "cell_run"):
         monkeypatch.setattr(f"ipchain.experiment.{module}.code_sha256", lambda: "0" * 64)
-    assert compare(small(), where=ONE, shelf=RunCache(shelf), seeds=[1]).made == 4
+    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
 
 
 def test_interrupted_and_gone_on_with_it_is_the_same(tmp_path, whole):
@@ -154,22 +154,22 @@ def test_interrupted_and_gone_on_with_it_is_the_same(tmp_path, whole):
         if standing.over == 5:
             raise KeyboardInterrupt
 
-    shelf = tmp_path / "runs.jsonl"
-    stopped = compare(small(), where=ONE, shelf=RunCache(shelf), progress=interrupt)
+    cache = tmp_path / "runs.jsonl"
+    stopped = compare(small(), where=ONE, cache=RunCache(cache), progress=interrupt)
     assert (stopped.ended, len(stopped.runs), stopped.left_over) == ("interrupted", 5, 7)
     assert stopped.verdict == "not-tested"
-    rest = compare(small(), where=ONE, shelf=RunCache(shelf))
+    rest = compare(small(), where=ONE, cache=RunCache(cache))
     assert rest.made == 7
     assert same(rest, whole)
 
 
 def test_a_damaged_record_is_told_and_its_run_played_again(tmp_path, whole):
     path = tmp_path / "runs.jsonl"
-    compare(small(), where=ONE, shelf=RunCache(path))
+    compare(small(), where=ONE, cache=RunCache(path))
     lines = path.read_bytes().splitlines(keepends=True)
     lines[4] = lines[4].replace(b'"holds"', b'"not-tested"', 1)
     path.write_bytes(b"".join(lines))
-    found = compare(small(), where=ONE, shelf=RunCache(path))
+    found = compare(small(), where=ONE, cache=RunCache(path))
     assert [one.place for one in found.damaged] == [f"{path}:5"]
     assert found.made == 1
     assert same(found, whole)
@@ -198,9 +198,9 @@ def test_it_can_stop_at_the_first_run_that_fails():
 
 def test_a_run_that_left_another_trace_than_before_is_a_fault_of_ours(tmp_path, monkeypatch):
     """A planted fault: the second time, one run answers with another digest."""
-    shelf = tmp_path / "runs.jsonl"
-    compare(small(), where=ONE, shelf=RunCache(shelf), seeds=[1])
-    assert compare(small(), where=ONE, shelf=RunCache(shelf), seeds=[1], fresh=True).made == 4
+    cache = tmp_path / "runs.jsonl"
+    compare(small(), where=ONE, cache=RunCache(cache), seeds=[1])
+    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], fresh=True).made == 4
 
     def planted(tasks, _where, _gate):
         for task in tasks:
@@ -210,7 +210,7 @@ def test_a_run_that_left_another_trace_than_before_is_a_fault_of_ours(tmp_path, 
 
     monkeypatch.setattr(at_work, "answers", planted)
     with pytest.raises(InvariantViolation, match=r"run\.same-seed-same-trace"):
-        compare(small(), where=ONE, shelf=RunCache(shelf), seeds=[1], fresh=True)
+        compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], fresh=True)
 
 
 def test_a_run_cut_short_by_its_own_limit_is_shown_and_not_kept(tmp_path, monkeypatch):
@@ -222,7 +222,7 @@ def test_a_run_cut_short_by_its_own_limit_is_shown_and_not_kept(tmp_path, monkey
 
     monkeypatch.setattr(at_work, "answers", planted)
     path = tmp_path / "runs.jsonl"
-    found = compare(small(), where=ONE, shelf=RunCache(path), seeds=[1])
+    found = compare(small(), where=ONE, cache=RunCache(path), seeds=[1])
     assert (len(found.runs), len(RunCache(path))) == (4, 0)
 
 
@@ -266,7 +266,7 @@ def test_a_worker_with_another_program_or_other_data_refuses(monkeypatch):
 
 def test_a_fault_of_ours_in_a_worker_comes_back_with_its_traceback(monkeypatch):
     (task, *_) = tasks_of(monkeypatch, seeds=[1])
-    with pytest.raises(FaultInWorker, match=r"(?s)Traceback.*ScenarioError"):
+    with pytest.raises(BugInWorker, match=r"(?s)Traceback.*ScenarioError"):
         list(answers([replace(task, text=replace(task.text, source=b"nothing"))], ONE, StartGate()))
 
 

@@ -76,9 +76,9 @@ def test_keys_depend_on_every_value_and_not_on_their_order():
 
 def test_runs_are_there_again_when_the_shelf_is_opened_again(tmp_path):
     path = tmp_path / "below" / "runs.jsonl"
-    shelf = RunCache(path)
+    cache = RunCache(path)
     for seed in (1, 2, 3):
-        shelf.put(f"k{seed}", run(seed))
+        cache.put(f"k{seed}", run(seed))
     again = RunCache(path)
     assert (len(again), again.damaged) == (3, ())
     assert (again.get("k2"), again.get("k9")) == (run(2), None)
@@ -100,10 +100,10 @@ def test_a_line_cut_short_loses_its_run_and_no_other(tmp_path, cut):
         RunCache(path).put(f"k{seed}", run(seed))
     path.write_bytes(path.read_bytes()[:-cut])
     whole = cut == 1
-    shelf = RunCache(path)
-    assert [str(one).startswith(f"{path}:2: ") for one in shelf.damaged] == ([] if whole else [True])
-    assert (len(shelf), shelf.get("k1")) == (2 if whole else 1, run(1))
-    shelf.put("k3", run(3))
+    cache = RunCache(path)
+    assert [str(one).startswith(f"{path}:2: ") for one in cache.damaged] == ([] if whole else [True])
+    assert (len(cache), cache.get("k1")) == (2 if whole else 1, run(1))
+    cache.put("k3", run(3))
     again = RunCache(path)
     assert (again.get("k1"), again.get("k3"), again.damaged) == (run(1), run(3), ())
 
@@ -130,6 +130,6 @@ def test_a_full_disk_stops_us(tmp_path, monkeypatch):
 
 
 def test_without_a_file_runs_are_kept_for_the_moment():
-    shelf = RunCache(None)
-    shelf.put("k", run())
-    assert shelf.get("k") == run()
+    cache = RunCache(None)
+    cache.put("k", run())
+    assert cache.get("k") == run()

@@ -13,7 +13,7 @@ from ipchain.report.provenance import Making
 
 
 @pytest.fixture(scope="module")
-def shelf(tmp_path_factory):
+def cache(tmp_path_factory):
     return RunCache(tmp_path_factory.mktemp("shelf") / "runs.jsonl")
 
 
@@ -22,29 +22,29 @@ def cells():
     return [cell.choice for cell in small().compare.cells if "near" in cell.name]
 
 
-def played(cells, shelf, **how):
-    return compare(small(), cells=cells, seeds=[1], shelf=shelf, transport="memory", speed="max", **how)
+def played(cells, cache, **how):
+    return compare(small(), cells=cells, seeds=[1], cache=cache, transport="memory", speed="max", **how)
 
 
-def test_a_live_comparison_finds_what_a_simulated_one_finds(cells, shelf):
-    live, simulated = played(cells, shelf), compare(small(), cells=cells, seeds=[1], where=WorkerPool(jobs=1))
+def test_a_live_comparison_finds_what_a_simulated_one_finds(cells, cache):
+    live, simulated = played(cells, cache), compare(small(), cells=cells, seeds=[1], where=WorkerPool(jobs=1))
 
     for here, there in zip(live.runs, simulated.runs, strict=True):
         assert here.trace_sha256 == ""
         words = {one.id: one.word for one in here.findings}
         assert all(words[one.id] in {one.word, "not-tested"} for one in there.findings)
         assert words["one-ledger"] == "holds"
-    assert played(cells, shelf).made == 0, "what is over is not played again"
+    assert played(cells, cache).made == 0, "what is over is not played again"
 
 
-def test_it_is_filed_as_live_and_another_one_goes_beside_it(cells, shelf, tmp_path):
+def test_it_is_filed_as_live_and_another_one_goes_beside_it(cells, cache, tmp_path):
     def file(comparison):
         return file_comparison(comparison, tmp_path, Making(("ipchain",), datetime.now(UTC), 1), "ipchain run small")
 
-    first = file(played(cells, shelf))
+    first = file(played(cells, cache))
     assert first.summary.made_from.transport == "memory"
     assert "not reproducible" in first.summary.note
     assert b"not reproducible bit by bit" in (first.folder / "report.html").read_bytes()
     assert read_comparison(first.folder).transport == "memory"
-    assert file(played(cells, shelf)).folder == first.folder
-    assert file(played(cells, shelf, fresh=True)).folder != first.folder
+    assert file(played(cells, cache)).folder == first.folder
+    assert file(played(cells, cache, fresh=True)).folder != first.folder

@@ -193,9 +193,7 @@ def test_small_lies_find_a_quorum_of_2f_more_often_than_any_lies_do(monkeypatch)
     """The published finding about where to look for such faults."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
 
-    small, arbitrary = (
-        sum(small_lies.parts_the_ledger(seed, 1, 1, scope) for seed in range(60)) for scope in ("small", "any")
-    )
+    small, arbitrary = (sum(small_lies.forks(seed, 1, 1, scope) for seed in range(60)) for scope in ("small", "any"))
     assert small > arbitrary
 
 

@@ -206,8 +206,8 @@ def filed(folder, raw, vouched=None):
     """A folder with this dossier, which vouches for it, or for other bytes."""
     (folder / "data").mkdir(exist_ok=True)
     (folder / SHOWN).write_bytes(raw)
-    vouching = {"code_sha256": "0" * 64, "files_sha256": {SHOWN: hashlib.sha256(vouched or raw).hexdigest()}}
-    (folder / "provenance.json").write_bytes(msgspec.json.encode(vouching))
+    read_checksums = {"code_sha256": "0" * 64, "files_sha256": {SHOWN: hashlib.sha256(vouched or raw).hexdigest()}}
+    (folder / "provenance.json").write_bytes(msgspec.json.encode(read_checksums))
 
 
 def test_the_page_is_written_again_from_the_folder_alone(tmp_path):

@@ -14,7 +14,7 @@ from ipchain.encoding import decode
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.experiment.runner import run
 from ipchain.ledger.transaction import Transaction
-from ipchain.report.folder import VARIES
+from ipchain.report.folder import PROVENANCE
 from ipchain.report.run_files import file_run
 
 
@@ -47,7 +47,7 @@ def test_two_runs_leave_equal_bytes_in_every_file_but_one(tmp_path):
     first = files(filed(run(scenario()), tmp_path / "one"))
     second = files(filed(run(scenario()), tmp_path / "two"))
     assert first.keys() == second.keys()
-    for name in first.keys() - {VARIES}:
+    for name in first.keys() - {PROVENANCE}:
         assert first[name] == second[name], name
 
 
@@ -64,12 +64,12 @@ def test_equal_bytes_also_come_from_other_processes_with_other_hash_seeds(tmp_pa
             [sys.executable, "-c", script, str(tmp_path / seed), here], env=environment, timeout=60, check=True
         )
     first, second = files(tmp_path / "1/story-7"), files(tmp_path / "2/story-7")
-    assert {name for name in first if first[name] != second[name]} <= {VARIES}
+    assert {name for name in first if first[name] != second[name]} <= {PROVENANCE}
 
 
 def test_no_file_but_the_provenance_names_this_machine_or_the_clock(tmp_path):
     left = files(filed(result(), tmp_path))
-    for name in left.keys() - {VARIES}:
+    for name in left.keys() - {PROVENANCE}:
         # How long the run took on the wall is in the provenance only; the page's data has such times of messages.
         clock = "took_us" if name != "data/dossier.json" else "began_at"
         for word in (str(tmp_path), "somewhere/", "2026-01-02T", clock):
@@ -83,7 +83,7 @@ def test_the_scenario_is_kept_byte_for_byte(tmp_path):
 
 def test_the_provenance_lists_the_hash_of_every_other_file(tmp_path):
     left = files(filed(result(), tmp_path))
-    provenance = json.loads(left.pop(VARIES))
+    provenance = json.loads(left.pop(PROVENANCE))
     assert provenance["files_sha256"] == {name: hashlib.sha256(raw).hexdigest() for name, raw in left.items()}
     assert provenance["seed"] == 7
     assert provenance["trace_sha256"] == result().digest
@@ -125,7 +125,7 @@ def test_prose_says_that_it_is_simulated(tmp_path, name):
 
 def test_texts_of_a_user_stay_texts_in_every_file(tmp_path):
     left = files(filed(result(title=NASTY), tmp_path))
-    for name in ("summary.json", "summary.md", "junit.xml", VARIES):
+    for name in ("summary.json", "summary.md", "junit.xml", PROVENANCE):
         assert b"\x1b" not in left[name], name
         assert "\u202e".encode() not in left[name], name
     assert json.loads(left["summary.json"])["title"] == NASTY
@@ -161,7 +161,7 @@ def test_a_page_that_cannot_be_made_takes_nothing_else_with_it(tmp_path, monkeyp
 
     (folder,) = (path for path in tmp_path.iterdir() if path.is_dir())
     assert str(folder) in "".join(raised.value.__notes__)
-    assert {"summary.json", "junit.xml", "data/events.jsonl", "scenario.yaml", VARIES} <= files(folder).keys()
+    assert {"summary.json", "junit.xml", "data/events.jsonl", "scenario.yaml", PROVENANCE} <= files(folder).keys()
     assert "report.html" not in files(folder)
     monkeypatch.undo()
     assert filed(result(), tmp_path) == folder

@@ -138,7 +138,7 @@ def test_without_a_whole_provenance_nobody_can_tell_and_the_page_is_kept(run, le
     (run / "provenance.json").unlink()
     if left is not None:
         (run / "provenance.json").write_bytes(left)
-    with pytest.raises(Damaged, match="nobody can tell"):
+    with pytest.raises(Damaged, match="cannot be verified"):
         write_page_again(run, None, "member", None)
     assert (run / "report.html").read_bytes() == before
 

@@ -47,7 +47,7 @@ def test_a_changed_scenario_again_finds_its_own_folder(tmp_path):
 
 def test_another_version_is_put_beside(tmp_path, monkeypatch):
     filed(result(), tmp_path)
-    monkeypatch.setattr("ipchain.__version__", "9.9.9")
+    monkeypatch.setattr("ipchain.report.summary.VERSION", "9.9.9")
     assert summary_of(filed(result(), tmp_path).folder)["differs"]["what"] == ["ipchain"]
 
 

@@ -9,11 +9,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import cast
 
-from ipchain import __version__
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.fuzz.coverage import PROBES, situations_reached
-from ipchain.experiment.fuzz.overlay import troubled
+from ipchain.experiment.fuzz.overlay import with_random_faults
 from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.experiment.fuzz.tuning import ModelName
 from ipchain.experiment.runner import Signatures, run_through
@@ -23,6 +22,7 @@ from ipchain.scenario.comparison import Choice
 from ipchain.scenario.expectations import is_needed
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
+from ipchain.version import VERSION
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +69,7 @@ def schedule_of(target: str, seed: int, cells: Sequence[Choice] = (), *, liars: 
     if scenario.compare is not None:
         choices = cells or [cell.choice for cell in scenario.compare.cells]
         scenario = cell_of(text_of(scenario), choices[seed % len(choices)])
-    return troubled(scenario, seed)
+    return with_random_faults(scenario, seed)
 
 
 def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
@@ -157,7 +157,7 @@ class Campaign:
     def record(self, wall_us: Micros) -> dict[str, object]:
         """Everything as plain values, fit for JSON."""
         return {
-            "ipchain": __version__,
+            "ipchain": VERSION,
             "model": self.target,
             "seeds": [min(self.seeds, default=0), max(self.seeds, default=0)],
             "schedules": len(self.seeds),

@@ -40,7 +40,7 @@ _LONGEST_US: Final[Micros] = 2 * SECOND
 
 
 @dataclass(frozen=True, slots=True)
-class Scene:
+class FaultTargets:
     """The offices that faults can hit, how many may be down at once, and the consortium's timing."""
 
     offices: tuple[OfficeId, ...]
@@ -48,19 +48,19 @@ class Scene:
     pace: Pace
 
 
-def storm(chance: RandomStream, scene: Scene, until_us: Micros) -> tuple[Fault, ...]:
+def storm(chance: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> tuple[Fault, ...]:
     """Random faults that begin and end between 0 and `until_us`."""
     kinds = chance.sample(KINDS, chance.between(1, len(KINDS)))
     faults: list[Fault] = []
     for number in range(chance.between(3, _MOST)):
         kind = chance.choose(kinds)
         begins = chance.below(until_us - _SHORTEST_US)
-        longest = chance.choose((scene.pace.patience_us, 4 * scene.pace.patience_us, _LONGEST_US))
+        longest = chance.choose((fault_targets.pace.patience_us, 4 * fault_targets.pace.patience_us, _LONGEST_US))
         lasts = chance.between(_SHORTEST_US, max(_SHORTEST_US, longest))
-        what = _mishap(kind, chance, scene)
+        what = _mishap(kind, chance, fault_targets)
         faults.append(fault(f"{kind}-{number}", kind, what, begins, min(lasts, until_us - begins)))
     if chance.happens(1, 3):
-        faults += _leader_hunt(chance, scene, until_us)
+        faults += _leader_failures(chance, fault_targets, until_us)
     return tuple(faults)
 
 
@@ -92,10 +92,10 @@ _HUNT: Final[tuple[tuple[FaultKind, Mishap], ...]] = (
 )
 
 
-def _leader_hunt(chance: RandomStream, scene: Scene, until_us: Micros) -> list[Fault]:
+def _leader_failures(chance: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> list[Fault]:
     """One leader after the other stops or is cut off, each for a short while: elections in quick succession."""
     faults: list[Fault] = []
-    patience = scene.pace.patience_us
+    patience = fault_targets.pace.patience_us
     begins = chance.below(until_us // 2)
     for number in range(chance.between(3, 8)):
         begins += chance.between(patience // 2, 4 * patience)
@@ -107,48 +107,48 @@ def _leader_hunt(chance: RandomStream, scene: Scene, until_us: Micros) -> list[F
     return faults
 
 
-def _some(chance: RandomStream, scene: Scene) -> Target:
+def _some(chance: RandomStream, fault_targets: FaultTargets) -> Target:
     """The targets: the leader, a tolerated number of offices, sometimes more, or all."""
     roll = chance.below(10)
     if roll < 4:
         return TargetRole("leader")
     if roll < 8:
-        return tuple(sorted(chance.sample(scene.offices, chance.between(1, max(1, scene.tolerated)))))
+        return tuple(sorted(chance.sample(fault_targets.offices, chance.between(1, max(1, fault_targets.tolerated)))))
     if roll == 8:
-        return tuple(sorted(chance.sample(scene.offices, chance.between(1, len(scene.offices)))))
-    return scene.offices
+        return tuple(sorted(chance.sample(fault_targets.offices, chance.between(1, len(fault_targets.offices)))))
+    return fault_targets.offices
 
 
-def _crash(chance: RandomStream, scene: Scene) -> Mishap:
+def _crash(chance: RandomStream, fault_targets: FaultTargets) -> Mishap:
     """A crash, immediate or at a crash point."""
     points: tuple[Boundary, ...] = get_args(Boundary)
-    return Crash(_some(chance, scene), chance.choose(points) if chance.happens(1, 2) else None)
+    return Crash(_some(chance, fault_targets), chance.choose(points) if chance.happens(1, 2) else None)
 
 
-def _skew(chance: RandomStream, scene: Scene) -> Mishap:
+def _skew(chance: RandomStream, fault_targets: FaultTargets) -> Mishap:
     """A fast clock needs twice its offset to recover, so the offset is small enough to end soon after the storm."""
-    most_ms = scene.pace.patience_us // (2 * MILLISECOND)
-    shape, target = chance.below(4), _some(chance, scene)
+    most_ms = fault_targets.pace.patience_us // (2 * MILLISECOND)
+    shape, target = chance.below(4), _some(chance, fault_targets)
     if shape == 0:
         return Skew(target, is_frozen=True)
     if shape == 1:
-        return Skew(target, coarse_us=scene.pace.patience_us)
+        return Skew(target, coarse_us=fault_targets.pace.patience_us)
     return Skew(
         target, chance.between(1, most_ms) * MILLISECOND * chance.choose((-1, 1)), chance.choose((0, 50_000, -50_000))
     )
 
 
-def _busy(chance: RandomStream, scene: Scene) -> Busy:
+def _busy(chance: RandomStream, fault_targets: FaultTargets) -> Busy:
     """Slow enough to build a backlog, but one that clears soon after the storm."""
-    return Busy((chance.choose(scene.offices),), chance.between(1, max(1, scene.pace.delay_us // 10)))
+    return Busy((chance.choose(fault_targets.offices),), chance.between(1, max(1, fault_targets.pace.delay_us // 10)))
 
 
-_OWN: Final[Mapping[FaultKind, Callable[[RandomStream, Scene], Mishap]]] = {
+_OWN: Final[Mapping[FaultKind, Callable[[RandomStream, FaultTargets], Mishap]]] = {
     "crash": _crash,
-    "pause": lambda chance, scene: Pause(_some(chance, scene)),
+    "pause": lambda chance, fault_targets: Pause(_some(chance, fault_targets)),
     "busy": _busy,
     # Data loss is permanent, and would keep the office out of the healthy core.
-    "disk": lambda chance, scene: FullDisk(_some(chance, scene)),
+    "disk": lambda chance, fault_targets: FullDisk(_some(chance, fault_targets)),
     "skew": _skew,
 }
 """Kinds that are drawn differently than in written scenarios: harsher, or ending in time."""
@@ -157,13 +157,13 @@ KINDS: Final = tuple(DRAWN)
 """Every kind of fault that can be drawn."""
 
 
-def _mishap(kind: FaultKind, chance: RandomStream, scene: Scene) -> Mishap:
+def _mishap(kind: FaultKind, chance: RandomStream, fault_targets: FaultTargets) -> Mishap:
     if kind in _OWN:
-        return _OWN[kind](chance, scene)
-    return _quickened(kind, DRAWN[kind](chance, scene.offices, scene.tolerated), scene.pace)
+        return _OWN[kind](chance, fault_targets)
+    return _scaled(kind, DRAWN[kind](chance, fault_targets.offices, fault_targets.tolerated), fault_targets.pace)
 
 
-def _quickened(kind: FaultKind, what: Mishap, pace: Pace) -> Mishap:
+def _scaled(kind: FaultKind, what: Mishap, pace: Pace) -> Mishap:
     """The same fault, scaled from a leader timeout of one second to this one."""
 
     def quick(length_us: Micros) -> Micros:

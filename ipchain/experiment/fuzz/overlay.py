@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.fault_kinds import Scene, storm
+from ipchain.experiment.fuzz.fault_kinds import FaultTargets, storm
 from ipchain.experiment.fuzz.tuning import Pace
 from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.random_streams import RandomStream
@@ -22,11 +22,11 @@ _CALM_US: Final[Micros] = MINUTE + SECOND
 """Fault-free time at the end, in which the registers must agree."""
 
 
-def troubled(scenario: Scenario, seed: int) -> Scenario:
+def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
     """The scenario with this seed, random faults throughout, and a fault-free minute at the end."""
     offices = tuple(office.code for office in scenario.offices)
     tolerated = MODELS[scenario.consensus.model].tolerated(len(scenario.consensus.members))
-    drawn = storm(RandomStream(seed, "fuzz:overlay"), Scene(offices, tolerated, _PACE), scenario.duration_us)
+    drawn = storm(RandomStream(seed, "fuzz:overlay"), FaultTargets(offices, tolerated, _PACE), scenario.duration_us)
     return replace(
         scenario,
         name=f"{scenario.name}-{seed}",

@@ -20,7 +20,7 @@ from typing import Final
 
 from ipchain.adversary.catalogue import DECEITS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.fault_kinds import Scene, fault, silences, storm
+from ipchain.experiment.fuzz.fault_kinds import FaultTargets, fault, silences, storm
 from ipchain.experiment.fuzz.time_bounds import agrees_us, goes_on_us, settles_us
 from ipchain.experiment.fuzz.tuning import ModelName, Pace, may_be_away, pace, settings, with_other_guards
 from ipchain.experiment.fuzz.votes import least_members, with_changing_members, with_motions, without_expulsions
@@ -139,7 +139,7 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
     quick = pace(chance)
     tuned = settings(model, quick, chance)
     storm_us = chance.between(1_000, 4_000) * MILLISECOND
-    scene = Scene(offices, MODELS[model].tolerated(size), quick)
+    fault_targets = FaultTargets(offices, MODELS[model].tolerated(size), quick)
     # Liveness is not guaranteed under more load than small blocks can take.
     rate = Fraction(chance.between(1, 6) if quick.block_size >= 500 else 1)
     loss = Fraction(chance.choose((0, 0, 0, 1, 3, 8)), 100)
@@ -150,7 +150,7 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
         duplicate=Fraction(chance.choose((0, 0, 5, 20)), 100),
         disk_us=chance.choose((0, 0, 100, 500)),
     )
-    faults = storm(chance, scene, storm_us)
+    faults = storm(chance, fault_targets, storm_us)
     if loss:
         faults = (*faults, fault("weak-lines", "lose", MessageFault(loss), 0, storm_us))
     quiet = RandomStream(seed, f"fuzz:{model}:silences")
@@ -185,24 +185,26 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
     contention = RandomStream(seed, f"fuzz:{model}:contention")
     if MODELS[model].confirms and contention.happens(1, 4):
         scenario = with_contested_right(scenario, contention, storm_us)
-    healed = _healed(scenario, model, scene, speaker, RandomStream(seed, f"fuzz:{model}:core"))
+    healed = _healed(scenario, model, fault_targets, speaker, RandomStream(seed, f"fuzz:{model}:core"))
     return sometimes_with_liars(healed, RandomStream(seed, f"fuzz:{model}:liars"), always=liars)
 
 
-def _healed(scenario: Scenario, model: ModelName, scene: Scene, speaker: OfficeId, chance: RandomStream) -> Scenario:
+def _healed(
+    scenario: Scenario, model: ModelName, fault_targets: FaultTargets, speaker: OfficeId, chance: RandomStream
+) -> Scenario:
     """After the storm the core must make progress while the others stay faulty. Sometimes all heal at the end."""
-    healed_us, quick, tuned = scenario.duration_us, scene.pace, scenario.consensus.settings
+    healed_us, quick, tuned = scenario.duration_us, fault_targets.pace, scenario.consensus.settings
     # The hub alone orders everything: it is the first office, and always of the core.
-    spared = {speaker, scene.offices[0]} if model == "hub" else {speaker}
-    others = tuple(office for office in scene.offices if office not in spared)
+    spared = {speaker, fault_targets.offices[0]} if model == "hub" else {speaker}
+    others = tuple(office for office in fault_targets.offices if office not in spared)
     if model == "hub":
         # The hub decides alone, but after a crash it needs one peer to confirm its store.
-        most = len(scene.offices) - 1 - MODELS[model].restart_quorum(len(scene.offices))
+        most = len(fault_targets.offices) - 1 - MODELS[model].restart_quorum(len(fault_targets.offices))
     else:
         most = may_be_away(tuned, model, least_members(scenario))
     away = tuple(sorted(chance.sample(others, chance.between(0, min(most, len(others))))))
-    core = tuple(office for office in scene.offices if office not in away)
-    broken = {office: _for_good(chance, office, quick) for office in away}
+    core = tuple(office for office in fault_targets.offices if office not in away)
+    broken = {office: _permanent_fault(chance, office, quick) for office in away}
     mishaps = [what for _, what in broken.values()]
     # Filed just after the healing, so that the relay message is not lost.
     first_us = healed_us + MILLISECOND
@@ -218,7 +220,7 @@ def _healed(scenario: Scenario, model: ModelName, scene: Scene, speaker: OfficeI
     if chance.happens(1, 5):
         within_us = agrees_us(scenario, quick)
         end_us += within_us
-        expect.append(_everybody_agrees(within_us))
+        expect.append(_all_agree(within_us))
     if not away:
         guards = RandomStream(scenario.seed, f"fuzz:{model}:guards")
         tuned = with_other_guards(tuned, guards)
@@ -232,7 +234,7 @@ def _healed(scenario: Scenario, model: ModelName, scene: Scene, speaker: OfficeI
     )
 
 
-def _for_good(chance: RandomStream, office: OfficeId, quick: Pace) -> tuple[FaultKind, Mishap]:
+def _permanent_fault(chance: RandomStream, office: OfficeId, quick: Pace) -> tuple[FaultKind, Mishap]:
     """How an office outside the core stays broken."""
     broken: tuple[tuple[FaultKind, Mishap], ...] = (
         ("crash", Crash((office,))),
@@ -255,7 +257,7 @@ def _final(step: Step, offices: tuple[OfficeId, ...], within_us: Micros) -> Expe
     return Expectation(f"{step.id}-is-final", "eventually", check, "must", "", "", "", 0, within_us=within_us)
 
 
-def _everybody_agrees(within_us: Micros) -> Expectation:
+def _all_agree(within_us: Micros) -> Expectation:
     """Expect all offices to reach one ledger in time, with every accepted request."""
     check = Always("registers-agree-after-faults")
     return Expectation("all-agree", "always", check, "must", "", "", "", 0, within_us=within_us)

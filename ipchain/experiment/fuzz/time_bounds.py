@@ -92,7 +92,7 @@ def _repeats(settings: Settings, broken: Collection[Mishap]) -> int:
 
 def _queue_us(scenario: Scenario, pace: Pace, broken: int) -> Micros:
     """Time to decide all entries submitted before the healing, if all are still pending."""
-    blocks = -(-_handed_in(scenario) // pace.block_size)
+    blocks = -(-_submitted(scenario) // pace.block_size)
     each_us = pace.block_interval_us + _DELAYS[scenario.consensus.model] * _jittered_us(pace)
     # There may be fewer members than offices, but the healthy ones are always a majority.
     working = max(len(scenario.consensus.members) - broken, broken + 1)
@@ -103,7 +103,7 @@ def _queue_us(scenario: Scenario, pace: Pace, broken: int) -> Micros:
     )
 
 
-def _handed_in(scenario: Scenario) -> int:
+def _submitted(scenario: Scenario) -> int:
     """Upper bound on the entries from load and steps."""
     rate = sum((load.rate for load in scenario.load), Fraction(0))
     filed = int(rate * scenario.duration_us / SECOND) + 1
@@ -126,7 +126,7 @@ def _old_blocks_us(scenario: Scenario, pace: Pace) -> Micros:
     if not isinstance(settings, RaftSettings) or settings.max_append_bytes > 1:
         return 0
     one_after_another = -(-(len(scenario.offices) - 1) // settings.max_ledger_readers)
-    return _handed_in(scenario) * _DELAYS["raft"] * _jittered_us(pace) * one_after_another
+    return _submitted(scenario) * _DELAYS["raft"] * _jittered_us(pace) * one_after_another
 
 
 def _failed_turns_us(settings: Settings) -> Micros:

@@ -46,12 +46,12 @@ def _right_of(item: dict[str, Plain]) -> str:
     return bare(filing.get("right", "")) if isinstance(filing, dict) else ""
 
 
-def _moved(value: Plain, gone: Collection[str], heir: str) -> Plain:
+def _moved(value: Plain, gone: Collection[str], substitute: str) -> Plain:
     if isinstance(value, list):
-        return [_moved(one, gone, heir) for one in value]
+        return [_moved(one, gone, substitute) for one in value]
     if isinstance(value, dict):
         return {
-            key: heir if key in _DONE_BY_OTHERS and bare(one) in gone else _moved(one, gone, heir)
+            key: substitute if key in _DONE_BY_OTHERS and bare(one) in gone else _moved(one, gone, substitute)
             for key, one in value.items()
         }
     return value

@@ -61,7 +61,7 @@ class Search:
         self._goal = goal
         self._left = left
         self._where = where
-        self._in_vain: set[str] = set()
+        self._rejected: set[str] = set()
 
     def shrink(self) -> bool:
         """Make the file as small as it goes; False when the time was over before."""
@@ -76,9 +76,9 @@ class Search:
             self._take({**self.file, "seed": str(seed)} for seed in OTHER_SEEDS if seed < self._seed)
         except TimeIsOver:
             self._left = endless
-            self._plainly()
+            self._tidy()
             return False
-        self._plainly()
+        self._tidy()
         return True
 
     @property
@@ -89,24 +89,24 @@ class Search:
         """Remove events and participants. Shorten the run first, which speeds up all later attempts."""
         self._end_early()
         for section in ("expect", "faults", "load", "steps"):
-            self._spare(partial(named, section=section), partial(_left_out, section))
+            self._minimise(partial(named, section=section), partial(_left_out, section))
         self._end_early()
         self._load_as_steps()
         for section in ("steps", "offices", "faults", "parties"):
-            self._spare(partial(named, section=section), partial(_left_out, section))
+            self._minimise(partial(named, section=section), partial(_left_out, section))
 
     def _settings(self) -> None:
         """Reset settings to their defaults, except those that a deadline depends on."""
         if self._goal.is_timed:
-            self._spare(harmless, _lighter)
+            self._minimise(harmless, _without_paths)
             return
-        self._spare(optional, _lighter)
+        self._minimise(optional, _without_paths)
         for to_us in ROUND_TO:
             self._take([rounded(self.file, times(self.file), to_us)])
             for path in times(self.file):
                 self._take([rounded(self.file, [path], to_us)])
 
-    def _plainly(self) -> None:
+    def _tidy(self) -> None:
         """Tidy the file, and let it pass once the bug is fixed: give it enough time and name the check."""
         self._take([{key: value for key, value in self.file.items() if value not in ([], {})}])
         self._take([short_names(self.file)])
@@ -151,7 +151,7 @@ class Search:
             for seed in OTHER_SEEDS
         )
 
-    def _spare(
+    def _minimise(
         self, parts_of: Callable[[File], Sequence[Part]], left_out: Callable[[File, Sequence[Part]], File]
     ) -> None:
         """Leave out as many of these parts as possible, half of them first, then a quarter, at last one by one."""
@@ -182,14 +182,14 @@ class Search:
                 if broken is not None:
                     self.file, self.broken = file, broken
                     return place
-                self._in_vain.add(text)
+                self._rejected.add(text)
         return None
 
     def _new(self, candidates: Iterator[tuple[int, File]]) -> Iterator[tuple[int, File, str]]:
         now = text_of(self.file)
         for place, file in candidates:
             text = text_of(file)
-            if text != now and text not in self._in_vain:
+            if text != now and text not in self._rejected:
                 yield place, file, text
 
     def _left_us(self) -> Micros | None:
@@ -203,7 +203,7 @@ def _left_out(section: str, file: File, names: Sequence[str]) -> File:
     return without(file, section, names) if section in file else file
 
 
-def _lighter(file: File, paths: Sequence[tuple[str | int, ...]]) -> File:
+def _without_paths(file: File, paths: Sequence[tuple[str | int, ...]]) -> File:
     return without_keys(file, paths)
 
 

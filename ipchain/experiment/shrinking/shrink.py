@@ -13,7 +13,6 @@ from dataclasses import dataclass, replace
 from math import ceil
 from typing import Final
 
-from ipchain import __version__
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.runner import Signatures, run_through
@@ -31,6 +30,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
 from ipchain.scenario.yaml.values import InvalidValue, duration
 from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.version import VERSION
 
 EVERYWHERE: Final = WorkerPool()
 
@@ -89,7 +89,7 @@ class Shrunk:
         more = "" if self.is_whole else " More might be spared."
         return (
             f"# Written by ipchain shrink. Smallest known scenario that breaks '{self.check}'.{more}\n"
-            f"# From {self.origin}, ipchain {__version__}. {self.changes}.\n"
+            f"# From {self.origin}, ipchain {VERSION}. {self.changes}.\n"
             f"# Reproduce: ipchain run {path}\n{self.body}"
         )
 
@@ -167,13 +167,13 @@ def _without_made_captions(scenario: Scenario) -> Scenario:
 
 def outline(check: str, file: File) -> str:
     """The digest of a finding without its moments, lengths of time and seed."""
-    said = {key: _timeless(value) for key, value in file.items() if key not in {"seed", "duration", "title"}}
+    said = {key: _without_times(value) for key, value in file.items() if key not in {"seed", "duration", "title"}}
     return hashlib.sha256(json.dumps([check, said], sort_keys=True).encode()).hexdigest()
 
 
-def _timeless(value: Plain) -> Plain:
+def _without_times(value: Plain) -> Plain:
     if isinstance(value, list):
-        return [_timeless(one) for one in value]
+        return [_without_times(one) for one in value]
     if isinstance(value, dict):
-        return {key: _timeless(one) for key, one in value.items()}
+        return {key: _without_times(one) for key, one in value.items()}
     return value if value[:1] == '"' or isinstance(duration(value), InvalidValue) else "a while"

@@ -73,15 +73,15 @@ class Elections:
     def hold(self, logs: Mapping[OfficeId, int], until: Until = "stays") -> Election:
         """One election among the offices with a log, of so many entries; the others are down."""
         cores = {office: self.seats.core(office, self._settings, _disk(length)) for office, length in logs.items()}
-        ear = _Ear(until)
-        CoreWorld(self.seats.offices, cores, self._network, ear, self._write_us, processing_us=self._processing_us).run(
-            _AT_MOST_US
-        )
-        invariant(ear.is_over, "validation.a-leader-is-chosen", logs=dict(logs))
-        return Election(ear.chosen_at, ear.heard_at, ear.term - TERM)
+        observer = _ElectionObserver(until)
+        CoreWorld(
+            self.seats.offices, cores, self._network, observer, self._write_us, processing_us=self._processing_us
+        ).run(_AT_MOST_US)
+        invariant(observer.is_over, "validation.a-leader-is-chosen", logs=dict(logs))
+        return Election(observer.chosen_at, observer.heard_at, observer.term - TERM)
 
 
-class _Ear:
+class _ElectionObserver:
     """Observes leaders and stops the simulation when the election is over."""
 
     __slots__ = ("_until", "chosen_at", "heard_at", "is_over", "leader", "term")

@@ -108,7 +108,7 @@ def rerun(_extent: Extent) -> Iterator[Row]:
 
 PARTIAL_LINES: Final = Measurement(
     "V17",
-    "Not everybody hears everybody",
+    "Partial connectivity",
     "Ng et al., Omni-Paxos, EuroSys 2023; Howard and Abraham, Raft does not Guarantee Liveness, 2020",
     "5 offices, or 3 and 4 in a chain; an entry every second for 130 election timeouts after the lines went down",
     rerun,

@@ -72,7 +72,7 @@ class Liar:
         return Digest(self._chance.below(2**48).to_bytes(32, "big"))
 
 
-def parts_the_ledger(seed: int, parted: int, lied: int, scope: Scope) -> bool:
+def forks(seed: int, parted: int, lied: int, scope: Scope) -> bool:
     """Whether honest replicas have different blocks at one height after a test with so many rounds of each kind."""
     chance = RandomStream(seed, f"lies:{parted}:{lied}:{scope}")
     running = Running(usual("pbft"), 4, Lines(_ROUND_US), seed=seed)
@@ -97,7 +97,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
 
 def _parted(case: tuple[Scope, int, int], tests: int) -> int:
     scope, lied, parted = case
-    return sum(parts_the_ledger(seed, parted, lied, scope) for seed in range(tests))
+    return sum(forks(seed, parted, lied, scope) for seed in range(tests))
 
 
 SMALL_LIES: Final = Measurement(

@@ -4,7 +4,6 @@ import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 
-import ipchain
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.comparison import Comparison
 from ipchain.experiment.comparison_run import data_of
@@ -38,6 +37,7 @@ from ipchain.scenario.figures import share_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.requirements import promise_of
 from ipchain.scenario.writer import every_expectation, kept_source, resolved
+from ipchain.version import VERSION
 
 INTERVAL = "BCa bootstrap over runs, widened for few runs, {resamples:,} resamples"
 
@@ -92,7 +92,7 @@ def compared_from(comparison: Comparison) -> ComparedFrom:
         seeds=comparison.seeds,
         transport=comparison.transport,
         signatures=comparison.signatures,
-        ipchain=ipchain.__version__,
+        ipchain=VERSION,
     )
 
 

@@ -29,7 +29,7 @@ from ipchain.report.comparison.markdown import comparison_sheet
 from ipchain.report.comparison.page import comparison_page
 from ipchain.report.comparison.summary import ComparisonSummary, as_json
 from ipchain.report.comparison.tables import comparison_tables
-from ipchain.report.folder import VARIES, PlaceTaken, write_again, write_new
+from ipchain.report.folder import PROVENANCE, PlaceTaken, write_again, write_new
 from ipchain.report.provenance import Making, provenance
 from ipchain.report.rewrite import PAGE, SHOWN, shown_as_json
 from ipchain.report.tables import as_csv
@@ -197,7 +197,7 @@ def _with_provenance(
         trace_sha256=summary.runs_sha256,
         files_sha256=hashes,
     )
-    yield VARIES, (made,)
+    yield PROVENANCE, (made,)
 
 
 def _hashed(name: str, pieces: Iterable[bytes], hashes: dict[str, str]) -> Iterator[bytes]:

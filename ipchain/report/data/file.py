@@ -9,10 +9,10 @@ from typing import Final
 import msgspec
 
 from ipchain.errors import UsageError
-from ipchain.experiment.program import code_sha256
-from ipchain.report.checksums import Damaged, is_what_was_written, vouching
+from ipchain.report.checksums import Damaged, matches_checksum, read_checksums
 from ipchain.report.data.run import RunData
 from ipchain.report.visible_text import json_visible
+from ipchain.version import code_sha256
 
 FILE: Final = "data/dossier.json"
 """The path inside a run folder."""
@@ -39,8 +39,8 @@ def read_dossier(run: Path) -> tuple[RunData, bool]:
         raise UsageError(_missing(run)) from None
     except OSError as error:
         raise UsageError(f"cannot read {path}: {error.strerror or type(error).__name__}") from error
-    told = vouching(run)
-    if not is_what_was_written(run, FILE, content):
+    told = read_checksums(run)
+    if not matches_checksum(run, FILE, content):
         raise Damaged(f"{path} is damaged: it is not the file that the run wrote; run the scenario again")
     try:
         dossier = msgspec.json.decode(content, type=RunData)

@@ -3,7 +3,7 @@
 import asyncio
 
 import pytest
-from studied import TWO, compared, two
+from shared_runs import TWO, compared, two
 
 import ipchain
 from ipchain.api.errors import NoSuchName
@@ -179,7 +179,7 @@ def test_finished_runs_are_not_played_again_and_more_seeds_play_only_what_is_new
 
 
 def test_it_is_the_comparison_that_the_command_makes(tmp_path, c):
-    plain = experiment.compare(two(tmp_path).value, where=WorkerPool(1), shelf=RunCache(None))
+    plain = experiment.compare(two(tmp_path).value, where=WorkerPool(1), cache=RunCache(None))
 
     assert plain.runs == c._made.runs
 
@@ -210,7 +210,7 @@ def test_time_that_is_over_leaves_runs_undone_and_never_a_pass(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("options", "said"), [({"jobs": 0}, "leaves nobody to work"), ({"jobs": 2, "scheduler": "tcp://x:1"}, "exclude")]
+    ("options", "said"), [({"jobs": 0}, "is too few"), ({"jobs": 2, "scheduler": "tcp://x:1"}, "exclude")]
 )
 def test_nobody_to_work_is_refused(tmp_path, options, said):
     with pytest.raises(UsageError, match=said):

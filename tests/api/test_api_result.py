@@ -8,7 +8,7 @@ from html import unescape
 from html.parser import HTMLParser
 
 import pytest
-from studied import SMALL, played, small
+from shared_runs import SMALL, played, small
 
 import ipchain
 from ipchain.api.errors import DoesNotHold, NoSuchName
@@ -447,7 +447,7 @@ def test_progress_is_shown_or_told(tmp_path, capsys):
 
 
 def test_a_scenario_that_compares_is_sent_to_compare(tmp_path):
-    from studied import two
+    from shared_runs import two
 
     with pytest.raises(UsageError, match="compares several cells"):
         ipchain.run(two(tmp_path))

@@ -5,7 +5,7 @@ import subprocess
 import sys
 
 import pytest
-from studied import played
+from shared_runs import played
 
 import ipchain
 

@@ -1,4 +1,4 @@
-"""The floors hold, and a planted breach of each contract is caught."""
+"""The import contracts hold, and a planted breach of each contract is caught."""
 
 import os
 import shutil
@@ -13,8 +13,8 @@ LINT_IMPORTS = Path(sys.executable).with_name("lint-imports")
 
 BREACHES = {
     "metrics/planted.py": ("ipchain.simulation.world", "ipchain.metrics is not allowed to import ipchain.simulation"),
-    "consensus/pbft/planted.py": ("ipchain.consensus.raft.core", "Protocols are strangers to one another BROKEN"),
-    "office/planted.py": ("time", "Below the hosts there is no clock, socket, disk, thread or dice BROKEN"),
+    "consensus/pbft/planted.py": ("ipchain.consensus.raft.core", "Protocols do not import each other BROKEN"),
+    "office/planted.py": ("time", "Below the hosts there is no clock, socket, disk, thread or random source BROKEN"),
 }
 
 
@@ -58,7 +58,7 @@ def test_a_planted_breach_of_each_contract_is_caught(copy):
         assert said in run.stdout
 
 
-def test_a_new_package_that_nobody_gave_a_floor_is_caught(copy):
+def test_a_new_package_without_a_layer_is_caught(copy):
     (copy / "ipchain" / "attic").mkdir()
     (copy / "ipchain" / "attic" / "__init__.py").write_text('"""Planted."""\n')
     run = lint(copy)

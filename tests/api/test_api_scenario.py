@@ -1,7 +1,7 @@
 """A scenario is immutable; `set` changes a copy as `--set` does."""
 
 import pytest
-from studied import TWO, small, two
+from shared_runs import TWO, small, two
 
 import ipchain
 from ipchain.errors import UsageError

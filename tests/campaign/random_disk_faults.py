@@ -1,6 +1,6 @@
 """Random disk faults within the model's bound: no final entry is lost, and no office votes twice.
 
-    python tests/campaign/sick_disks.py 0-199 --model pbft
+    python tests/campaign/random_disk_faults.py 0-199 --model pbft
 
 Each seed picks a tolerated number of offices. Only they get disk faults and crashes. Any link may be slow or lossy for
 a while. All guarantees are checked.

@@ -6,7 +6,7 @@ import sys
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from studied import played
+from shared_runs import played
 
 from ipchain.api.errors import NoSuchName
 from ipchain.api.table import Table

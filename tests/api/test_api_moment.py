@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from studied import played
+from shared_runs import played
 
 from ipchain.api.errors import NoSuchName
 from ipchain.api.moment import Moment

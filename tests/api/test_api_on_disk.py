@@ -5,7 +5,7 @@ import shutil
 from datetime import UTC, datetime
 
 import pytest
-from studied import SMALL, compared, small
+from shared_runs import SMALL, compared, small
 
 import ipchain
 from ipchain.errors import UsageError

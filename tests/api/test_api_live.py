@@ -3,7 +3,7 @@
 import asyncio
 from concurrent.futures import Future
 
-from studied import small
+from shared_runs import small
 
 import ipchain
 

@@ -1,7 +1,7 @@
-"""A slice of `sick_disks.py`: disk faults within the bound lose no final entry, under every model."""
+"""A slice of `random_disk_faults.py`: disk faults within the bound lose no final entry, under every model."""
 
 import pytest
-from sick_disks import play
+from random_disk_faults import play
 
 from ipchain.consensus.catalogue import MODELS
 
