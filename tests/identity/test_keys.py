@@ -73,8 +73,8 @@ def real(network=NETWORK):
 
 
 def ideal(network=NETWORK):
-    notary = IdealSignatures(network)
-    return {office: notary.signer(office) for office in SEEDS}, notary
+    signatures_of_run = IdealSignatures(network)
+    return {office: signatures_of_run.signer(office) for office in SEEDS}, signatures_of_run
 
 
 BOTH = pytest.mark.parametrize("kind", [real, ideal])
@@ -187,22 +187,22 @@ def test_purpose_and_network_cannot_run_together():
 
 def test_two_purposes_with_the_same_beginning_have_different_ideal_signatures():
     """No field of a fixed width cuts a purpose off."""
-    signers, notary = ideal()
+    signers, signatures_of_run = ideal()
     long, longer = "certificate-of-one-kind", "certificate-of-other-kind"
     signature = signers["EM"].sign(long, b"s")
     signers["EM"].sign(longer, b"s")
 
-    assert notary.verify("EM", long, b"s", signature)
-    assert not notary.verify("EM", longer, b"s", signature)
+    assert signatures_of_run.verify("EM", long, b"s", signature)
+    assert not signatures_of_run.verify("EM", longer, b"s", signature)
 
 
 def test_the_notary_knows_only_what_was_signed():
-    signers, notary = ideal()
+    signers, signatures_of_run = ideal()
     signature = signers["EM"].sign("vote", b"s")
     fresh = IdealSignatures(NETWORK)
 
     assert not fresh.verify("EM", "vote", b"s", signature), "no secret is hidden in the bytes: memory decides"
-    assert not notary.verify("EM", "vote", b"s", bytes(SIGNATURE_BYTES))
+    assert not signatures_of_run.verify("EM", "vote", b"s", bytes(SIGNATURE_BYTES))
 
 
 def test_a_signer_shows_its_secret_in_no_text():

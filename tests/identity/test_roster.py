@@ -1,4 +1,4 @@
-"""Who sits, in which order, from which height."""
+"""Members, their order, and the heights at which they change."""
 
 import pytest
 

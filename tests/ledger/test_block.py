@@ -1,8 +1,8 @@
-"""What names a batch and a block, and what does not."""
+"""The fields that the digests of batches and blocks cover."""
 
 import pytest
 from msgspec.structs import replace
-from paperwork import batch, chain_of, entry
+from sample_blocks import batch, chain_of, entry
 
 from ipchain.encoding import decode, encode
 from ipchain.ledger.block import GENESIS, Batch, Block, batch_digest

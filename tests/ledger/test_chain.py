@@ -2,7 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
-from paperwork import Counter, batch, chain_of, entry, extend
+from sample_blocks import Counter, batch, chain_of, entry, extend
 
 from ipchain.errors import ForkDetected, InvariantViolation
 from ipchain.ledger.block import GENESIS, Batch, Block

@@ -108,5 +108,5 @@ def test_a_node_does_not_pass_for_a_leaf():
 
 
 def test_doubling_the_last_leaf_gives_another_root():
-    """The accident of trees that pair an odd leaf with itself: two lists, one root."""
+    """Trees that pair an odd leaf with itself give two lists the same root."""
     assert root([b"a", b"b", b"c"]) != root([b"a", b"b", b"c", b"c"])

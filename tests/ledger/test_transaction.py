@@ -1,7 +1,7 @@
-"""The signed envelope: the body is what is signed, named and sent."""
+"""Signed transactions: signature and digest cover the body."""
 
 import pytest
-from paperwork import NOTARY, entry
+from sample_blocks import IDEAL, entry
 
 from ipchain.encoding import digest, encode
 from ipchain.errors import EncodingError
@@ -21,19 +21,19 @@ def test_an_entry_gives_back_what_was_signed():
 
 
 def test_only_the_office_named_inside_can_have_signed():
-    forged = entry(1, office="EM", signer=NOTARY.signer("RU"))
+    forged = entry(1, office="EM", signer=IDEAL.signer("RU"))
 
-    assert is_signed_by_its_office(entry(1), NOTARY)
-    assert not is_signed_by_its_office(forged, NOTARY)
+    assert is_signed_by_its_office(entry(1), IDEAL)
+    assert not is_signed_by_its_office(forged, IDEAL)
 
 
 def test_a_signature_for_another_purpose_network_or_body_does_not_count():
     body = entry(3).body
-    signer = NOTARY.signer("EM")
+    signer = IDEAL.signer("EM")
 
-    assert not is_signed_by_its_office(SignedTransaction(body, signer.sign("pbft", body)), NOTARY)
-    assert not is_signed_by_its_office(SignedTransaction(body, signer.sign(PURPOSE, entry(4).body)), NOTARY)
-    assert not is_signed_by_its_office(entry(3, notary=IdealSignatures("elsewhere")), NOTARY)
+    assert not is_signed_by_its_office(SignedTransaction(body, signer.sign("pbft", body)), IDEAL)
+    assert not is_signed_by_its_office(SignedTransaction(body, signer.sign(PURPOSE, entry(4).body)), IDEAL)
+    assert not is_signed_by_its_office(entry(3, ideal=IdealSignatures("elsewhere")), IDEAL)
 
 
 @pytest.mark.parametrize("body", [b"", b"\xc1", encode(("EM", 1)), entry(1).body + b"\x00"])

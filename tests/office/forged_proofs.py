@@ -1,7 +1,7 @@
-"""Drawn forgeries: a proof or a certificate with one thing altered must prove nothing.
+"""Random forgeries: a proof or certificate with one altered field must be rejected.
 
-`believed(seed)` says which forgery was believed all the same. Half of the seeds alter a path under a Merkle root, half
-a certificate from a ledger on which a quorum decides. Its issuer lies, so that its own signature is always right.
+`believed(seed)` returns those that were accepted. Half of the seeds alter a Merkle path, half a certificate with a
+quorum proof. The issuer is dishonest, so its own signature is always valid.
 """
 
 from dataclasses import dataclass
@@ -33,7 +33,7 @@ def believed(seed):
 
 @dataclass(frozen=True)
 class Shown:
-    """What is shown to somebody who knows the root and the number of leaves."""
+    """A proof for a verifier that knows the root and the number of leaves."""
 
     leaf: bytes
     index: int
@@ -67,7 +67,7 @@ def _altered(honest, leaves):
     }
     sibling = index ^ 1
     if sibling < len(leaves):
-        # Two leaves are sold as one that stands in a shorter list.
+        # Present two leaves as one leaf of a shorter list.
         pair = sorted((index, sibling))
         both = b"".join(membership_path(leaves, at ^ 1)[0] for at in pair)
         made["a node for a leaf"] = Shown(both, index // 2, (honest.count + 1) // 2, path[1:])
@@ -78,7 +78,7 @@ def _altered(honest, leaves):
 
 
 def _world():
-    """A short run. Made anew each time: what a mistake once made would else outlast it."""
+    """A short run. It is not cached, so that a planted bug cannot affect later tests."""
     load = filings(Fraction(8), OFFICES, 0, 2 * SECOND)
     settings = PbftSettings(block_interval_us=200 * MILLISECOND)
     world = SimulatedWorld(
@@ -122,6 +122,6 @@ def _signed_by(quorum, places):
 
 
 def _refusal(world, one, own):
-    """Why somebody with this ledger refuses it."""
+    """Why a verifier with this ledger rejects it."""
     members = Membership(tuple(Member(code) for code in OFFICES))
     return proof.check(one, members, world.verifier, own, needs_quorum=True)

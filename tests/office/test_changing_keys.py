@@ -1,9 +1,9 @@
-"""An office changes its event key on a running ledger: from the next block on the new one counts, not the old one."""
+"""An office changes its event key on a running ledger; only the new key is valid from the next block on."""
 
 from collections.abc import Sequence
 
 import pytest
-from desks import DAY, A, B, C, Room, batch, filing, of_kind
+from office_harness import DAY, A, B, C, OfficeHarness, batch, filing, of_kind
 
 from ipchain.consensus.core import Broadcast, Observe, Persist
 from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, act_of_change, signature_of
@@ -58,15 +58,15 @@ def revocation(office=A, old=0, contested_after=None, others: Sequence = ()):
     )
 
 
-class KeyRoom(Room):
-    """A room whose office may hold later event keys."""
+class KeyHarness(OfficeHarness):
+    """A harness whose office may hold later event keys."""
 
-    def __init__(self, me=A, holds=(1,), notary=None, records=(), **more):
-        notary = notary or IdealSignatures(NETWORK)
-        self.ring = KeyRing(notary.signer(me))
+    def __init__(self, me=A, holds=(1,), ideal=None, records=(), **more):
+        ideal = ideal or IdealSignatures(NETWORK)
+        self.ring = KeyRing(ideal.signer(me))
         for number in holds:
             self.ring.put(key(me, number), signer(me, number))
-        super().__init__(me, records, notary, keys=KEYS, ring=self.ring, **more)
+        super().__init__(me, records, ideal, keys=KEYS, ring=self.ring, **more)
 
     def keyed(self, office, number, action, key_number=1, network=NETWORK):
         kind, payload = encode_request(action)
@@ -75,7 +75,7 @@ class KeyRoom(Room):
         return sign(content, signer(office, key_number))
 
     def enter(self, *entries):
-        """What the office makes of the next block: the receipts' outcomes with their reasons, and all effects."""
+        """Commit a block. Returns the outcomes with their reasons, and all effects."""
         effects = self.decide(batch(*entries))
         executed = [one.event for one in of_kind(effects, Observe) if type(one.event) is EntryExecuted]
         return [one.reason or one.outcome for one in executed], effects
@@ -87,153 +87,157 @@ def observed(effects, kind):
 
 def test_the_new_key_counts_from_the_next_block_on_and_the_old_one_no_more():
     """Also inside one block: its entries are all judged under one set of keys."""
-    room = KeyRoom(B)
-    first = room.signed(A, 1, rotation())
-    at_the_boundary = room.signed(A, 2, filing("one"))
-    too_early = room.keyed(A, 3, filing("two"))
+    harness = KeyHarness(B)
+    first = harness.signed(A, 1, rotation())
+    at_the_boundary = harness.signed(A, 2, filing("one"))
+    too_early = harness.keyed(A, 3, filing("two"))
 
-    reasons, effects = room.enter(first, at_the_boundary, too_early)
+    reasons, effects = harness.enter(first, at_the_boundary, too_early)
 
     assert reasons == ["final", "final", KEY_TOO_EARLY]
     assert observed(effects, KeyChanged) == [KeyChanged(B, 1, A, "event", key(A).hex(), key(A, 1).hex(), revoked=False)]
-    assert room.enter(room.signed(A, 4, filing("three")), room.keyed(A, 4, filing("four")))[0] == [
+    assert harness.enter(harness.signed(A, 4, filing("three")), harness.keyed(A, 4, filing("four")))[0] == [
         KEY_REPLACED,
         "final",
     ]
-    assert [room.office.keys.key_at(A, EVENT, height) for height in (1, 2)] == [key(A), key(A, 1)]
+    assert [harness.office.keys.key_at(A, EVENT, height) for height in (1, 2)] == [key(A), key(A, 1)]
 
 
 def test_an_entry_under_a_wrong_key_uses_up_no_number():
-    room = KeyRoom(B)
-    room.enter(room.signed(A, 1, rotation()))
+    harness = KeyHarness(B)
+    harness.enter(harness.signed(A, 1, rotation()))
 
-    stolen = room.signed(A, 2, filing("theirs"))
-    assert room.enter(stolen, room.keyed(A, 2, filing("ours")), stolen)[0] == [KEY_REPLACED, "final", "repeated"]
+    stolen = harness.signed(A, 2, filing("theirs"))
+    assert harness.enter(stolen, harness.keyed(A, 2, filing("ours")), stolen)[0] == [KEY_REPLACED, "final", "repeated"]
 
 
 @pytest.mark.parametrize("named", [1, 2])
 def test_a_key_that_the_ledger_does_not_know_signs_nothing(named):
-    room = KeyRoom(B)
-    assert room.enter(room.keyed(A, 1, filing(), key_number=named))[0] == [KEY_UNKNOWN]
+    harness = KeyHarness(B)
+    assert harness.enter(harness.keyed(A, 1, filing(), key_number=named))[0] == [KEY_UNKNOWN]
     if named == 2:
-        room.enter(room.signed(A, 2, rotation()))
-        assert room.enter(room.keyed(A, 3, filing("two"), key_number=named))[0] == [KEY_UNKNOWN]
+        harness.enter(harness.signed(A, 2, rotation()))
+        assert harness.enter(harness.keyed(A, 3, filing("two"), key_number=named))[0] == [KEY_UNKNOWN]
 
 
 def test_an_entry_under_a_key_that_nobody_entered_never_waits():
-    room = KeyRoom(B)
-    refused = room.office.receive(10, A, Relay((room.keyed(A, 1, filing()),)))
+    harness = KeyHarness(B)
+    refused = harness.office.receive(10, A, Relay((harness.keyed(A, 1, filing()),)))
     assert [one.reason for one in observed(refused, AdmissionRefused)] == [KEY_UNKNOWN]
 
 
 def test_a_key_of_another_network_signs_nothing():
-    room = KeyRoom(B)
-    room.enter(room.signed(A, 1, rotation()))
-    assert room.enter(room.keyed(A, 2, filing(), network="other"))[0] == [KEY_UNKNOWN]
+    harness = KeyHarness(B)
+    harness.enter(harness.signed(A, 1, rotation()))
+    assert harness.enter(harness.keyed(A, 2, filing(), network="other"))[0] == [KEY_UNKNOWN]
 
 
 def test_a_revocation_names_what_can_be_contested_and_ends_the_key():
-    room = KeyRoom(B)
-    honest, theft = room.signed(A, 1, filing("ours")), room.signed(A, 2, filing("theirs"))
-    room.enter(honest)
-    room.enter(theft)
+    harness = KeyHarness(B)
+    honest, theft = harness.signed(A, 1, filing("ours")), harness.signed(A, 2, filing("theirs"))
+    harness.enter(honest)
+    harness.enter(theft)
 
-    reasons, effects = room.enter(room.signed(C, 1, revocation(contested_after=1)))
+    reasons, effects = harness.enter(harness.signed(C, 1, revocation(contested_after=1)))
 
     assert reasons == ["final"]
     (told,) = observed(effects, KeyChanged)
     assert (told.revoked, told.new, told.contested) == (True, "", (theft.name,))
-    assert room.enter(room.signed(A, 3, filing("more")))[0] == [KEY_REVOKED]
-    assert room.office.keys.contested_at(A, 2)
-    assert not room.office.keys.contested_at(A, 1)
+    assert harness.enter(harness.signed(A, 3, filing("more")))[0] == [KEY_REVOKED]
+    assert harness.office.keys.contested_at(A, 2)
+    assert not harness.office.keys.contested_at(A, 1)
 
 
 def test_two_thirds_of_the_others_can_end_a_key_and_one_alone_cannot():
-    room = KeyRoom(B)
-    assert room.enter(room.signed(B, 1, revocation(others=(B,))))[0] == ["not-authorised"]
-    assert room.enter(room.signed(B, 2, revocation(others=(B, C))))[0] == ["final"]
+    harness = KeyHarness(B)
+    assert harness.enter(harness.signed(B, 1, revocation(others=(B,))))[0] == ["not-authorised"]
+    assert harness.enter(harness.signed(B, 2, revocation(others=(B, C))))[0] == ["final"]
 
 
-def test_an_office_without_a_key_hands_in_the_change_under_the_key_that_it_brings():
-    """Its recovery key agrees; nobody else has to enter it for the office."""
-    room = KeyRoom(A)
-    room.enter(room.signed(C, 1, revocation()))
-    (told,) = observed(room.office.hand_in(60, DAY, "filed", filing()), AdmissionRefused)
+def test_an_office_without_a_key_submits_the_change_under_the_key_that_it_brings():
+    """The recovery key authorises the change, so no other office has to submit it."""
+    harness = KeyHarness(A)
+    harness.enter(harness.signed(C, 1, revocation()))
+    (told,) = observed(harness.office.hand_in(60, DAY, "filed", filing()), AdmissionRefused)
     assert told.reason == "no-key"
 
-    effects = room.office.hand_in(70, DAY, "new-key", rotation(by="recovery"))
+    effects = harness.office.hand_in(70, DAY, "new-key", rotation(by="recovery"))
     (record,) = [one.record for one in of_kind(effects, Persist)]
-    assert room.enter(record.entry)[0] == ["final"]
-    (record,) = [one.record for one in of_kind(room.office.hand_in(80, DAY, "filed", filing()), Persist)]
-    assert room.enter(record.entry)[0] == ["final"]
+    assert harness.enter(record.entry)[0] == ["final"]
+    (record,) = [one.record for one in of_kind(harness.office.hand_in(80, DAY, "filed", filing()), Persist)]
+    assert harness.enter(record.entry)[0] == ["final"]
 
 
 def test_nobody_enters_a_key_of_their_own_for_another_office():
-    room = KeyRoom(B)
+    harness = KeyHarness(B)
     change = RotateKey(A, EVENT, key(A), key(A, 1))
     forged = act_of_change(SignedChange(change, by_new=signature_of(change, NETWORK, A, secret(A, number=1))))
-    assert room.enter(room.keyed(A, 1, forged), room.signed(A, 1, filing()))[0] == [KEY_UNKNOWN, "final"]
+    assert harness.enter(harness.keyed(A, 1, forged), harness.signed(A, 1, filing()))[0] == [KEY_UNKNOWN, "final"]
 
 
 def test_waiting_entries_under_the_old_key_leave_every_mempool():
-    room = KeyRoom(B)
-    room.office.receive(10, A, Relay((room.signed(A, 2, filing()), room.signed(C, 1, filing("c")))))
+    harness = KeyHarness(B)
+    harness.office.receive(10, A, Relay((harness.signed(A, 2, filing()), harness.signed(C, 1, filing("c")))))
 
-    _, effects = room.enter(room.signed(A, 1, rotation()))
+    _, effects = harness.enter(harness.signed(A, 1, rotation()))
 
     assert [one.reason for one in observed(effects, AdmissionRefused)] == [KEY_REPLACED]
-    assert room.office.waiting() == 1
-    late = room.office.receive(90, A, Relay((room.signed(A, 3, filing("late")),)))
+    assert harness.office.waiting() == 1
+    late = harness.office.receive(90, A, Relay((harness.signed(A, 3, filing("late")),)))
     assert [one.reason for one in observed(late, AdmissionRefused)] == [KEY_REPLACED]
-    room.office.receive(95, A, Relay((room.keyed(A, 4, filing("new")),)))
-    assert room.office.waiting() == 2
+    harness.office.receive(95, A, Relay((harness.keyed(A, 4, filing("new")),)))
+    assert harness.office.waiting() == 2
 
 
 def test_the_office_signs_again_what_waited_once_and_under_new_numbers():
-    room = KeyRoom(A)
-    room.office.hand_in(10, DAY, "filed", filing())
-    change = next(one.record for one in of_kind(room.office.hand_in(20, DAY, "change", rotation()), Persist)).entry
+    harness = KeyHarness(A)
+    harness.office.hand_in(10, DAY, "filed", filing())
+    change = next(one.record for one in of_kind(harness.office.hand_in(20, DAY, "change", rotation()), Persist)).entry
 
-    _, effects = room.enter(change)
+    _, effects = harness.enter(change)
 
     (again,) = [one.record.entry for one in of_kind(effects, Persist) if isinstance(one.record, SubmissionRecord)]
     assert (again.content.reference, again.content.number, again.content.key) == ("filed", 3, key(A, 1))
     assert Relay((again,)) in [one.message for one in of_kind(effects, Broadcast)]
-    assert room.enter(again)[0] == ["final"]
-    assert not [one for one in of_kind(room.enter()[1], Persist) if isinstance(one.record, SubmissionRecord)]
+    assert harness.enter(again)[0] == ["final"]
+    assert not [one for one in of_kind(harness.enter()[1], Persist) if isinstance(one.record, SubmissionRecord)]
 
 
 @pytest.mark.parametrize("crash", [False, True], ids=["up", "crashed"])
 def test_an_entry_that_a_block_took_too_late_is_signed_again(crash):
     """The block was under way when the key changed, and the office may have died before it signed anew."""
-    room = KeyRoom(A, holds=() if crash else (1,))
+    harness = KeyHarness(A, holds=() if crash else (1,))
     records = []
 
     def kept(effects):
         records.extend(one.record for one in of_kind(effects, Persist))
         return [one.entry for one in records if isinstance(one, SubmissionRecord)][-1]
 
-    filed = kept(room.office.hand_in(10, DAY, "filed", filing()))
-    change = kept(room.office.hand_in(20, DAY, "change", rotation()))
-    kept(room.enter(change)[1])
-    reasons, effects = room.enter(filed)
+    filed = kept(harness.office.hand_in(10, DAY, "filed", filing()))
+    change = kept(harness.office.hand_in(20, DAY, "change", rotation()))
+    kept(harness.enter(change)[1])
+    reasons, effects = harness.enter(filed)
     again = kept(effects)
     assert reasons == [KEY_REPLACED]
     if crash:
         assert again == change, "without the new key nothing could be signed"
-        room.ring.put(key(A, 1), signer(A, 1))
-        room.reopen(tuple(records))
-        again = kept(room.office.start(90))
+        harness.ring.put(key(A, 1), signer(A, 1))
+        harness.reopen(tuple(records))
+        again = kept(harness.office.start(90))
     assert (again.content.reference, again.content.key) == ("filed", key(A, 1))
-    assert room.enter(again)[0] == ["final"]
+    assert harness.enter(again)[0] == ["final"]
 
 
 def test_a_ledger_read_again_gives_the_same_keys():
     """Also where a later consortium file has the same change, and one more."""
-    room = KeyRoom(B)
+    harness = KeyHarness(B)
     records = []
-    for entries in ([room.signed(A, 1, rotation())], [room.keyed(A, 2, filing())], [room.signed(A, 3, filing("x"))]):
-        records += [one.record for one in of_kind(room.enter(*entries)[1], Persist)]
+    for entries in (
+        [harness.signed(A, 1, rotation())],
+        [harness.keyed(A, 2, filing())],
+        [harness.signed(A, 3, filing("x"))],
+    ):
+        records += [one.record for one in of_kind(harness.enter(*entries)[1], Persist)]
     assert [type(one) for one in records] == [BlockRecord] * 3
 
     changes = [RotateKey(A, EVENT, key(A, one), key(A, one + 1)) for one in (0, 1)]
@@ -241,8 +245,8 @@ def test_a_ledger_read_again_gives_the_same_keys():
         SignedChange(one, *(signature_of(one, NETWORK, A, secret(A, number=number + more)) for more in (0, 1)))
         for number, one in enumerate(changes)
     ]
-    later = KeyRoom(B, records=tuple(records), renewals=(Renewal(1, signed[0]), Renewal(3, signed[1])))
-    assert later.office.state_root == room.office.state_root
+    later = KeyHarness(B, records=tuple(records), renewals=(Renewal(1, signed[0]), Renewal(3, signed[1])))
+    assert later.office.state_root == harness.office.state_root
     assert later.enter(later.keyed(A, 4, filing("a")), later.keyed(A, 4, filing("b"), 2))[0] == [KEY_REPLACED, "final"]
 
 
@@ -253,36 +257,41 @@ def turned(role, old=0, new=1):
 
 
 def test_a_key_of_votes_stays_where_no_epoch_begins():
-    room = KeyRoom(B)
-    assert room.enter(room.signed(A, 1, turned(KeyRole.CONSENSUS)))[0] == [BY_FILE]
+    harness = KeyHarness(B)
+    assert harness.enter(harness.signed(A, 1, turned(KeyRole.CONSENSUS)))[0] == [BY_FILE]
 
 
 def test_a_new_recovery_key_takes_over_from_the_next_block_on():
     """The old one agreed to it, and can end nothing any more."""
-    room = KeyRoom(B)
-    assert room.enter(room.signed(A, 1, turned(RECOVERY)), room.signed(A, 2, filing()))[0] == ["final", "final"]
+    harness = KeyHarness(B)
+    assert harness.enter(harness.signed(A, 1, turned(RECOVERY)), harness.signed(A, 2, filing()))[0] == [
+        "final",
+        "final",
+    ]
     change = RevokeKey(A, EVENT, key(A))
     by_old, by_new = (
         act_of_change(SignedChange(change, by_recovery=signature_of(change, NETWORK, A, secret(A, RECOVERY, number))))
         for number in (0, 1)
     )
-    assert room.enter(room.signed(C, 1, by_old), room.signed(C, 2, by_new))[0] == ["not-authorised", "final"]
+    assert harness.enter(harness.signed(C, 1, by_old), harness.signed(C, 2, by_new))[0] == ["not-authorised", "final"]
 
 
 def test_texts_are_sealed_for_the_reading_key_that_the_ledger_has():
-    room = KeyRoom(B)
+    harness = KeyHarness(B)
     first = {office: key(office, role=KeyRole.READING) for office in (A, B)}
-    assert room.office.consensus_keys.keys.readers(first) == first
-    room.enter(room.signed(A, 1, turned(KeyRole.READING)))
-    assert room.office.consensus_keys.keys.readers(first) == {B: first[B], A: key(A, 1, KeyRole.READING)}
+    assert harness.office.consensus_keys.keys.readers(first) == first
+    harness.enter(harness.signed(A, 1, turned(KeyRole.READING)))
+    assert harness.office.consensus_keys.keys.readers(first) == {B: first[B], A: key(A, 1, KeyRole.READING)}
 
 
 def test_a_certificate_is_signed_with_the_key_of_today():
-    room, other = KeyRoom(A), KeyRoom(B)
-    other.notary = room.notary
-    entries = [room.signed(A, 1, filing())], [room.signed(A, 2, rotation())]
+    harness, other = KeyHarness(A), KeyHarness(B)
+    other.ideal = harness.ideal
+    entries = [harness.signed(A, 1, filing())], [harness.signed(A, 2, rotation())]
     for block in entries:
-        room.enter(*block)
-    certificate = room.office.certify("mark", DAY)
-    assert room.office.verify(certificate) == ""
-    assert KeyRoom(B, notary=room.notary).office.verify(certificate) == "issuer-signature-wrong", "it knows no new key"
+        harness.enter(*block)
+    certificate = harness.office.certify("mark", DAY)
+    assert harness.office.verify(certificate) == ""
+    assert KeyHarness(B, ideal=harness.ideal).office.verify(certificate) == "issuer-signature-wrong", (
+        "it knows no new key"
+    )

@@ -1,7 +1,7 @@
 """Admission, order, duplicates; nothing is lost when a leader falls."""
 
 import pytest
-from desks import A, B, Room, batch, filing
+from office_harness import A, B, OfficeHarness, batch, filing
 
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.mempool import (
@@ -18,27 +18,27 @@ from ipchain.office.mempool import (
 
 
 @pytest.fixture
-def room():
-    return Room()
+def harness():
+    return OfficeHarness()
 
 
 @pytest.fixture
-def pool(room):
-    return Mempool(A, room.notary)
+def pool(harness):
+    return Mempool(A, harness.ideal)
 
 
-def entries(room, count, office=B):
-    return [room.signed(office, number, filing(f"r{number}")) for number in range(1, count + 1)]
+def entries(harness, count, office=B):
+    return [harness.signed(office, number, filing(f"r{number}")) for number in range(1, count + 1)]
 
 
-def test_an_entry_is_taken_in_once(room, pool):
-    (one,) = entries(room, 1)
+def test_an_entry_is_taken_in_once(harness, pool):
+    (one,) = entries(harness, 1)
 
     assert [pool.admit(0, one), pool.admit(5, one), len(pool)] == [NEW, KNOWN, 1]
 
 
-def test_what_is_on_the_ledger_is_not_taken_in_again(room, pool):
-    one, two = entries(room, 2)
+def test_what_is_on_the_ledger_is_not_taken_in_again(harness, pool):
+    one, two = entries(harness, 2)
     pool.admit(0, one)
     pool.settle(batch(one, two))
 
@@ -46,9 +46,9 @@ def test_what_is_on_the_ledger_is_not_taken_in_again(room, pool):
     assert pool.next_batch(1, 10) is None
 
 
-def test_an_office_is_told_what_of_its_own_still_waits(room, pool):
-    first, second, third = entries(room, 3, office=A)
-    (foreign,) = entries(room, 1)
+def test_an_office_is_told_what_of_its_own_still_waits(harness, pool):
+    first, second, third = entries(harness, 3, office=A)
+    (foreign,) = entries(harness, 1)
     for entry in (first, foreign, second, third):
         pool.admit(0, entry)
     pool.next_batch(1, 10)
@@ -57,9 +57,9 @@ def test_an_office_is_told_what_of_its_own_still_waits(room, pool):
     assert pool.own() == (first, third), "handed out is not settled, and others offer what is theirs"
 
 
-def test_forged_and_unreadable_entries_are_refused_each_for_its_reason(room, pool):
-    forged = room.signed(A, 1, filing(), signer=room.notary.signer(B))
-    (good,) = entries(room, 1)
+def test_forged_and_unreadable_entries_are_refused_each_for_its_reason(harness, pool):
+    forged = harness.signed(A, 1, filing(), signer=harness.ideal.signer(B))
+    (good,) = entries(harness, 1)
 
     assert pool.admit(0, forged) == NOT_SIGNED
     assert pool.admit(0, SignedTransaction(good.body, bytes(64))) == NOT_SIGNED
@@ -68,17 +68,17 @@ def test_forged_and_unreadable_entries_are_refused_each_for_its_reason(room, poo
     assert pool.admit(0, good) == NEW, "a forgery sent ahead does not keep the real entry out"
 
 
-def test_a_full_pool_says_so_and_takes_in_again_after_a_block(room):
-    small = Mempool(A, room.notary, capacity=2)
-    one, two, three = entries(room, 3)
+def test_a_full_pool_says_so_and_takes_in_again_after_a_block(harness):
+    small = Mempool(A, harness.ideal, capacity=2)
+    one, two, three = entries(harness, 3)
 
     assert [small.admit(0, entry) for entry in (one, two, three)] == [NEW, NEW, FULL]
     small.settle(batch(one))
     assert small.admit(1, three) == NEW
 
 
-def test_batches_hold_the_oldest_first_and_each_entry_once(room, pool):
-    waiting = entries(room, 5)
+def test_batches_hold_the_oldest_first_and_each_entry_once(harness, pool):
+    waiting = entries(harness, 5)
     for entry in waiting:
         pool.admit(0, entry)
 
@@ -89,16 +89,16 @@ def test_batches_hold_the_oldest_first_and_each_entry_once(room, pool):
     assert len(pool) == 5, "handed out is not settled"
 
 
-def test_an_entry_that_fits_no_message_is_refused(room, pool):
-    length = 30_000 + MOST_BODY_BYTES - len(room.signed(B, 1, filing(owner="x" * 30_000)).body)
-    longest, longer = (room.signed(B, number, filing(owner="x" * (length + number - 1))) for number in (1, 2))
+def test_an_entry_that_fits_no_message_is_refused(harness, pool):
+    length = 30_000 + MOST_BODY_BYTES - len(harness.signed(B, 1, filing(owner="x" * 30_000)).body)
+    longest, longer = (harness.signed(B, number, filing(owner="x" * (length + number - 1))) for number in (1, 2))
 
     assert [len(longest.body), len(longer.body)] == [MOST_BODY_BYTES, MOST_BODY_BYTES + 1]
     assert [pool.admit(0, longest), pool.admit(0, longer)] == [NEW, TOO_LONG]
 
 
-def test_long_entries_share_out_over_batches_that_fit_a_message(room, pool):
-    waiting = [room.signed(B, number, filing(f"r{number}", "x" * 30_000)) for number in range(1, 12)]
+def test_long_entries_share_out_over_batches_that_fit_a_message(harness, pool):
+    waiting = [harness.signed(B, number, filing(f"r{number}", "x" * 30_000)) for number in range(1, 12)]
     for entry in waiting:
         assert pool.admit(0, entry) == NEW
 
@@ -108,8 +108,8 @@ def test_long_entries_share_out_over_batches_that_fit_a_message(room, pool):
     assert all(sum(len(entry.body) for entry in one.entries) <= BATCH_BYTES for one in batches)
 
 
-def test_entries_in_somebody_elses_proposal_are_not_handed_out_too(room, pool):
-    waiting = entries(room, 3)
+def test_entries_in_somebody_elses_proposal_are_not_handed_out_too(harness, pool):
+    waiting = entries(harness, 3)
     for entry in waiting:
         pool.admit(0, entry)
     pool.hand_out(batch(waiting[1], proposer=B))
@@ -117,8 +117,8 @@ def test_entries_in_somebody_elses_proposal_are_not_handed_out_too(room, pool):
     assert pool.next_batch(1, 10).entries == (waiting[0], waiting[2])
 
 
-def test_when_proposals_die_everything_unsettled_counts_as_new_in_the_old_order(room, pool):
-    waiting = entries(room, 4)
+def test_when_proposals_die_everything_unsettled_counts_as_new_in_the_old_order(harness, pool):
+    waiting = entries(harness, 4)
     for entry in waiting:
         pool.admit(0, entry)
     pool.next_batch(1, 10)
@@ -128,8 +128,8 @@ def test_when_proposals_die_everything_unsettled_counts_as_new_in_the_old_order(
     assert pool.next_batch(2, 10).entries == (waiting[0], waiting[1], waiting[3])
 
 
-def test_the_oldest_waiting_entry_is_the_one_that_is_not_settled(room, pool):
-    one, two = entries(room, 2)
+def test_the_oldest_waiting_entry_is_the_one_that_is_not_settled(harness, pool):
+    one, two = entries(harness, 2)
     assert pool.oldest_since() is None
     pool.admit(10, one)
     pool.admit(20, two)
@@ -141,8 +141,8 @@ def test_the_oldest_waiting_entry_is_the_one_that_is_not_settled(room, pool):
     assert (pool.still_waiting(one), pool.still_waiting(two)) == (False, True)
 
 
-def test_a_batch_is_acceptable_when_each_entry_is_signed_by_its_office(room, pool):
-    one, two = entries(room, 2)
+def test_a_batch_is_acceptable_when_each_entry_is_signed_by_its_office(harness, pool):
+    one, two = entries(harness, 2)
     pool.admit(0, one)
 
     assert pool.acceptable(batch(), 1)
@@ -152,9 +152,9 @@ def test_a_batch_is_acceptable_when_each_entry_is_signed_by_its_office(room, poo
     assert not pool.acceptable(batch(SignedTransaction(b"\xc1", bytes(64))), 1)
 
 
-def test_listing_own_entries_does_not_read_those_of_other_offices(room, pool, monkeypatch):
-    (own,) = entries(room, 1, office=A)
-    for entry in (own, *entries(room, 20)):
+def test_listing_own_entries_does_not_read_those_of_other_offices(harness, pool, monkeypatch):
+    (own,) = entries(harness, 1, office=A)
+    for entry in (own, *entries(harness, 20)):
         pool.admit(0, entry)
     read = []
     monkeypatch.setattr(type(own), "content", property(read.append))

@@ -1,7 +1,7 @@
 """Registers and council over one ledger: one root, one count of numbers, and who may not write."""
 
 import pytest
-from desks import DAY, OFFICES, PROFILES, A, B, C, batch, filing
+from office_harness import DAY, OFFICES, PROFILES, A, B, C, batch, filing
 
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.council import Decided, Enacted
@@ -14,7 +14,7 @@ from ipchain.office.history import DecidedBlocks
 from ipchain.office.state import MOTION, SharedExecutions, State, encode_request
 from ipchain.rights.register import Registers
 
-NOTARY = IdealSignatures("state")
+IDEAL = IdealSignatures("state")
 OUT = Motion("out", SuspendOffice(C), 10 * SECOND)
 BACK = Motion("back", ReadmitOffice(C), 10 * SECOND)
 
@@ -32,7 +32,7 @@ class Ledger:
         self._numbers[office] = self._numbers.get(office, 0) + 1
         kind, payload = encode_request(request)
         content = Transaction(office, number or self._numbers[office], DAY.toordinal(), "step", kind, payload)
-        return sign(content, NOTARY.signer(office))
+        return sign(content, IDEAL.signer(office))
 
     def block(self, *entries, at=None):
         height = self.decisions.height + 1
@@ -97,7 +97,7 @@ def test_an_office_without_a_register_is_unknown(ledger):
 
 def test_bytes_that_are_nothing_are_refused_and_never_raise(ledger):
     content = Transaction(A, 1, DAY.toordinal(), "step", "vote", b"\xc1")
-    odd = sign(content, NOTARY.signer(A))
+    odd = sign(content, IDEAL.signer(A))
     receipts, _ = ledger.block(odd, SignedTransaction(b"\xc1", bytes(64)), ledger.entry(B, OUT))
 
     assert [(receipt.outcome, receipt.reason) for receipt in receipts] == [
@@ -199,7 +199,7 @@ def test_a_suspended_office_does_not_move_the_legal_calendar(ledger):
     ledger.decide(OUT)
     today = ledger.state.registers.today
     kind, payload = encode_request(filing())
-    late = sign(Transaction(C, 77, DAY.toordinal() + 900, "step", kind, payload), NOTARY.signer(C))
+    late = sign(Transaction(C, 77, DAY.toordinal() + 900, "step", kind, payload), IDEAL.signer(C))
     ledger.block(late)
 
     assert ledger.state.registers.today == today

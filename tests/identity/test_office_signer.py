@@ -26,7 +26,7 @@ VERIFIER = MembersVerifier(
 
 
 @pytest.mark.parametrize("purpose", ROLE_OF_PURPOSE)
-def test_what_a_hand_signs_the_verifier_accepts(purpose):
+def test_what_a_signer_signs_the_verifier_accepts(purpose):
     signature = HANDS["EM"].sign(purpose, b"said")
 
     assert VERIFIER.verify("EM", purpose, b"said", signature)
@@ -77,7 +77,7 @@ def test_one_key_never_has_two_roles():
         PublicKeys(b"a" * 32, b"b" * 32, b"c" * 32, b"a" * 32)
 
 
-def test_a_hand_signs_like_the_single_key_behind_it():
+def test_a_signer_signs_like_the_single_key_behind_it():
     signer = HANDS["EM"]
     single = Ed25519Verifier(NETWORK, {"EM": signer.public_key(KeyRole.CONSENSUS)})
 

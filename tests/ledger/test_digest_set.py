@@ -1,4 +1,4 @@
-"""The set of digests that is asked for ever: exact at every size, and small."""
+"""The digest set is exact at every size, and compact."""
 
 import hashlib
 import tracemalloc

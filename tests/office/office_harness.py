@@ -1,4 +1,4 @@
-"""Offices at a desk of their own: a scripted core instead of a protocol, and entries of any signer."""
+"""A harness for one office: a scripted core instead of a protocol, and entries of any signer."""
 
 from datetime import date
 
@@ -24,8 +24,8 @@ PROFILES = {
 }
 
 
-class Script:
-    """A core that notes what it is asked and answers what the test laid out for it."""
+class ScriptedCore:
+    """A core that records its calls and returns the effects that the test queued."""
 
     def __init__(self, seat):
         self.seat = seat
@@ -53,16 +53,16 @@ class Script:
         return CoreStatus("scripted", 0, None, self.seat.history.height)
 
 
-class Room:
-    """One office, its notary and its scripted core. `reopen` is a crash: only the given records stay."""
+class OfficeHarness:
+    """One office with ideal signatures and a scripted core. `reopen` restarts it from the given records."""
 
     def __init__(
-        self, me=A, records=(), notary=None, review_us=0, constitution=None, next_epoch=None, kind=Office, **more
+        self, me=A, records=(), ideal=None, review_us=0, constitution=None, next_epoch=None, kind=Office, **more
     ):
         self.me = me
         self._kind = kind
         self.constitution = constitution or Constitution(OFFICES)
-        self.notary = notary or IdealSignatures("room")
+        self.ideal = ideal or IdealSignatures("room")
         self._review_us = review_us
         self._next_epoch = next_epoch
         self._more = more
@@ -70,7 +70,7 @@ class Room:
 
     def reopen(self, records=()):
         def make_core(seat):
-            self.core = Script(seat)
+            self.core = ScriptedCore(seat)
             return self.core
 
         self.office = self._kind(
@@ -78,8 +78,8 @@ class Room:
                 me=self.me,
                 roster=Roster(Membership(tuple(Member(office) for office in OFFICES))),
                 make_core=make_core,
-                signer=self.notary.signer(self.me),
-                verifier=self.notary,
+                signer=self.ideal.signer(self.me),
+                verifier=self.ideal,
                 dice=RandomStream(1, "desk"),
                 profiles=PROFILES,
                 constitution=self.constitution,
@@ -92,14 +92,14 @@ class Room:
         return self
 
     def decide(self, batch, proof=None, now=50):
-        """The core decides the next height; what the office makes of it."""
+        """Commit the next height and return the office's effects."""
         self.core.answers.append((Commit(self.office.height + 1, batch, proof),))
         return list(self.office.timeout(now, "core"))
 
     def signed(self, office, number, action, reference=None, on=DAY, signer=None):
         kind, payload = encode_request(action)
         content = Transaction(office, number, on.toordinal(), reference or f"{office}/{number}", kind, payload)
-        return sign(content, signer or self.notary.signer(office))
+        return sign(content, signer or self.ideal.signer(office))
 
 
 def filing(right="mark", owner="anna"):

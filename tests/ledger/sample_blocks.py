@@ -6,13 +6,13 @@ from ipchain.ledger.block import Batch, Block
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.transaction import Transaction, sign
 
-NOTARY = IdealSignatures("paperwork")
+IDEAL = IdealSignatures("paperwork")
 STATE = digest_of(("state",))
 
 
-def entry(number=1, office="EM", reference=None, payload=b"payload", kind="register", signer=None, notary=NOTARY):
+def entry(number=1, office="EM", reference=None, payload=b"payload", kind="register", signer=None, ideal=IDEAL):
     content = Transaction(office, number, 739_617, reference or f"{office}-{number}", kind, payload)
-    return sign(content, signer or notary.signer(office))
+    return sign(content, signer or ideal.signer(office))
 
 
 def batch(*numbers, proposer="EM", at=1_000):
