@@ -20,7 +20,7 @@ from ipchain.report.folder import PROVENANCE
 from ipchain.report.run_folder import DamagedRun, RunTold, read_summary
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_text
+from ipchain.scenario.loader import load_stored
 from ipchain.scenario.yaml.problems import ScenarioError
 
 _RUN: Final = Column("run", "text", "the folder of the run; of a comparison: folder/cell/seed")
@@ -72,7 +72,7 @@ def _told(folder: Path) -> RunTold:
     path = folder / "scenario.resolved.yaml"
     summary = read_summary(folder)
     try:
-        scenario = load_text(ScenarioText(summary.made_from.scenario, path.name, path.read_bytes()))
+        scenario = load_stored(ScenarioText(summary.made_from.scenario, path.name, path.read_bytes()))
     except OSError as error:
         raise DamagedRun(f"{path} cannot be read: {error.strerror or type(error).__name__}") from error
     except ScenarioError as error:

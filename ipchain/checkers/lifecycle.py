@@ -20,7 +20,8 @@ from ipchain.rights.law import TABLES, OfficeLaw, laws_of
 from ipchain.rights.legal_profile import Kind, LegalProfile, OppositionMode
 from ipchain.rights.lifecycle import BY_DATE, LifeCycle, State
 from ipchain.rights.lifecycle import Event as Happening
-from ipchain.trace import EntryExecuted, Event
+from ipchain.scenario.law_editions import adopted_profiles
+from ipchain.trace import DecisionEnacted, EntryExecuted, Event
 
 HAPPENINGS: Final[Mapping[str, tuple[Happening, ...]]] = {
     "extend": (Happening.EXTEND,),
@@ -41,19 +42,44 @@ _TABLE_WHERE_NOT_KEPT: Final = OppositionMode.NONE
 """An office that keeps no such right can only decline it; every table has that row."""
 
 
+class LifeCycles:
+    """Finds the table for an entry: that of the law in force when the right entered the signer's register."""
+
+    def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
+        self._offices = tuple(profiles)
+        self._by_height = {0: _cycles(profiles)}
+        self._opened: dict[tuple[str, OfficeId], LifeCycle] = {}
+        """The tables of the parts that were opened after a change of law."""
+
+    def enact(self, event: DecisionEnacted) -> None:
+        """Follow a decision that changes the law."""
+        if event.kind == "upgrade" and (profiles := adopted_profiles(event.concerns, self._offices)):
+            self._by_height[event.height] = _cycles(profiles)
+
+    def of(self, event: EntryExecuted) -> LifeCycle | None:
+        """Return the table. Call it for the entries of a right in ledger order."""
+        first = self._by_height[0].get((event.signer, event.kind))
+        if len(self._by_height) == 1 or first is None:
+            return first
+        # `X/2` is split off `X` and inherits its parts.
+        part = (event.right.partition("/")[0], event.signer)
+        if event.status_after and not event.status_before and part[0] == event.right:
+            since = max(height for height in self._by_height if height <= event.height)
+            self._opened[part] = self._by_height[since][event.signer, event.kind]
+        return self._opened.get(part, first)
+
+
 class LifeCycleRespected:
     """States follow the tables. Built from the offices' legal profiles."""
 
     __slots__ = ("_cycles", "_divided", "_moves", "_shown", "_states", "tally")
     name: Final = "life-cycle"
-    watches: Final[tuple[type[Event], ...]] = (EntryExecuted,)
+    watches: Final[tuple[type[Event], ...]] = (EntryExecuted, DecisionEnacted)
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
         self.tally = CheckCount()
-        self._cycles = {
-            (office, kind.value): _cycle(law, kind) for office, law in laws_of(profiles).items() for kind in Kind
-        }
-        self._moves: dict[tuple[OfficeId, str, str], frozenset[tuple[str, str]]] = {}
+        self._cycles = LifeCycles(profiles)
+        self._moves: dict[tuple[str, str], frozenset[tuple[str, str]]] = {}
         self._shown: dict[int, Record] = {}
         self._states: dict[tuple[str, OfficeId], str] = {}
         self._divided: set[str] = set()
@@ -61,6 +87,9 @@ class LifeCycleRespected:
 
     def observe(self, now: Micros, event: Event) -> None:
         """One entry executed at one office."""
+        if isinstance(event, DecisionEnacted):
+            self._cycles.enact(event)
+            return
         assert isinstance(event, EntryExecuted)
         self.tally.checks += 1
         position = event.height << POSITION_SHIFT | event.index
@@ -101,7 +130,7 @@ class LifeCycleRespected:
         if event.verb in NON_RIGHT_VERBS:
             # Motions and keys have no life cycle, and a motion may share its name with a right.
             return "life-cycle.no-table" if before or after else ""
-        cycle = self._cycles.get((event.signer, event.kind))
+        cycle = self._cycles.of(event)
         if not self._follows(event, cycle):
             return "life-cycle.gap"
         if event.outcome not in TAKES_EFFECT:
@@ -110,7 +139,7 @@ class LifeCycleRespected:
             return "life-cycle.moved-without-effect"
         if cycle is None:
             return "life-cycle.no-table"
-        key = (event.signer, event.kind, event.verb)
+        key = (cycle.name, event.verb)
         moves = self._moves.get(key)
         if moves is None:
             moves = self._moves[key] = _moves(cycle, event.verb)
@@ -154,6 +183,10 @@ def by_the_calendar(cycle: LifeCycle, word: str) -> tuple[str, ...]:
             if row is not None and row.to not in reached:
                 reached.append(row.to)
     return tuple(state.value for state in reached)
+
+
+def _cycles(profiles: Mapping[OfficeId, LegalProfile]) -> dict[tuple[OfficeId, str], LifeCycle]:
+    return {(office, kind.value): _cycle(law, kind) for office, law in laws_of(profiles).items() for kind in Kind}
 
 
 def _cycle(office: OfficeLaw, kind: Kind) -> LifeCycle:

@@ -76,6 +76,7 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
         ),
         Layer.LEGAL: (
             "life-cycle", "frozen", "priority-not-offered", "priority-other-applicant", "priority-too-late",
+            "earlier-mark",
             "not-owner", "same-party", "partial-not-allowed", "goods-outside-right", "licence-not-recordable",
             "sublicence-not-recordable", "no-power-to-sublicense", "beyond-parent-licence", "territory-outside-right",
             "term-beyond-right", "exclusive-conflict", "not-renewable", "too-early", "longest-term-reached",

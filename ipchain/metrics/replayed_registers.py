@@ -20,7 +20,8 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.actions import VERBS
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.register import Registers
-from ipchain.trace import EntryExecuted, Event
+from ipchain.scenario.law_editions import adopted_profiles
+from ipchain.trace import DecisionEnacted, EntryExecuted, Event
 
 BARRED = frozenset({"office-suspended", *KEY_FAULTS})
 
@@ -32,12 +33,16 @@ class Replay:
     entries: tuple[EntryExecuted, ...]
     registers: Registers
     _dates: EntryDates
+    _laws: dict[Height, Mapping[OfficeId, LegalProfile]]
+    """The adopted laws that are not applied yet, by their first block."""
     _next: int = field(default=0)
 
     def __iter__(self) -> Iterator[EntryExecuted]:
         """Each entry while the registers stand right before it; afterwards it is executed."""
         while self._next < len(self.entries):
             entry = self.entries[self._next]
+            while self._laws and (since := min(self._laws)) <= entry.height:
+                self.registers.change_law(self._laws.pop(since))
             self.registers.latest_day = self._dates.latest(entry.height)
             yield entry
             if entry.verb in VERBS and entry.reason not in BARRED:
@@ -52,8 +57,11 @@ def replay(
     """The run's entries, ready to be executed again; `start` as for an office (`Desk`)."""
     first: dict[tuple[Height, int], EntryExecuted] = {}
     dates = EntryDates(start)
+    laws: dict[Height, Mapping[OfficeId, LegalProfile]] = {}
     for _, event in records:
         dates.observe(event)
         if type(event) is EntryExecuted:
             first.setdefault((event.height, event.index), event)
-    return Replay(tuple(first[place] for place in sorted(first)), Registers(profiles), dates)
+        elif type(event) is DecisionEnacted and (adopted := adopted_profiles(event.concerns, profiles)):
+            laws[event.height] = adopted
+    return Replay(tuple(first[place] for place in sorted(first)), Registers(profiles), dates, laws)

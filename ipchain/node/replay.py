@@ -28,7 +28,7 @@ from ipchain.node.storage.record_codec import restored
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_text
+from ipchain.scenario.loader import load_stored
 from ipchain.scenario_driver.office_setup import config_at_start, office_configs
 
 
@@ -99,7 +99,7 @@ def _first_difference(recorded: Sequence[bytes], now: Sequence[bytes]) -> int | 
 
 def _office(opening: Opening, recorded_keys: "_RecordedSigner") -> Office:
     name = opening.scenario_name
-    scenario = load_text(ScenarioText(name, name, opening.scenario_source, allow_large=True))
+    scenario = load_stored(ScenarioText(name, name, opening.scenario_source, allow_large=True))
     signers = dict.fromkeys((office.code for office in scenario.offices), recorded_keys)
     office_config = office_configs(scenario, signers, recorded_keys.verifier, None)[opening.office]
     if opening.keys:

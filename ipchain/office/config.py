@@ -20,7 +20,7 @@ from ipchain.ledger.chain import BuiltBlocks
 from ipchain.ledger.key_registry import NextEpoch
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.history import Archive
-from ipchain.office.state import SharedExecutions
+from ipchain.office.state import LawReader, SharedExecutions
 from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import LegalProfile
 
@@ -52,6 +52,7 @@ class OfficeConfig:
       consortium file. `ring`, `consensus_ring`: this office's event and consensus keys, where they can change.
     - `archive`: the source of older blocks. Without it all blocks stay in memory.
     - `start`: the latest legal date that ledger time 0 can stand for. None: block times do not bound dates.
+    - `profiles`: the law before the first block. `read_law`: reads a law that the members adopt later.
     - `first_number`: where this start's own range of entry numbers begins; 0 if the store is known to hold every entry
       of the office. `store_height`: the height of the ledger when this store replaced a lost one.
     """
@@ -76,6 +77,7 @@ class OfficeConfig:
     consensus_ring: KeyRing | None = None
     archive: Archive | None = None
     start: date | None = None
+    read_law: LawReader | None = None
     first_number: int = 0
     store_height: Height = 0
 

@@ -30,7 +30,7 @@ from ipchain.consensus.core import (
     with_fast_path,
 )
 from ipchain.consensus.safety_kernel import HaltingCore
-from ipchain.errors import invariant
+from ipchain.errors import InvariantViolation, invariant
 from ipchain.governance.council import Enacted, Opened
 from ipchain.governance.motions import Close, ReadmitOffice
 from ipchain.governance.voting_record import Poll
@@ -61,6 +61,14 @@ from ipchain.trace import AdmissionRefused, BlockCommitted, CopyAsked
 REVIEW_TIMER = "office:review:"
 CLOSE_TIMER = "office:close:"
 RELAY_AT_MOST = 100
+
+
+class ReplayMismatch(InvariantViolation):
+    """A stored block replays to another state: a bug in a simulation, usually another law at a deployed office."""
+
+    def __init__(self, office: OfficeId, height: Height) -> None:
+        super().__init__("office.disk-replays-to-the-recorded-state", office=office, height=height)
+        self.height = height
 
 
 class Office:
@@ -96,7 +104,7 @@ class Office:
         )
         self.consensus_keys: Final = ConsensusKeys(config, self._keys)
         executions = shared.executions if shared else None
-        self._state = State(config.profiles, config.constitution, executions, self._keys, config.start)
+        self._state = State(config.profiles, config.constitution, executions, self._keys, config.start, config.read_law)
         self._registers = self._state.registers
         self._epochs = Epochs(config.roster.at(0), config.next_epoch)
         self._mempool = Mempool(config.me, config.verifier, keys=self._keys, settled=self._registers.executed)
@@ -159,6 +167,11 @@ class Office:
     def registers(self) -> Registers:
         """The replica of the registers. Read-only."""
         return self._registers
+
+    @property
+    def state(self) -> State:
+        """The replicated state, including governance and law. Read-only."""
+        return self._state
 
     @property
     def roster(self) -> Roster:
@@ -411,12 +424,8 @@ class Office:
     def _replay_block(self, record: BlockRecord) -> None:
         """Execute a block from disk and check that it gives the recorded state."""
         receipts, happened = self._state.apply(record.header.height, record.batch, self._decisions)
-        invariant(
-            self._state.root == record.header.state_root,
-            "office.disk-replays-to-the-recorded-state",
-            office=self._me,
-            height=record.header.height,
-        )
+        if self._state.root != record.header.state_root:
+            raise ReplayMismatch(self._me, record.header.height)
         self._decisions.add(Block(record.header, record.batch), record.proof)
         self._mark_committed(record.batch, receipts)
         if happened:

@@ -8,8 +8,8 @@ A block skips the dispatch if all its entries are about rights, no vote is open 
 Not here: the meaning of entries (`rights`, `governance`).
 """
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Final, cast
 
@@ -18,8 +18,8 @@ from msgspec import Struct
 from ipchain.encoding import decode, digest_of, encode
 from ipchain.errors import EncodingError
 from ipchain.governance.constitution import Constitution
-from ipchain.governance.council import Council, CouncilMemory, Happening
-from ipchain.governance.motions import VERBS, Act, decode_act, encode_act, motion_of
+from ipchain.governance.council import Council, CouncilMemory, Enacted, Happening
+from ipchain.governance.motions import VERBS, Act, Upgrade, decode_act, encode_act, motion_of
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
 from ipchain.identity.key_changes import KeyAct, KeyChange, change_of_act, decode_key_act, encode_key_act
 from ipchain.identity.key_history import KeyHistory
@@ -30,9 +30,9 @@ from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.history import DecidedBlocks
 from ipchain.rights.actions import VERB_OF, Action, decode_action, encode_action
-from ipchain.rights.calendar import latest_day
+from ipchain.rights.calendar import LAST_DAY, latest_day
 from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction
-from ipchain.rights.law import OfficeLaw, laws_of
+from ipchain.rights.law import OfficeLaw, law_in, laws_of
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.register import ExecutionMemory, Registers
@@ -82,10 +82,22 @@ class SharedExecutions:
     laws: dict[OfficeId, OfficeLaw] = field(default_factory=dict)
 
 
+@dataclass(frozen=True, slots=True)
+class AdoptedLaw:
+    """The values of `OfficeConfig` that a change of law replaces."""
+
+    profiles: Mapping[OfficeId, LegalProfile]
+    start: date | None
+
+
+LawReader = Callable[[str], AdoptedLaw | None]
+"""Reads the text of a law; None if it is invalid. Raises ComputerError if this version is too old to apply it."""
+
+
 class State:
     """One office's replica of registers, council and keys."""
 
-    __slots__ = ("_start", "council", "keys", "registers")
+    __slots__ = ("_read_law", "_start", "adopted_law", "council", "keys", "registers")
 
     def __init__(
         self,
@@ -94,9 +106,13 @@ class State:
         shared: SharedExecutions | None = None,
         keys: KeyRegistry | None = None,
         start: date | None = None,
+        read_law: LawReader | None = None,
     ) -> None:
-        """For `start`, see `OfficeConfig`."""
+        """For `start` and `read_law`, see `OfficeConfig`."""
         self._start = start
+        self._read_law = read_law
+        self.adopted_law: tuple[str, Height] | None = None
+        """The law that the members adopted last, and its first block. Read-only."""
         self.keys: Final = keys or KeyRegistry(KeyHistory("", {}))
         self.registers: Final = _registers(profiles, shared)
         self.council: Final = Council(constitution, None if shared is None else shared.council)
@@ -138,10 +154,27 @@ class State:
                 receipts.append(receipt)
                 happened += brought
         before = self.council.root
-        happened += self.council.end_block(height, at)
+        happened += (
+            self._enact(one) if isinstance(one, Enacted) else one for one in self.council.end_block(height, at)
+        )
         if self.council.root != before:
             self.registers.mix_into_root(self.council.root, self.council.suspended)
         return receipts, tuple(happened)
+
+    def _enact(self, decision: Enacted) -> Enacted:
+        """Apply a decision that changes the law, from the next block on."""
+        text = law_in(decision.content.version) if isinstance(decision.content, Upgrade) else ""
+        if not text or self._read_law is None:
+            return decision
+        law = self._read_law(text)
+        if law is None:
+            return replace(decision, obstacle="amendment-impossible")
+        self.adopted_law, self._start = (text, decision.from_height), law.start
+        self.registers.change_law(law.profiles)
+        self.registers.latest_day = LAST_DAY.toordinal()
+        # A version that records this decision without applying it gets another root at once, not at some later entry.
+        self.registers.mix_into_root(digest_of(("law", text)), self.council.suspended)
+        return decision
 
     def _change_key(
         self, height: Height, index: int, entry: SignedTransaction, content: Transaction, fault: str

@@ -15,7 +15,7 @@ from ipchain.names import Micros
 from ipchain.report.checksums import Damaged, written
 from ipchain.report.summary import Summary
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_text
+from ipchain.scenario.loader import load_stored
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import ScenarioError
 from ipchain.trace import Event
@@ -44,7 +44,7 @@ def read_run(folder: Path) -> RunTold:
     summary = read_summary(folder)
     resolved = _read(folder, "scenario.resolved.yaml", lambda raw: raw)
     try:
-        scenario = load_text(ScenarioText(summary.made_from.scenario, "scenario.resolved.yaml", resolved))
+        scenario = load_stored(ScenarioText(summary.made_from.scenario, "scenario.resolved.yaml", resolved))
     except ScenarioError as error:
         raise DamagedRun(f"{folder / 'scenario.resolved.yaml'} is damaged: {error.problems[0].message}") from error
     records = _read(folder, EVENTS, _records) if (folder / EVENTS).exists() else None

@@ -29,22 +29,21 @@ def register(act: Register, case: Case) -> Ruling:
     if reason := case.law.refusal_of(kind) or _filing_refusal(act, kind, case):
         return Refused(reason)
     part = opened_part(case.office, case.law.kinds[kind], act.number, case.today, case.today)
-    return Entered(
-        Right(
-            id=act.right,
-            kind=kind,
-            origin=case.office,
-            filed_on=case.today,
-            words=act.words,
-            scope=tuple(sorted(act.nice_classes)),
-            ipc=act.ipc,
-            documents=act.documents,
-            priority_of=act.priority_of,
-            title=sole_title(act.owner),
-            parts=(part,),
-            history=(case.at,),
-        )
+    right = Right(
+        id=act.right,
+        kind=kind,
+        origin=case.office,
+        filed_on=case.today,
+        words=act.words,
+        scope=tuple(sorted(act.nice_classes)),
+        ipc=act.ipc,
+        documents=act.documents,
+        priority_of=act.priority_of,
+        title=sole_title(act.owner),
+        parts=(part,),
+        history=(case.at,),
     )
+    return Refused("earlier-mark") if case.ledger.has_earlier_mark(right, case.office) else Entered(right)
 
 
 def extend(act: Extend, case: Case, right: Right) -> Ruling:
@@ -88,7 +87,8 @@ def obstacle(law: OfficeLaw, right: Right, asked: Designation) -> str:
 
 
 def _answered_part(act: Answer, case: Case, right: Right, asked: Designation) -> Part:
-    if not act.accept:
+    # An earlier mark may have reached the register after the office signed its acceptance.
+    if not act.accept or (not asked.inherits and case.ledger.has_earlier_mark(right, case.office)):
         law = case.law.kinds.get(right.kind)
         return declined_part(case.office, law.cycle if law else TABLES[right.kind][OppositionMode.NONE], case.today)
     if asked.inherits:
@@ -96,7 +96,7 @@ def _answered_part(act: Answer, case: Case, right: Right, asked: Designation) ->
         held = parent.part(case.office, case.today) if parent else None
         assert held is not None, (right.id, case.office)
         return replace(held, number="")
-    # Protection counts from the day the extension was asked for, publication from the day it is taken in.
+    # The filing date is the day of the extension; publication is today.
     return opened_part(case.office, case.law.kinds[right.kind], "", asked.asked_on, case.today)
 
 

@@ -3,6 +3,7 @@
 If the profile lacks the term or the opposition rule of a kind, filings of that kind are refused; there is no default.
 """
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from types import MappingProxyType
@@ -17,6 +18,7 @@ from ipchain.rights.legal_profile import (
     OppositionMode,
     Protection,
     Term,
+    TermStart,
     TransferRules,
 )
 from ipchain.rights.lifecycle import LifeCycle
@@ -58,6 +60,7 @@ class KindLaw:
     renewable: bool
     grace: Term | None
     most: Term | None
+    term_from: TermStart = TermStart.FILING
 
     @property
     def cycle(self) -> LifeCycle:
@@ -74,6 +77,7 @@ class OfficeLaw:
     kinds: Mapping[Kind, KindLaw]
     licence: LicenceRules
     transfer: TransferRules
+    examines_earlier_marks: bool = False
 
     def refusal_of(self, kind: Kind) -> str:
         """The reason code for which this office cannot take a right of the kind; empty when it can."""
@@ -96,12 +100,19 @@ def office_law(profile: LegalProfile) -> OfficeLaw:
         ),
         licence=profile.licence,
         transfer=profile.transfer,
+        examines_earlier_marks=profile.earlier_marks is not None and profile.earlier_marks.value,
     )
 
 
 def laws_of(profiles: Mapping[OfficeId, LegalProfile]) -> dict[OfficeId, OfficeLaw]:
     """The law of every office."""
     return {office: office_law(profile) for office, profile in profiles.items()}
+
+
+def law_in(version: str) -> str:
+    """Return the law that an `upgrade` to this version adopts, as in `law 2026-12`; empty for any other version."""
+    found = re.fullmatch(r"law ([0-9]{4}-[0-9]{2}(?: \{.*)?)", version)
+    return found[1] if found else ""
 
 
 def _kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
@@ -115,4 +126,5 @@ def _kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
         renewable=protection.renewable.value,
         grace=protection.grace.value if protection.grace else None,
         most=protection.most.value if protection.most else None,
+        term_from=protection.term_from.value if protection.term_from else TermStart.FILING,
     )

@@ -55,6 +55,13 @@ class OppositionMode(Enum):
     NONE = "none"
 
 
+class TermStart(Enum):
+    """The day from which the term of a right runs."""
+
+    FILING = "filing"
+    REGISTRATION = "registration"
+
+
 class Effect(Enum):
     """What an entry in the register does in law."""
 
@@ -148,17 +155,21 @@ class MadridRules:
 
 @dataclass(frozen=True, slots=True)
 class Protection:
-    """Length of a kind of right, counted from filing. `renewable` terms repeat; `most` is the longest in all."""
+    """The term of a kind of right, from filing unless `term_from` says otherwise. `most` limits all renewals."""
 
     term: Fact[Term]
     renewable: Fact[bool]
     grace: Fact[Term] | None = None
     most: Fact[Term] | None = None
+    term_from: Fact[TermStart] | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class LegalProfile:
-    """One office's law. Mappings are by kind of right; a kind the office does not keep is absent."""
+    """One office's law. Mappings are by kind of right; a kind the office does not keep is absent.
+
+    `earlier_marks`: the office refuses a mark for an earlier one of its own motion.
+    """
 
     office: OfficeId
     kinds: tuple[Kind, ...]
@@ -167,3 +178,4 @@ class LegalProfile:
     licence: LicenceRules
     transfer: TransferRules
     madrid: MadridRules = field(default_factory=MadridRules)
+    earlier_marks: Fact[bool] | None = None

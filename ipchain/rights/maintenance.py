@@ -77,7 +77,10 @@ def correct(act: Correct, case: Case, right: Right) -> Ruling:
         return Refused("field-not-correctable")
     noted = Correction(case.at, corrected.entry, act.field, act.value, act.grounds)
     words = act.value if act.field == "words" else right.words
-    return Entered(replace(right, words=words, corrections=(*right.corrections, noted)))
+    after = replace(right, words=words, corrections=(*right.corrections, noted))
+    if words != right.words and case.ledger.has_earlier_mark(after, case.office):
+        return Refused("earlier-mark")
+    return Entered(after)
 
 
 def _named(act: Correct, case: Case, right: Right) -> EntryAt | None:

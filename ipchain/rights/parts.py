@@ -14,7 +14,7 @@ from ipchain.errors import invariant
 from ipchain.names import OfficeId
 from ipchain.rights.calendar import add_term
 from ipchain.rights.law import KindLaw
-from ipchain.rights.legal_profile import OppositionMode
+from ipchain.rights.legal_profile import OppositionMode, TermStart
 from ipchain.rights.lifecycle import PHASE, Event, LifeCycle, Phase, State
 
 
@@ -31,7 +31,7 @@ class Part(Struct, frozen=True):
     `opposable_until` None: no window, or one without a stated end. `expires_on` is the end of the paid term,
     `ends_on` that of the longest one (None: without limit), `grace_until` the end of the grace after the paid
     term (None: no grace). `frozen_by` is empty while dealings are free. `stays` end with the present state; they
-    follow from the entries and the calendar, so that they decide nothing.
+    follow from entries and dates, so the state root omits them.
     """
 
     office: OfficeId
@@ -65,18 +65,22 @@ def opened_part(office: OfficeId, law: KindLaw, number: str, filed_on: date, tod
     """The part of a right that its office takes into the register today."""
     cycle = law.cycle
     state = cycle.opened
-    expires_on = add_term(filed_on, law.term)
-    ends_on = _longest(law, filed_on)
     published = law.mode is OppositionMode.PRE or PHASE[state] is Phase.PROTECTED
+    opposable_until = _window_end(law, today) if published else None
+    starts_on = filed_on
+    if law.term_from is TermStart.REGISTRATION:
+        # An unopposed application is registered when its window ends. A grant by decision sets the dates again.
+        starts_on = (opposable_until or today) if PHASE[state] is Phase.PENDING else today
+    expires_on, grace_until, ends_on = _first_term(law, starts_on)
     return Part(
         office=office,
         cycle=cycle,
         state=state,
         number=number,
         filed_on=filed_on,
-        opposable_until=_window_end(law, today) if published else None,
+        opposable_until=opposable_until,
         expires_on=expires_on,
-        grace_until=_grace_end(law, expires_on, ends_on),
+        grace_until=grace_until,
         ends_on=ends_on,
         stays=(Stay(state, today),),
     )
@@ -99,11 +103,12 @@ def moved(part: Part, law: KindLaw, event: Event, today: date) -> Part:
         return part
     after = replace(part, state=row.to, stays=(*part.stays, Stay(row.to, today)))
     granted = part.phase is Phase.PENDING and after.phase is Phase.PROTECTED
-    return (
-        replace(after, opposable_until=_window_end(law, today))
-        if granted and law.mode is OppositionMode.POST
-        else after
-    )
+    if granted and law.term_from is TermStart.REGISTRATION:
+        expires_on, grace_until, ends_on = _first_term(law, today)
+        after = replace(after, expires_on=expires_on, grace_until=grace_until, ends_on=ends_on)
+    if granted and after.allows(Event.OPPOSE):
+        after = replace(after, opposable_until=_window_end(law, today))
+    return after
 
 
 def as_of(part: Part, on: date) -> Part:
@@ -140,10 +145,13 @@ def _grace_end(law: KindLaw, expires_on: date, ends_on: date | None) -> date | N
     return add_term(expires_on, law.grace) if can_go_on and law.grace is not None else None
 
 
-def _longest(law: KindLaw, filed_on: date) -> date | None:
+def _first_term(law: KindLaw, starts_on: date) -> tuple[date, date | None, date | None]:
+    """Return the ends of the first term, of its grace period and of the longest protection."""
+    expires_on = add_term(starts_on, law.term)
+    ends_on = None if law.renewable else expires_on
     if law.most is not None:
-        return add_term(filed_on, law.most)
-    return None if law.renewable else add_term(filed_on, law.term)
+        ends_on = add_term(starts_on, law.most)
+    return expires_on, _grace_end(law, expires_on, ends_on), ends_on
 
 
 def _due(part: Part, on: date) -> tuple[Event, date] | None:

@@ -28,6 +28,7 @@ REASONS: Final[Mapping[str, str]] = MappingProxyType(
         "name-missing": "A right and every party to an act need a name.",
         "class-unknown": "Nice classes are whole numbers from 1 to 45, each named once.",
         "number-taken": "The office has given this number to another right of the kind.",
+        "earlier-mark": "Another owner has an earlier mark with the same words and a common class at this office.",
         "priority-unknown": "The right whose priority is claimed is not on the ledger.",
         "priority-not-offered": "This kind of right knows no priority, or the earlier right is of another kind.",
         "priority-other-applicant": "The earlier right, whose priority is claimed, does not belong to this applicant.",

@@ -7,7 +7,7 @@ the designated offices. The International Bureau has no territory.
 Not here: the rules of effect (`legal_effect`), and when a status is settled (`settling`).
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Final
@@ -64,9 +64,13 @@ class EffectView:
 
 
 def effects_at(
-    office: OfficeId, acts: Sequence[Act], rights: Mapping[RightId, Right], profile: LegalProfile, on: date
+    office: OfficeId,
+    acts: Sequence[Act],
+    rights: Mapping[RightId, Right],
+    law_of: Callable[[int], LegalProfile],
+    on: date,
 ) -> tuple[EffectView, ...]:
-    """What the acts do at this office under its own law, in the order of the ledger. `on` is a legal date."""
+    """Return the effect of each act at this office. `law_of(i)` is the office's law when `acts[i]` was executed."""
     by_entry = {act.entry: act.reference for act in acts}
     taken_over = _taken_over(acts, office)
     views = []
@@ -74,6 +78,7 @@ def effects_at(
         right = rights.get(act.action.right)
         if right is None or not _concerns(act, right, office):
             continue
+        profile = law_of(place)
         if isinstance(act.action, Extend):
             views.append(_of_extension(act, right, office, acts, profile, on))
         elif isinstance(act.action, Assign | License):
@@ -237,10 +242,11 @@ def _opposition_grounds(profile: LegalProfile, kind: Kind) -> tuple[Ground, ...]
 
 
 def _answered(acts: Sequence[Act], right: Right, office: OfficeId) -> str:
-    """The reason code in the office's own answer to the extension."""
+    """Return why the office declined an extension. Only an earlier mark turns an acceptance into a refusal."""
     answers = (
-        act.action.reason
+        "earlier-mark" if act.action.accept else act.action.reason
         for act in acts
         if isinstance(act.action, Answer) and act.action.right == right.id and act.register == office
+        if not (act.action.accept and act.refusal)
     )
     return next(answers, "")

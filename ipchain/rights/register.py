@@ -15,7 +15,7 @@ Not here: signatures and admission, which the office checks.
 
 from bisect import bisect_right
 from collections.abc import Mapping, MutableMapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Final
 
@@ -26,10 +26,11 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, RightId
 from ipchain.rights.actions import Action, Answer, Register
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
+from ipchain.rights.earlier_marks import MarkIndex
 from ipchain.rights.entry_reader import ParsedEntry, read
 from ipchain.rights.filing import obstacle
 from ipchain.rights.judge import judge
-from ipchain.rights.law import OfficeLaw, laws_of
+from ipchain.rights.law import TABLES, OfficeLaw, laws_of
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.packed_store import Dealings, PackedRights
 from ipchain.rights.receipt import Outcome, Receipt
@@ -98,7 +99,7 @@ class Registers:
         "_awaiting",
         "_confidential_entries",
         "_laws",
-        "_memory",
+        "_marks", "_memory",
         "_numbers",
         "_profiles",
         "_rights",
@@ -118,7 +119,8 @@ class Registers:
     ) -> None:
         """`laws` is `laws_of(profiles)`, if the caller has it cached."""
         self._memory = memory
-        self._profiles = profiles
+        self._profiles = [(0, profiles)]
+        """Each law that was in force, newest first, with the number of dealings executed before it."""
         self._acts: list[Act] | Dealings = Dealings() if memory is None else []
         self._confidential_entries: dict[tuple[OfficeId, str], EntryAt] = {}
         self._laws = laws or laws_of(profiles)
@@ -134,6 +136,7 @@ class Registers:
         self._taken: DigestSet | set[Digest] = DigestSet() if memory is None else set()
         self._awaiting: dict[OfficeId, dict[RightId, None]] = {office: {} for office in self._laws}
         self._suspended: tuple[OfficeId, ...] = ()
+        self._marks = self._index_marks()
 
     @property
     def root(self) -> Digest:
@@ -163,7 +166,11 @@ class Registers:
 
         A date before `today` counts as `today`.
         """
-        return effects_at(office, tuple(self._acts), self._rights, self._profiles[office], max(on, self._today))
+
+        def law_of(place: int) -> LegalProfile:
+            return next(profiles[office] for first, profiles in self._profiles if first <= place)
+
+        return effects_at(office, tuple(self._acts), self._rights, law_of, max(on, self._today))
 
     @property
     def confidential_entries(self) -> Mapping[tuple[OfficeId, str], EntryAt]:
@@ -173,7 +180,15 @@ class Registers:
     def life(self, right: RightId, office: OfficeId, on: date) -> LifeView | None:
         """The states of a right in this office's register up to a legal date; None where it has no part there."""
         held = self._rights.get(right)
-        return None if held is None else life_at(office, held, self._profiles[office], max(on, self._today))
+        part = held.part(office, on) if held else None
+        if held is None or part is None:
+            return None
+        # A part keeps the life cycle of the law under which it was opened.
+        for _, profiles in self._profiles:
+            opposition = profiles[office].opposition.get(held.kind)
+            if opposition and TABLES[held.kind][opposition.mode.value] is part.cycle:
+                return life_at(office, held, profiles[office], max(on, self._today))
+        return None
 
     def awaiting(self, office: OfficeId) -> tuple[RightId, ...]:
         """The rights that this office was designated for and has not answered, in order of designation."""
@@ -184,6 +199,8 @@ class Registers:
         held = self._rights.get(right)
         asked = held.designation(office) if held is not None else None
         reason = "not-designated" if held is None or asked is None else obstacle(self._laws[office], held, asked)
+        if held and asked and not (reason or asked.inherits) and self.has_earlier_mark(held, office):
+            reason = "earlier-mark"
         return Answer(right, accept=not reason, reason=reason)
 
     # ---- what the rules may ask (ruling.Ledger) -------------------------------------------------
@@ -191,6 +208,10 @@ class Registers:
     def right(self, name: RightId) -> Right | None:
         """The right of this name, or None."""
         return self._rights.get(name)
+
+    def has_earlier_mark(self, right: Right, office: OfficeId) -> bool:
+        """True if the office examines earlier marks and finds one that conflicts with this right."""
+        return self._marks.earlier(right, office, self._today) is not None
 
     def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
         """True when the office has never given this number to a right of the kind."""
@@ -228,6 +249,16 @@ class Registers:
         receipt = self._receipt(parsed, "refused", reason, status)
         self._update_root(EntryAt(height, index, parsed.entry, parsed.signer), receipt, ())
         return receipt
+
+    def change_law(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
+        """Judge all further entries under these profiles. Existing parts keep their life cycle and dates."""
+        self._profiles.insert(0, (len(self._acts), profiles))
+        # An office that stops accepting a kind of right still maintains the existing ones.
+        self._laws = {
+            office: replace(law, kinds={**self._laws[office].kinds, **law.kinds})
+            for office, law in laws_of(profiles).items()
+        }
+        self._marks = self._index_marks()
 
     def mix_into_root(self, root: Digest, suspended: tuple[OfficeId, ...]) -> None:
         """Mix the digest of other state into the root, and set the offices whose entries are refused."""
@@ -300,11 +331,18 @@ class Registers:
         for right in written:
             before = self._rights.get(right.id)
             self._rights[right.id] = right
+            self._marks.add(right)
             if right.awaiting or (before is not None and before.awaiting):
                 self._index_designations(right)
         action = parsed.action
         if written and isinstance(action, Register) and action.number:
             self._taken.add(digest_of((parsed.signer, written[0].kind.value, action.number)))
+
+    def _index_marks(self) -> MarkIndex:
+        index = MarkIndex({code for code, law in self._laws.items() if law.examines_earlier_marks}, self._rights.get)
+        for right in self._rights.values():
+            index.add(right)
+        return index
 
     def _index_act(self, parsed: ParsedEntry, receipt: Receipt, height: Height, index: int) -> None:
         """Index dealings and confidential entries for queries. Execution does not read these indexes."""

@@ -169,7 +169,7 @@ def view_of(right: Right, on: date, laws: Mapping[OfficeId, OfficeLaw]) -> Right
     """Return the right as users see it on a legal date."""
     parts = tuple(as_of(part, on) for part in right.parts)
     live = frozenset(part.office for part in parts if part.is_live)
-    licences = tuple(_licence_view(licence, on, live, laws) for licence in right.licences)
+    licences = tuple(_licence_view(licence, right.kind, on, live, laws) for licence in right.licences)
     return RightView(
         right=right.id,
         kind=right.kind,
@@ -188,9 +188,10 @@ def view_of(right: Right, on: date, laws: Mapping[OfficeId, OfficeLaw]) -> Right
 
 
 def _licence_view(
-    licence: Licence, on: date, live: frozenset[OfficeId], laws: Mapping[OfficeId, OfficeLaw]
+    licence: Licence, kind: Kind, on: date, live: frozenset[OfficeId], laws: Mapping[OfficeId, OfficeLaw]
 ) -> LicenceView:
     """A licence is in force within its span, as long as the right lives somewhere in its territory."""
+    rules = laws[licence.office].licence
     return LicenceView(
         number=licence.number,
         office=licence.office,
@@ -201,6 +202,6 @@ def _licence_view(
         begins=licence.begins,
         until=licence.until,
         in_force=licence.runs(on) and not live.isdisjoint(licence.territory),
-        effect=laws[licence.office].licence.effect.value,
+        effect=rules.effect_by_kind.get(kind, rules.effect).value,
         conflicts=licence.conflicts,
     )

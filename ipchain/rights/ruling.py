@@ -20,6 +20,10 @@ class Ledger(Protocol):
         """The right of this name, or None."""
         ...
 
+    def has_earlier_mark(self, right: Right, office: OfficeId) -> bool:
+        """True if the office examines earlier marks and finds one that conflicts with this right."""
+        ...
+
     def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
         """True when the office has never given this number to a right of the kind."""
         ...

@@ -15,6 +15,7 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.governance.motions import KIND_OF, AdmitOffice, Content, Upgrade
 from ipchain.governance.reasons import REASONS
 from ipchain.names import Micros, OfficeId
+from ipchain.rights.law import law_in
 from ipchain.scenario.consensus import Consensus
 from ipchain.scenario.expectations import Decision, Limit, Outcome
 from ipchain.scenario.faults import Byzantine, Fault, KeyFault
@@ -55,7 +56,7 @@ def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
     """True for an upgrade, and for admitting an office that the scenario does not run."""
     if isinstance(content, AdmitOffice):
         return content.office not in {one.code for one in scenario.offices}
-    return isinstance(content, Upgrade)
+    return isinstance(content, Upgrade) and not law_in(content.version)
 
 
 def _open_at_the_end(top: Block, scenario: Scenario, forecast: Forecast, report: ProblemReport) -> None:

@@ -6,10 +6,14 @@ The loader parses the YAML, checks keys and values, builds the scenario, and the
 It never evaluates anything that a file says.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from ipchain.names import OfficeId
+from ipchain.rights.law import law_in
+from ipchain.rights.legal_profile import LegalProfile
 from ipchain.scenario.advice import advise, advise_comparison
 from ipchain.scenario.binding import Context, read_fields
 from ipchain.scenario.captions import fault_caption, step_caption
@@ -30,6 +34,7 @@ from ipchain.scenario.expectations import parse_expectations
 from ipchain.scenario.faults import check_behaviours, parse_chaos, parse_faults
 from ipchain.scenario.files import Found, NotReadable, ScenarioText, find, from_text, no_neighbour, recording
 from ipchain.scenario.governance import parse_governance, with_observers
+from ipchain.scenario.law_editions import FIRST_EDITION, InvalidLaw, UnknownEdition, installed_law, profiles_under
 from ipchain.scenario.limits import check_caps
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import parse_network_settings
@@ -44,7 +49,10 @@ from ipchain.scenario.times import check_times, duration_of
 from ipchain.scenario.top_level import HEADER, TOP
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source, has_errors, in_order
 from ipchain.scenario.yaml.suggestions import listed
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, scenario_tree
+from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, scenario_tree, tree_and_problems
+
+_LAW_LINE = re.compile(rb"^law: (.*)\n", re.MULTILINE)
+"""The line in which a resolved scenario names its law. Those of the first release have none."""
 
 
 def load(
@@ -96,6 +104,22 @@ def load_text(text: ScenarioText) -> Scenario:
     if scenario is None:
         raise ScenarioError(problems)
     return scenario
+
+
+def load_stored(text: ScenarioText, resolved: bytes | None = None) -> Scenario:
+    """Load a stored scenario under the law that it was stored with. Raises ScenarioError.
+
+    `resolved` is its stored resolved form, unless `text` is that itself.
+    """
+    line = _LAW_LINE.search(resolved or text.source)
+    if line is None:
+        law = FIRST_EDITION
+    else:
+        scenario, law = load_text(text), line[1].decode(errors="replace")
+        named = tree_and_problems(line[1], "law")[0]
+        if resolved is None or (isinstance(named, ScalarNode) and named.text == scenario.law):
+            return scenario
+    return load_text(replace(text, overrides=(*text.overrides, f"law={law}")))
 
 
 def cell_of(text: ScenarioText, choice: Choice) -> Scenario:
@@ -272,7 +296,7 @@ def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: b
             events=budget.get("events", int),
         ),
     )
-    scenario = _with_sentences(scenario)
+    scenario = _with_sentences(_with_law(scenario, top, report))
     check_references(top, offices, report)
     check_keys(top, scenario.consensus.model, report)
     check_queries(top, scenario.consensus.model, report)
@@ -281,6 +305,31 @@ def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: b
     if not allow_large:
         check_caps(top, scenario, report)
     return scenario
+
+
+def _with_law(scenario: Scenario, top: Block, report: ProblemReport) -> Scenario:
+    """Apply the law that the file names, or name that of the office files. Also checks each proposed law."""
+    codes = [office.code for office in scenario.offices]
+
+    def checked(law: str, spot: Position) -> dict[OfficeId, LegalProfile]:
+        try:
+            return profiles_under(law, codes)
+        except (InvalidLaw, UnknownEdition) as error:
+            report.add("E205", spot, str(error), "name a known edition, or get a newer ipchain")
+            return {}
+
+    steps = top.fields.get("steps")
+    for step in steps.items if isinstance(steps, Row) else ():
+        motion = step.block("propose") if isinstance(step, Block) else None
+        if motion and (version := motion.leaf("version")) and (law := law_in(str(version.value))):
+            checked(law, version.spot)
+    named = top.leaf("law")
+    if named is None:
+        return replace(scenario, law=installed_law(codes))
+    legal = checked(scenario.law, named.spot)
+    return replace(
+        scenario, offices=tuple(replace(one, legal=legal.get(one.code, one.legal)) for one in scenario.offices)
+    )
 
 
 def _with_sentences(scenario: Scenario) -> Scenario:

@@ -18,6 +18,7 @@ from ipchain.scenario.faults import (
     Fault,
 )
 from ipchain.scenario.governance import Governance
+from ipchain.scenario.law_editions import NEWEST_EDITION
 from ipchain.scenario.network import Network
 from ipchain.scenario.offices import OfficeProfile, Party
 from ipchain.scenario.steps import (
@@ -47,6 +48,8 @@ class Scenario:
     tags: tuple[str, ...] = ()
     language: str = "en"
     calendar: date = date(2026, 1, 1)
+    law: str = NEWEST_EDITION
+    """The law of `offices`, as `law_editions` writes it."""
     seed: int = 1
     duration_us: Micros
     offices: tuple[OfficeProfile, ...]

@@ -1,4 +1,4 @@
-"""Who the offices are: the files of `nodes/offices/`, one per office, and invented offices near a real city.
+"""The offices and parties of a scenario: the files of `nodes/offices/`, and invented offices near a real city.
 
 `load_profile("EM")` reads one file, `read_profile` the bytes of any such file, with all mistakes and their places.
 `known_codes` and `names_of` read only the head of each file, up to its first empty line, because they serve lists
@@ -6,42 +6,29 @@ and suggestions. Profiles are illustrative models made from public sources, not 
 Invented offices have the codes QM to QY, which ISO 3166 leaves to users (QZ is taken: it is the CPVO in WIPO ST.3);
 their law is one generic profile, `nodes/invented.yaml`. Codes: WIPO ST.3. Format: nodes/README.md.
 
-Not here: the legal groups (`office_law`), and how far apart the offices are (`geography`, `networks`).
+Not here: the legal groups (`office_law`), and how far apart the offices are (`distances`).
 """
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from enum import Enum
 from functools import cache
 from typing import Final
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId, PartyId
 from ipchain.rights.legal_profile import (
-    Effect,
-    Fact,
-    Kind,
     LegalProfile,
-    LicenceRules,
-    MadridRules,
-    Opposition,
-    OppositionMode,
-    OptOut,
-    Protection,
-    TransferRules,
-    UnrecordableLicence,
 )
 from ipchain.scenario.files import shipped
+from ipchain.scenario.office_law import LAW_KEYS, legal_profile
 from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
-from ipchain.scenario.yaml.forms import Form, Parse, form, listed, one_of
+from ipchain.scenario.yaml.forms import Form, form, listed
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, shortened
-from ipchain.scenario.yaml.suggestions import listed as listed_who
+from ipchain.scenario.yaml.suggestions import listed as joined
 from ipchain.scenario.yaml.suggestions import nearest
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree, tree_and_problems
-from ipchain.scenario.yaml.values import InvalidValue, free_text, legal_term, whole, yes_no
-
-# ---- who ----------------------------------------------------------------------------------------
+from ipchain.scenario.yaml.values import InvalidValue, free_text
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,149 +61,6 @@ class Party:
     home: OfficeId
 
 
-# The law in an office file, as values: oppositions, terms, licences, transfers, international registrations.
-#
-# The groups are `registers` (by kind of right), `licence`, `transfer`, `madrid` and `representation`, each leaf a
-# fact with its source. What a kind of right has no fact for is unknown, not forbidden; what an office does not list
-# under `registers`, it does not keep. `representation` is read and checked, but nothing acts on it yet.
-# Source of the groups: ipchain/rights/legal_profile.py; how to edit them: nodes/README.md.
-#
-# Not here: who and where the office is (`offices`), and what the law does to a request (`ipchain.rights`).
-
-
-LAW_KEYS: Final = ("registers", "licence", "transfer", "madrid", "representation")
-
-
-class _Represented(Enum):
-    """Who needs a local representative."""
-
-    NON_RESIDENT = "non_resident"
-    NON_EEA = "non_eea"
-    ON_REFUSAL = "on_refusal"
-
-
-def legal_profile(office: OfficeId, file: Form) -> LegalProfile | None:
-    """The law of an office file; None if a group is wrong, and the form's problems say how."""
-    registers = file.part("registers", [kind.value for kind in Kind])
-    opposition: dict[Kind, Opposition] = {}
-    protection: dict[Kind, Protection] = {}
-    for kind in Kind if registers else ():
-        kept = registers.part(kind.value, ("opposition", "protection"), needed=False) if registers else None
-        if kept:
-            opposed, protected = _opposition(kept), _protection(kept)
-            if opposed and protected:
-                opposition[kind], protection[kind] = opposed, protected
-    licence, transfer, madrid = _licence(file), _transfer(file), _madrid(file)
-    if represented := file.part("representation", ("required_if",), needed=False):
-        represented.fact("required_if", one_of(_Represented))
-    if licence is None or transfer is None:
-        return None
-    kinds = tuple(kind for kind in Kind if kind in protection)
-    return LegalProfile(office, kinds, opposition, protection, licence, transfer, madrid)
-
-
-def _opposition(kept: Form) -> Opposition | None:
-    group = kept.part("opposition", ("mode", "window"))
-    mode = group.fact("mode", one_of(OppositionMode)) if group else None
-    if group is None or mode is None:
-        return None
-    has_window = mode.value is not OppositionMode.NONE
-    window = group.fact("window", legal_term, needed=has_window)
-    if window and not has_window:
-        spot = group.node.entries[-1].key.spot
-        group.problems.append(Problem("E209", spot, "where nothing can be opposed there is no window", "take it away"))
-    return Opposition(mode, window)
-
-
-def _protection(kept: Form) -> Protection | None:
-    group = kept.part("protection", ("term", "renewable", "grace", "most"))
-    if group is None:
-        return None
-    term = group.fact("term", legal_term)
-    renewable = group.fact("renewable", yes_no)
-    grace = group.fact("grace", legal_term, needed=False)
-    most = group.fact("most", legal_term, needed=False)
-    return Protection(term, renewable, grace, most) if term and renewable else None
-
-
-def _licence(file: Form) -> LicenceRules | None:
-    keys = (
-        "recordable", "effect", "exclusivity_blocks", "partial_territory", "sublicence", "unrecordable",
-        "partial_goods", "effect_by_kind",
-    )  # fmt: skip
-    group = file.part("licence", keys)
-    if group is None:
-        return None
-    recordable = group.fact("recordable", yes_no)
-    effect = group.fact("effect", one_of(Effect))
-    blocks = group.fact("exclusivity_blocks", yes_no)
-    partial = group.fact("partial_territory", yes_no, needed=False)
-    sublicence = group.fact("sublicence", yes_no, needed=False)
-    goods = group.fact("partial_goods", yes_no, needed=False)
-    if recordable is None or effect is None or blocks is None:
-        return None
-    sorts = _unrecordable(group)
-    return LicenceRules(recordable, effect, blocks, partial, sublicence, sorts, goods, _effect_by_kind(group))
-
-
-def _unrecordable(licence: Form) -> tuple[Fact[UnrecordableLicence], ...]:
-    """The sorts of licence that the register refuses, by kind of right: `patent: {value: non-exclusive, ...}`."""
-    group = licence.part("unrecordable", [kind.value for kind in Kind], needed=False)
-    if group is None:
-        return ()
-    facts = (group.fact(kind.value, _sort_of(kind), needed=False) for kind in Kind)
-    return tuple(fact for fact in facts if fact is not None)
-
-
-def _sort_of(kind: Kind) -> Parse[UnrecordableLicence]:
-    word = listed(("exclusive", "non-exclusive"))
-
-    def parse(text: str) -> UnrecordableLicence | InvalidValue:
-        read = word(text)
-        return read if isinstance(read, InvalidValue) else UnrecordableLicence(kind, exclusive=read == "exclusive")
-
-    return parse
-
-
-def _effect_by_kind(rules: Form) -> Mapping[Kind, Fact[Effect]]:
-    """The kinds of right for which the effect is another one: `patent: {value: constitutive, ...}`."""
-    group = rules.part("effect_by_kind", [kind.value for kind in Kind], needed=False)
-    if group is None:
-        return {}
-    facts = ((kind, group.fact(kind.value, one_of(Effect), needed=False)) for kind in Kind)
-    return {kind: fact for kind, fact in facts if fact is not None}
-
-
-def _transfer(file: Form) -> TransferRules | None:
-    group = file.part("transfer", ("effect", "partial_goods", "record_within", "effect_by_kind"))
-    if group is None:
-        return None
-    effect = group.fact("effect", one_of(Effect))
-    partial = group.fact("partial_goods", yes_no, needed=False)
-    # Under race-notice everything hangs on this time; elsewhere nothing does.
-    within = group.fact("record_within", legal_term, needed=effect is not None and effect.value is Effect.RACE_NOTICE)
-    return TransferRules(effect, partial, within, _effect_by_kind(group)) if effect else None
-
-
-def _madrid(file: Form) -> MadridRules:
-    keys = ("refusal_months", "opposition_after_18", "ib_licence_effect", "ib_licence_opt_out")
-    group = file.part("madrid", keys, needed=False)
-    if group is None:
-        return MadridRules()
-    counts = group.fact("ib_licence_effect", yes_no, needed=False)
-    opt_out = group.fact("ib_licence_opt_out", one_of(OptOut), needed=False)
-    if opt_out is not None and (counts is None or counts.value):
-        spot = group.node.entries[-1].key.spot
-        said = "an office opts out only where the entry has no effect"
-        group.problems.append(Problem("E209", spot, said, "take it away, or write 'ib_licence_effect: no'"))
-    return MadridRules(
-        group.fact("refusal_months", whole, needed=False),
-        group.fact("opposition_after_18", yes_no, needed=False),
-        counts,
-        opt_out,
-    )
-
-
 LANGUAGES: Final = ("en", "fr", "es", "ru", "ar", "zh")
 """The six languages in which an office is named."""
 
@@ -237,14 +81,23 @@ def load_profile(code: str) -> OfficeProfile:
     """The office with this code, such as EM. Raises UsageError for a code that no shipped file has."""
     if code not in known_codes():
         raise UsageError(f"there is no office code '{shortened(code)}'; see 'ipchain list offices'")
-    file = shipped("nodes") / "offices" / f"{code}.yaml"
-    return read_profile(file.read_bytes(), f"nodes/offices/{code}.yaml")
+    return _checked_profile(law_tree(f"offices/{code}.yaml"))
+
+
+@cache
+def law_tree(file: str) -> Node:
+    """Parse an installed file below `nodes/`. Raises ScenarioError."""
+    return read_tree((shipped("nodes") / file).read_bytes(), f"nodes/{file}")
 
 
 def read_profile(raw: bytes, name: str) -> OfficeProfile:
     """The office that a file describes; `name` is what messages call the file. Raises ScenarioError."""
+    return _checked_profile(read_tree(raw, name))
+
+
+def _checked_profile(tree: Node) -> OfficeProfile:
     problems: list[Problem] = []
-    file = form(read_tree(raw, name), "an office file", (*_HEAD_KEYS, *LAW_KEYS), problems)
+    file = form(tree, "an office file", (*_HEAD_KEYS, *LAW_KEYS), problems)
     profile = _profile(file) if file else None
     if problems or profile is None:
         raise ScenarioError(problems)
@@ -259,7 +112,7 @@ def known_codes() -> Mapping[OfficeId, str]:
 
 @cache
 def names_of() -> Mapping[str, OfficeId]:
-    """Whatever people call an office, in all six languages and in short, casefolded, with the code it has."""
+    """The code for each casefolded name of an office, in six languages and in short forms."""
     return {name.casefold(): code for code, head_names in _heads() for name in head_names}
 
 
@@ -288,8 +141,7 @@ def invented_profile(
 @cache
 def _invented_law() -> LegalProfile:
     problems: list[Problem] = []
-    raw = (shipped("nodes") / "invented.yaml").read_bytes()
-    file = form(read_tree(raw, "nodes/invented.yaml"), "the law of invented offices", LAW_KEYS, problems)
+    file = form(law_tree("invented.yaml"), "the law of invented offices", LAW_KEYS, problems)
     law = legal_profile(INVENTED_CODES[0], file) if file else None
     if problems or law is None:
         raise ScenarioError(problems)
@@ -373,14 +225,6 @@ def _texts(node: Node | None) -> Iterator[str]:
             yield from _texts(entry.value)
 
 
-# Who takes part: the offices with their profiles, and the invented parties.
-#
-# Real offices come from `nodes/offices`; a file may give one another weight or a slower clerk, never another name.
-# The codes QM to QY are free for invented offices, which need a name and a real office they lie near.
-#
-# Not here: whether other places of the file name an office that takes part (`references`).
-
-
 MOST_OFFICES: Final = 128
 
 
@@ -439,7 +283,7 @@ def unknown_office(text: str, spot: Position, report: ProblemReport) -> None:
 def _want_names(invented: Sequence[Leaf], report: ProblemReport) -> None:
     """One problem for all of them, since all need the same: a group in the place of the list."""
     code, others = invented[0].text, len(invented) - 1
-    also = f"; so do {listed_who(leaf.text for leaf in invented[1:])}" if others else ""
+    also = f"; so do {joined(leaf.text for leaf in invented[1:])}" if others else ""
     said = f"'{code}' is free for an invented office, which needs a name and a place{also}"
     report.add("E203", invented[0].spot, said, f"write 'offices: {{{code}: {{name: Meridia, near: EM}}, EM: {{}}}}'")
 

@@ -25,7 +25,7 @@ ScalarName = Literal[
     "concerned-office",
     "party", "right", "new-right", "step", "fault", "moment-name",
     "spread", "slowing", "bound", "how-often", "axis-cell", "metric-name", "path", "seeds", "selection",
-    "drift", "shift", "wanted-offices",
+    "drift", "shift", "wanted-offices", "law",
 ]  # fmt: skip
 """The kinds of single value."""
 
@@ -243,6 +243,7 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         ),
         "whole": ScalarKind(values.whole, "a whole number, such as 42", r"^(0|[1-9]\d{0,17})$"),
         "date": ScalarKind(values.calendar_date, "a date, such as 2026-01-31", r"^\d{4}-\d{2}-\d{2}$"),
+        "law": ScalarKind(as_written, "an edition, such as 2026-11", prose=True, write=quoted),
         "format-version": ScalarKind(format_version, "1", r"^1$"),
         "nice-class": ScalarKind(nice_class, "a Nice class, 1 to 45", r"^([1-9]|[1-3]\d|4[0-5])$"),
         "office": ScalarKind(as_written, "the code of an office, such as EM", _CODE),

@@ -5,6 +5,8 @@ Not here: when an office is opened, and from which records (`ipchain.simulation`
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from datetime import date
+from functools import partial
 from typing import Literal
 
 from ipchain.adversary.attack_context import AttackContext
@@ -19,8 +21,11 @@ from ipchain.names import OfficeId
 from ipchain.office.config import RETRANSMIT_AFTER_US, OfficeConfig, SharedExecution
 from ipchain.office.equivocation_detector import EquivocationDetector
 from ipchain.office.office import Office
+from ipchain.office.state import AdoptedLaw
 from ipchain.random_streams import RandomStream
+from ipchain.rights.calendar import LAST_DAY
 from ipchain.scenario.guarantees import byzantine_offices, changes_keys
+from ipchain.scenario.law_editions import FIRST_EDITION, InvalidLaw, edition_of, profiles_under
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.times import latest_start
 from ipchain.scenario_driver.office_keys import simulated_keys, simulated_network
@@ -101,7 +106,7 @@ def office_configs(
     # A word that was lost costs no more than a leader that was: quick consortia repeat theirs quickly.
     retransmit_after_us = min(RETRANSMIT_AFTER_US, 2 * model.message_table.patience_us(scenario.consensus.settings))
     history = simulated_keys(scenario) if changes_keys(scenario) else None
-    start = latest_start(scenario)
+    start = _start_under(scenario, scenario.law)
     return {
         office.code: OfficeConfig(
             me=office.code,
@@ -121,9 +126,25 @@ def office_configs(
             ring=None if history is None else KeyRing(signers[office.code]),
             consensus_ring=None if history is None else KeyRing(signers[office.code]),
             start=start,
+            read_law=partial(_read_law, scenario),
         )
         for office in scenario.offices
     }
+
+
+def _read_law(scenario: Scenario, law: str) -> AdoptedLaw | None:
+    try:
+        return AdoptedLaw(profiles_under(law, (one.code for one in scenario.offices)), _start_under(scenario, law))
+    except InvalidLaw:
+        return None
+
+
+def _start_under(scenario: Scenario, law: str) -> date | None:
+    """Return `OfficeConfig.start`. After the first edition, block times bound dates under every model.
+
+    `LAST_DAY` applies that bound to deployed offices only, whose ledger time counts from 1970.
+    """
+    return latest_start(scenario) or (None if edition_of(law) == FIRST_EDITION else LAST_DAY)
 
 
 def config_at_start(config: OfficeConfig, seed: int, life: int, records: Sequence[Record]) -> OfficeConfig:

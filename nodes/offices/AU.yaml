@@ -20,20 +20,26 @@ region: oceania
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: trademark-registration.com.au on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 2 months, source: trademark-registration.com.au on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: Trademark Angel says 3 months; undated page}
+      mode: {value: pre, source: Trade Marks Act 1995 s. 52, as_of: 2026-12-23, confidence: verified,
+        note: 's. 52(1): once the application is accepted; undated'}
+      window: {value: 2 months, source: Mondaq on Australian opposition procedures, as_of: 2013-01-01, confidence: secondary,
+        note: 'since 15 April 2013; 3 months before, which is what Trademark Angel still says; day of the source not known'}
+    examination:
+      earlier_marks: {value: yes, source: Trade Marks Act 1995 s. 44, as_of: 1995-01-01, confidence: verified,
+        note: 's. 44(1) and (2): the application must be rejected; 1995 text; IP Australia manual Part 26 says the same'}
     protection:
       term: {value: 10 years, source: IP Australia on managing a trade mark, as_of: 2026-11-23, confidence: verified,
         note: undated page}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      renewable: {value: yes, source: LegalVision on renewal of trade marks, as_of: 2026-12-23, confidence: secondary,
+        note: undated}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
   patent:
     opposition:
-      mode: {value: pre, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 3 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: pre, source: 'IP Australia, Patents Manual 7.2.1.1', as_of: 2026-12-23, confidence: verified,
+        note: 's. 59: before the grant; undated'}
+      window: {value: 3 months, source: 'IP Australia, Patents Manual 7.2.1.1', as_of: 2026-12-23, confidence: verified,
+        note: 'reg. 5.4, from the notice of acceptance; undated'}
     protection:
       term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
         note: the least that members must give; national law not read}
@@ -42,11 +48,10 @@ registers:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 5 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
-      most: {value: 10 years, source: Maxlaw on design terms, as_of: 2017-06-23, confidence: secondary}
+      term: {value: 5 years, source: 'IP Australia, Renew your design', as_of: 2020-07-13, confidence: verified}
+      renewable: {value: yes, source: 'IP Australia, Renew your design', as_of: 2020-07-13, confidence: verified}
+      grace: {value: 6 months, source: 'IP Australia, Renew your design', as_of: 2020-07-13, confidence: verified}
+      most: {value: 10 years, source: 'IP Australia, Renew your design', as_of: 2020-07-13, confidence: verified}
 
 licence:
   recordable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
@@ -57,8 +62,10 @@ licence:
     note: follows from the effect none; undated page}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: details of recordal not read}
+  effect: {value: third_party, source: 'Trade Marks Act 1995, summary by section', as_of: 2026-12-23, confidence: secondary,
+    note: 's. 22(1), (3): the recorded owner can deal as absolute owner with a buyer in good faith; undated'}
+  partial_goods: {value: yes, source: 'IP Australia, Trade Marks Manual Part 43', as_of: 2026-12-23, confidence: verified,
+    note: '43.3: lists the goods that move and those that stay; undated'}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}
@@ -66,7 +73,7 @@ madrid:
   ib_licence_effect: {value: no, source: WIPO Madrid licence page, as_of: 2026-11-23, confidence: verified,
     note: 'by law, no recording of licences; undated page'}
   ib_licence_opt_out: {value: by_law, source: WIPO Madrid licence page, as_of: 2026-11-23, confidence: verified,
-    note: 'no recording of licences; undated page'}
+    note: no recording of licences; undated page}
 
 representation:
   required_if: {value: on_refusal, source: IP Australia on the address for service, as_of: 2026-11-23, confidence: verified,

@@ -20,15 +20,22 @@ region: latin-america
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: TramaTM on opposition windows, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 60 days, source: TramaTM on opposition windows, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
+      mode: {value: pre, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 158; undated, copy of 2026'}
+      window: {value: 60 days, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 158; undated, copy of 2026'}
+    examination:
+      earlier_marks: {value: yes, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: inferred,
+        note: 'Arts 124 XIX and 159: earlier marks bar registration, and the office examines after the opposition period; undated, copy of 2026'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 133: from the grant, not filing; undated, copy of 2026'}
+      term_from: {value: registration, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 133: from the grant, not filing; undated, copy of 2026'}
+      renewable: {value: yes, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 133; undated, copy of 2026'}
+      grace: {value: 6 months, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 133(2); undated, copy of 2026'}
   patent:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
@@ -39,25 +46,29 @@ registers:
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
-      mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: none, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 106: registered automatically; nullity within five years, Art. 113; undated, copy of 2026'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: then three periods of 5 years; the model repeats the first term}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
-      most: {value: 25 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 10 years, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 108; undated, copy of 2026'}
+      renewable: {value: yes, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 108; undated, copy of 2026'}
+      grace: {value: 6 months, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 108(2) says 180 days; undated, copy of 2026'}
+      most: {value: 25 years, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 108: three further periods of five years; undated, copy of 2026'}
 
 licence:
-  recordable: {value: yes, source: Ladas on Brazilian trade mark licences, as_of: 2026-11-23, confidence: secondary,
-    note: undated page}
-  effect: {value: third_party, source: Ladas on Brazilian trade mark licences, as_of: 2026-11-23, confidence: secondary,
-    note: also needed to remit royalties abroad and deduct tax; ends with the mark; undated page}
+  recordable: {value: yes, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 140; undated, copy of 2026'}
+  effect: {value: third_party, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 140: from publication; undated, copy of 2026'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: Lei 9.279/1996, as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 137: from publication; undated, copy of 2026'}
 
 madrid:
   ib_licence_effect: {value: no, source: WIPO Madrid licence page, as_of: 2026-11-23, confidence: verified,

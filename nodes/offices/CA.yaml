@@ -20,21 +20,28 @@ region: north-america
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 2 months, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
+      mode: {value: pre, source: Trademarks Act, as_of: 2025-04-01, confidence: verified,
+        note: s. 38(1)}
+      window: {value: 2 months, source: Trademarks Act, as_of: 2025-04-01, confidence: verified,
+        note: s. 38(1)}
+    examination:
+      earlier_marks: {value: yes, source: Trademarks Act, as_of: 2025-04-01, confidence: verified,
+        note: 'ss. 12(1)(d) and 37(1)(b), (c)'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: Trademarks Act, as_of: 2025-04-01, confidence: verified,
+        note: 's. 46(1): from registration, not filing'}
+      term_from: {value: registration, source: Trademarks Act, as_of: 2025-04-01, confidence: verified,
+        note: 's. 46(1): from registration, not filing'}
+      renewable: {value: yes, source: Trademarks Act, as_of: 2025-04-01, confidence: verified,
+        note: s. 46(1)}
+      grace: {value: 6 months, source: Trademarks Act, as_of: 2025-04-01, confidence: verified,
+        note: 's. 46(6): no earlier than six months after expiry'}
   patent:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: Patent Act, as_of: 2025-01-01, confidence: verified,
+        note: s. 44}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
@@ -42,15 +49,27 @@ registers:
     protection:
       term: {value: 15 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      most: {value: 15 years, source: Industrial Design Act, as_of: 2018-11-05, confidence: verified,
+        note: 's. 10(1): 10 years from registration or 15 from filing, whichever ends later'}
 
 licence:
-  recordable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-  effect: {value: declaratory, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  recordable: {value: yes, source: CIPO practice notice License agreements, as_of: 2020-10-28, confidence: verified,
+    note: 'the office "takes no position" on the effect'}
+  effect: {value: declaratory, source: Trademarks Act, as_of: 2025-04-01, confidence: inferred,
+    note: 's. 50: licensed use counts without any entry; the Act has no rule on recording licences'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: declaratory, source: Trademarks Act, as_of: 2025-04-01, confidence: inferred,
+    note: 's. 48(4): the transfer is registered on request, and no effect on others is tied to it, unlike patents and designs'}
+  effect_by_kind:
+    design: {value: third_party, source: Industrial Design Act, as_of: 2018-11-05, confidence: inferred,
+      note: 's. 13(4): the first to record wins; third_party is nearest'}
+    patent: {value: third_party, source: Patent Act, as_of: 2025-01-01, confidence: inferred,
+      note: 's. 49(4): void against a later transferee who recorded first; a pure race without notice or time, for which the model has no word; third_party is nearest'}
+  partial_goods: {value: yes, source: Trademarks Act, as_of: 2025-04-01, confidence: verified,
+    note: s. 48(1)}
 
 madrid:
   ib_licence_effect: {value: no, source: WIPO Madrid licence page, as_of: 2026-11-23, confidence: verified,

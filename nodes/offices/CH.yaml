@@ -20,43 +20,62 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: post, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 3 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+        note: 'Art. 31(2): after publication of the entry'}
+      window: {value: 3 months, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+        note: Art. 31(2)}
+    examination:
+      earlier_marks: {value: no, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+        note: 'Arts 3(3) and 30(2): only the owner of the older mark may invoke it'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+        note: 'Art. 10(1), from filing'}
+      renewable: {value: yes, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+        note: Art. 10(2)}
+      grace: {value: 6 months, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+        note: Art. 10(3)}
   patent:
     opposition:
-      mode: {value: post, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 9 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: PatG (SR 232.14), as_of: 2019-01-01, confidence: verified,
+        note: Art. 59c}
+      window: {value: 9 months, source: PatG (SR 232.14), as_of: 2019-01-01, confidence: verified,
+        note: 'Art. 59c; only on Arts 1a, 1b and 2, not on novelty; a reform is under way'}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: PatG (SR 232.14), as_of: 2019-01-01, confidence: verified,
+        note: Art. 14}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 5 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 5 years, source: DesG (SR 232.12), as_of: 2017-01-01, confidence: verified,
+        note: Art. 5(2)}
+      renewable: {value: yes, source: DesG (SR 232.12), as_of: 2017-01-01, confidence: verified,
+        note: Art. 5(3)}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
-      most: {value: 25 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      most: {value: 25 years, source: DesG (SR 232.12), as_of: 2017-01-01, confidence: verified,
+        note: 'Art. 5(3): four further periods of five years'}
 
 licence:
   recordable: {value: yes, source: Swiss TmPO Art. 29, as_of: 2022-01-01, confidence: verified,
     note: 'owner, or licensee with a declaration of the owner'}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: good-faith third parties only after entry}
+  effect: {value: third_party, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+    note: 'Art. 18(2): by the entry it holds against rights acquired later'}
   exclusivity_blocks: {value: yes, source: Swiss TmPO Art. 29, as_of: 2022-01-01, confidence: verified,
     note: Art. 29(3)}
   sublicence: {value: yes, source: Swiss TmPO Art. 29, as_of: 2022-01-01, confidence: verified,
     note: with proof of the power}
+  partial_goods: {value: yes, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+    note: Art. 18(1)}
+  partial_territory: {value: yes, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+    note: Art. 18(1)}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+    note: 'Art. 17(2): against third parties in good faith only once entered'}
+  partial_goods: {value: yes, source: MSchG (SR 232.11), as_of: 2017-01-01, confidence: verified,
+    note: Art. 17(1)}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}
@@ -67,4 +86,4 @@ madrid:
 
 representation:
   required_if: {value: non_resident, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: Swiss address}
+    note: 'Swiss address; open: MSchG (SR 232.11), Art. 42: a Swiss address for service, not a representative'}

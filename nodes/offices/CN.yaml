@@ -20,50 +20,59 @@ region: asia
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: PRC Trademark Law Art. 30, as_of: 2015-08-17, confidence: verified,
-        note: older numbering of the article}
-      window: {value: 3 months, source: PRC Trademark Law Art. 30, as_of: 2015-08-17, confidence: verified,
-        note: older numbering of the article}
+      mode: {value: pre, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+        note: Art. 33}
+      window: {value: 3 months, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+        note: 'Art. 33 of the law of 2019. A new law, adopted 26 June 2026, is in force from 1 JANUARY 2027 (changtsi.com/news/insight/4174.html); its drafts had 2 months, the final article was not read'}
+    examination:
+      earlier_marks: {value: yes, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+        note: Art. 30}
     protection:
-      term: {value: 10 years, source: PRC Trademark Law Arts 39 to 42, as_of: 2014-05-01, confidence: verified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: PRC Trademark Law Arts 39 to 42, as_of: 2014-05-01, confidence: verified}
+      term: {value: 10 years, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+        note: 'Art. 39: from registration, not filing'}
+      term_from: {value: registration, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+        note: 'Art. 39: from registration, not filing'}
+      renewable: {value: yes, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+        note: Art. 40}
+      grace: {value: 6 months, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+        note: Art. 40}
   patent:
     opposition:
-      mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: invalidation is open at any time}
+      mode: {value: none, source: '中华人民共和国专利法', as_of: 2020-10-17, confidence: inferred,
+        note: 'Art. 45: anyone may ask for invalidation from the grant on; the law has no opposition'}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: '中华人民共和国专利法', as_of: 2020-10-17, confidence: verified,
+        note: Art. 42}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 15 years, source: Patentskart on design patent terms, as_of: 2026-11-23, confidence: secondary,
-        note: from filing; undated page}
+      term: {value: 15 years, source: '中华人民共和国专利法', as_of: 2020-10-17, confidence: verified,
+        note: Art. 42}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   utility-model:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 10 years, source: '中华人民共和国专利法', as_of: 2020-10-17, confidence: verified,
+        note: Art. 42}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
 
 licence:
-  recordable: {value: yes, source: Niuyie on PRC Trademark Law Art. 43, as_of: 2026-11-23, confidence: secondary,
-    note: 'the contract is filed for record; patent licences within 3 months, China Law and Practice; undated page'}
-  effect: {value: third_party, source: Niuyie on PRC Trademark Law Art. 43, as_of: 2026-11-23, confidence: secondary,
-    note: not effective against bona fide third parties before; undated page}
+  recordable: {value: yes, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+    note: 'Art. 43: must be filed for record'}
+  effect: {value: third_party, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+    note: 'Art. 43: not against third parties in good faith before'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
 
 transfer:
-  effect: {value: constitutive, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'marks, on publication; patent assignments take effect on registration, Patent Law Art. 10'}
+  effect: {value: constitutive, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+    note: 'Art. 42: the new owner has the right from the day of publication'}
   effect_by_kind:
-    patent: {value: constitutive, source: PRC Patent Law Art. 10, as_of: 2026-11-23, confidence: secondary,
-      note: on the day of registration; one sentence quoted on an undated page}
+    patent: {value: constitutive, source: '中华人民共和国专利法', as_of: 2020-10-17, confidence: verified,
+      note: 'Art. 10, from the day of registration; holds for designs too'}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}
@@ -74,5 +83,5 @@ madrid:
     note: undated page}
 
 representation:
-  required_if: {value: non_resident, source: China Law and Practice on patent licence filing, as_of: 2011-09-02, confidence: secondary,
-    note: 'agency, read for patent licence filing only'}
+  required_if: {value: non_resident, source: '中华人民共和国商标法', as_of: 2019-04-23, confidence: verified,
+    note: 'Art. 18: foreign persons and firms'}

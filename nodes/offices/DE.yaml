@@ -20,53 +20,67 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: post, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 3 months, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
+      mode: {value: post, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+        note: 's. 42(1): after publication of the registration; copy of 2022-03-26'}
+      window: {value: 3 months, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+        note: s. 42(1); copy of 2022-03-26}
+    examination:
+      earlier_marks: {value: no, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+        note: 's. 37: refusal on ss. 3, 8 and 10 only; s. 10 (well-known mark) only if the office knows of it; copy of 2022-03-26'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-        note: Art. 49(3); national law not read}
+      term: {value: 10 years, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+        note: 's. 47(1), from filing; copy of 2022-03-26'}
+      renewable: {value: yes, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+        note: s. 47(2); copy of 2022-03-26}
+      grace: {value: 6 months, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+        note: s. 47(6); copy of 2022-03-26}
   patent:
     opposition:
-      mode: {value: post, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 9 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: PatG, as_of: 2022-03-26, confidence: verified,
+        note: s. 59(1); copy of 2022-03-26}
+      window: {value: 9 months, source: PatG, as_of: 2022-03-26, confidence: verified,
+        note: s. 59(1); copy of 2022-03-26}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: PatG, as_of: 2022-03-26, confidence: verified,
+        note: s. 16; copy of 2022-03-26}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 5 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
-      renewable: {value: yes, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      term: {value: 5 years, source: DesignG, as_of: 2022-03-26, confidence: verified,
+        note: 'ss. 27(2) and 28: 25 years, kept up by a fee for each five; copy of 2022-03-26'}
+      renewable: {value: yes, source: DesignG, as_of: 2022-03-26, confidence: verified,
+        note: 's. 28(1), by a fee; copy of 2022-03-26'}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
-      most: {value: 25 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      most: {value: 25 years, source: DesignG, as_of: 2022-03-26, confidence: verified,
+        note: 's. 27(2); kept alive by fees every five years, s. 28; copy of 2022-03-26'}
   utility-model:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 10 years, source: GebrMG, as_of: 2022-03-26, confidence: verified,
+        note: s. 23(1); copy of 2022-03-26}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
 
 licence:
-  recordable: {value: yes, source: Dennemeyer on MarkenG s. 30(6), as_of: 2019-01-14, confidence: secondary,
-    note: since 14 January 2019}
-  effect: {value: declaratory, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  recordable: {value: yes, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+    note: 's. 30(6), with the consent of the other party; copy of 2022-03-26'}
+  effect: {value: declaratory, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+    note: 's. 30(5): a later transfer or licence leaves earlier licences untouched, recorded or not; copy of 2022-03-26'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
-  partial_territory: {value: yes, source: Dennemeyer on MarkenG s. 30(6), as_of: 2019-01-14, confidence: secondary}
-  partial_goods: {value: yes, source: Dennemeyer on MarkenG s. 30(6), as_of: 2019-01-14, confidence: secondary}
+  partial_territory: {value: yes, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+    note: s. 30(1); copy of 2022-03-26}
+  partial_goods: {value: yes, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+    note: s. 30(1); copy of 2022-03-26}
 
 transfer:
-  effect: {value: declaratory, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: declaratory, source: MarkenG, as_of: 2022-03-26, confidence: inferred,
+    note: 's. 27(3): entered on request, and the Act ties no effect on others to the entry; copy of 2022-03-26'}
+  partial_goods: {value: yes, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+    note: s. 27(1) and (4); copy of 2022-03-26}
 
 madrid:
   refusal_months: {value: 12, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: inferred,
@@ -77,4 +91,5 @@ madrid:
     note: an older copy of the page named DE among those that opt out; the law changed in 2019; undated page}
 
 representation:
-  required_if: {value: non_resident, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  required_if: {value: non_resident, source: MarkenG, as_of: 2022-03-26, confidence: verified,
+    note: s. 96(1); copy of 2022-03-26}

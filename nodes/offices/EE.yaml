@@ -20,18 +20,26 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: 'the Directive asks for a procedure, the moment is national'}
-      window: {value: 2 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: length not read}
+      mode: {value: pre, source: Estonian Patent Office on opposition, as_of: 2026-12-23, confidence: verified,
+        note: 'against the decision to register, before the entry; undated'}
+      window: {value: 2 months, source: Estonian Patent Office on opposition, as_of: 2026-12-23, confidence: verified,
+        note: from the notice in the Trade Mark Gazette; undated}
+    examination:
+      earlier_marks: {value: no, source: 'Petošević on the Estonian changes of 2019', as_of: 2019-05-01, confidence: secondary,
+        note: since 1 April 2019; day of the source not known}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 10 years, source: 'Petošević on the Estonian changes of 2019', as_of: 2019-05-01, confidence: secondary,
+        note: 'from filing since 1 April 2019, from registration for older applications; day of the source not known'}
+      renewable: {value: yes, source: Estonian Patent Office on managing registrations, as_of: 2026-12-23, confidence: verified,
+        note: renewal of the registration; undated}
       grace: {value: 6 months, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
         note: Art. 49(3); national law not read}
   patent:
     opposition:
-      mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: 'Estonian Patent Office, Opposition to a patent', as_of: 2026-12-23, confidence: verified,
+        note: 'Patents Act s. 50: any person, before the Board of Appeal; undated'}
+      window: {value: 9 months, source: 'Estonian Patent Office, Opposition to a patent', as_of: 2026-12-23, confidence: verified,
+        note: from the notice of grant; undated}
     protection:
       term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
         note: the least that members must give; national law not read}
@@ -50,8 +58,8 @@ registers:
         note: EU designs are harmonised; national law not read}
 
 licence:
-  recordable: {value: yes, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-    note: 'Art. 25(5): a procedure to record licences must exist'}
+  recordable: {value: yes, source: Estonian Patent Office on managing registrations, as_of: 2026-12-23, confidence: verified,
+    note: '"registering a license" is among its entries; undated'}
   effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: 'effect is national law, not read'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
@@ -70,4 +78,5 @@ madrid:
     note: not among the members that opt out; undated page}
 
 representation:
-  required_if: {value: non_eea, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  required_if: {value: non_resident, source: Estonian Patent Office on managing registrations, as_of: 2026-12-23, confidence: verified,
+    note: 'a person without residence, seat or business in Estonia needs a patent attorney; undated'}

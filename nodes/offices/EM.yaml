@@ -20,17 +20,20 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 3 months, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
+      mode: {value: pre, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+        note: Art. 46(1)}
+      window: {value: 3 months, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+        note: Art. 46(1)}
+    examination:
+      earlier_marks: {value: no, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+        note: 'Arts 42 and 43: refusal on absolute grounds only; owners of earlier EU marks are told of the publication'}
     protection:
-      term: {value: 10 years, source: EUIPO on managing trade marks, as_of: 2026-11-23, confidence: verified,
-        note: undated page}
-      renewable: {value: yes, source: EUIPO on managing trade marks, as_of: 2026-11-23, confidence: verified,
-        note: undated page}
-      grace: {value: 6 months, source: EUTMR Art. 53, as_of: 2017-06-14, confidence: verified,
-        note: for an additional fee}
+      term: {value: 10 years, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+        note: 'Art. 52, from filing'}
+      renewable: {value: yes, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+        note: Art. 52}
+      grace: {value: 6 months, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+        note: Art. 53(3)}
   design:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
@@ -45,17 +48,20 @@ registers:
 
 licence:
   recordable: {value: yes, source: EUTMR Art. 25, as_of: 2017-06-14, confidence: verified}
-  effect: {value: third_party, source: EUTMR Art. 27(1), as_of: 2017-06-14, confidence: verified,
-    note: except against those who knew}
+  effect: {value: third_party, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+    note: 'Art. 27(1), now read in English'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
-  partial_territory: {value: yes, source: EUTMR Art. 25, as_of: 2017-06-14, confidence: verified}
-  partial_goods: {value: yes, source: EUTMR Art. 25, as_of: 2017-06-14, confidence: verified}
-  sublicence: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  partial_territory: {value: yes, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+    note: Art. 26(3)(d)}
+  partial_goods: {value: yes, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+    note: Art. 26(3)(c)}
+  sublicence: {value: yes, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+    note: 'Art. 26(3)(b), if the licence above it is recorded'}
 
 transfer:
-  effect: {value: third_party, source: EUTMR Art. 27(1), as_of: 2017-06-14, confidence: verified,
-    note: except against those who knew}
+  effect: {value: third_party, source: Regulation (EU) 2017/1001, as_of: 2025-12-01, confidence: verified,
+    note: Art. 27(1)}
   partial_goods: {value: yes, source: EUTMR Art. 20, as_of: 2017-06-14, confidence: verified,
     note: 'opens a new registration, goods may not overlap'}
 

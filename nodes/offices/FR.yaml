@@ -20,49 +20,60 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: 'the Directive asks for a procedure, the moment is national'}
-      window: {value: 2 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: length not read}
+      mode: {value: pre, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: L712-4}
+      window: {value: 2 months, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: L712-4}
+    examination:
+      earlier_marks: {value: no, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: 'L712-7: refusal on absolute grounds or after an opposition only'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-        note: Art. 49(3); national law not read}
+      term: {value: 10 years, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: 'L712-1, from filing'}
+      renewable: {value: yes, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: L712-1}
+      grace: {value: 6 months, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: R712-24}
   patent:
     opposition:
-      mode: {value: post, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 9 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: L613-23}
+      window: {value: 9 months, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: R613-44}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: L611-2}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 5 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
-      renewable: {value: yes, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      term: {value: 5 years, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: L513-1}
+      renewable: {value: yes, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: L513-1}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
-      most: {value: 25 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      most: {value: 25 years, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+        note: L513-1}
 
 licence:
-  recordable: {value: yes, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-    note: 'Art. 25(5): a procedure to record licences must exist'}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
+  recordable: {value: yes, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+    note: R714-4}
+  effect: {value: third_party, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+    note: 'L714-7: except against those who knew; also L613-9 patents, L513-3 designs'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
-  partial_territory: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  partial_territory: {value: yes, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+    note: L714-1}
+  partial_goods: {value: yes, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+    note: L714-1}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
-  partial_goods: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+    note: L714-7; also L613-9 and L513-3}
+  partial_goods: {value: yes, source: 'Code de la propriété intellectuelle', as_of: 2026-03-27, confidence: verified,
+    note: 'L714-1 "en totalité ou en partie", but never for a part of the territory'}
 
 madrid:
   refusal_months: {value: 12, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: inferred,

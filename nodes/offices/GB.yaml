@@ -20,15 +20,20 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 2 months, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: can be extended to 3 months; undated page}
+      mode: {value: pre, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+        note: 'ss. 38 and 40; undated copy, with the 2019 changes'}
+      window: {value: 2 months, source: Lawdit on the Trade Marks Rules 2008 r. 17, as_of: 2008-07-27, confidence: secondary,
+        note: r. 17; one extension to 3 months}
+    examination:
+      earlier_marks: {value: no, source: WTR on the Trade Marks (Relative Grounds) Order 2007, as_of: 2007-01-01, confidence: secondary,
+        note: 's. 37(2) has the office search, but since 1 Oct 2007 it refuses only after an opposition; it informs the earlier owner; day of the source not known'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+        note: 's. 42(1); the date of registration is the date of filing, s. 40(3); undated copy, with the 2019 changes'}
+      renewable: {value: yes, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+        note: 's. 42(2); undated copy, with the 2019 changes'}
+      grace: {value: 6 months, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+        note: 's. 43(3): not less than six months; the length is in the Rules; undated copy, with the 2019 changes'}
   patent:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
@@ -41,23 +46,34 @@ registers:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 5 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
-      most: {value: 25 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 5 years, source: 'GOV.UK, Renew your registered design', as_of: 2026-12-23, confidence: verified,
+        note: undated}
+      renewable: {value: yes, source: 'GOV.UK, Renew your registered design', as_of: 2026-12-23, confidence: verified,
+        note: undated}
+      grace: {value: 6 months, source: 'GOV.UK, Renew your registered design', as_of: 2026-12-23, confidence: verified,
+        note: undated}
+      most: {value: 25 years, source: 'GOV.UK, Renew your registered design', as_of: 2026-12-23, confidence: verified,
+        note: undated}
 
 licence:
-  recordable: {value: yes, source: Rosie Burbidge on recording UK licences, as_of: 2026-11-23, confidence: secondary,
-    note: optional; undated page}
-  effect: {value: third_party, source: Rosie Burbidge on recording UK licences, as_of: 2026-11-23, confidence: secondary,
-    note: no costs for infringement before entry unless recorded within 6 months; undated page}
+  recordable: {value: yes, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+    note: 's. 25(2)(b); undated copy, with the 2019 changes'}
+  effect: {value: third_party, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+    note: 's. 25(3): from the application to record, not the entry, and only against those in ignorance; undated copy, with the 2019 changes'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
+  partial_goods: {value: yes, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+    note: 's. 28(1); undated copy, with the 2019 changes'}
+  partial_territory: {value: yes, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+    note: 's. 28(1) "a particular locality"; undated copy, with the 2019 changes'}
+  sublicence: {value: yes, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+    note: 's. 28(4), where the licence says so; undated copy, with the 2019 changes'}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'registrable transaction, same rule as licences'}
+  effect: {value: third_party, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+    note: 's. 25(3); undated copy, with the 2019 changes'}
+  partial_goods: {value: yes, source: Trade Marks Act 1994, as_of: 2026-12-23, confidence: verified,
+    note: 's. 24(2); undated copy, with the 2019 changes'}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}

@@ -23,10 +23,12 @@ registers:
       mode: {value: none, source: Project survey of offices, as_of: 2026-11-23, confidence: inferred,
         note: each designated office decides}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: Madrid system}
+      term: {value: 10 years, source: 'WIPO: How to manage your international registration, Renewal', as_of: 2026-12-23, confidence: verified,
+        note: from the international registration; Protocol Art. 7 says the same; undated}
+      renewable: {value: yes, source: 'WIPO: How to manage your international registration, Renewal', as_of: 2026-12-23, confidence: verified,
+        note: every ten years; undated}
+      grace: {value: 6 months, source: 'WIPO: How to manage your international registration, Renewal', as_of: 2026-12-23, confidence: verified,
+        note: with a surcharge; undated}
   design:
     opposition:
       mode: {value: none, source: Project survey of offices, as_of: 2026-11-23, confidence: inferred,
@@ -53,4 +55,5 @@ licence:
 transfer:
   effect: {value: declaratory, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: 'change of ownership is recorded centrally, its effect is the law of each designated office'}
-  partial_goods: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  partial_goods: {value: yes, source: Madrid Protocol Art. 9 (German text), as_of: 2020-04-09, confidence: verified,
+    note: 'for all or some goods, and for all or some members'}

@@ -20,47 +20,58 @@ region: asia
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 4 months, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
+      mode: {value: pre, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: verified,
+        note: 's. 21(1); undated copy, with the 2010 changes'}
+      window: {value: 4 months, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: verified,
+        note: 's. 21(1); undated copy, with the 2010 changes'}
+    examination:
+      earlier_marks: {value: yes, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: inferred,
+        note: 's. 11(1) and (5): likelihood of confusion bars of itself; reputation and passing off only after an opposition; undated copy, with the 2010 changes'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: verified,
+        note: 's. 25(1); the date of registration is the date of filing, s. 23(1); undated copy, with the 2010 changes'}
+      renewable: {value: yes, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: verified,
+        note: 's. 25; undated copy, with the 2010 changes'}
+      grace: {value: 6 months, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: verified,
+        note: 's. 25(3); undated copy, with the 2010 changes'}
   patent:
     opposition:
-      mode: {value: post, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: opposition before grant exists too}
-      window: {value: 12 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: Patents Act 1970, as_of: 2026-12-23, confidence: verified,
+        note: 's. 25(2); anyone may also oppose before the grant, s. 25(1); undated copy, with the 2005 changes'}
+      window: {value: 12 months, source: Patents Act 1970, as_of: 2026-12-23, confidence: verified,
+        note: 's. 25(2): one year from publication of the grant; undated copy, with the 2005 changes'}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: Patents Act 1970, as_of: 2026-12-23, confidence: verified,
+        note: 's. 53; undated copy, with the 2005 changes'}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 10 years, source: SS Rana on Indian designs, as_of: 2026-11-23, confidence: secondary,
-        note: 'then one period of 5 years; the model repeats the first term, up to the most; undated page'}
+      term: {value: 10 years, source: Designs Act 2000, as_of: 2026-12-23, confidence: verified,
+        note: 's. 11, from registration; undated copy'}
+      term_from: {value: registration, source: Designs Act 2000, as_of: 2026-12-23, confidence: verified,
+        note: 's. 11, from registration; undated copy'}
       renewable: {value: yes, source: SS Rana on Indian designs, as_of: 2026-11-23, confidence: secondary,
         note: undated page}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
-      most: {value: 15 years, source: SS Rana on Indian designs, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
+      most: {value: 15 years, source: Designs Act 2000, as_of: 2026-12-23, confidence: verified,
+        note: 's. 11: one extension of five years; undated copy'}
 
 licence:
-  recordable: {value: yes, source: Mondaq on Indian trade mark licensing, as_of: 2026-11-23, confidence: secondary,
-    note: 'registered user, optional; undated page'}
-  effect: {value: declaratory, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: permitted use without entry is recognised}
+  recordable: {value: yes, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: verified,
+    note: 'ss. 48 and 49, as registered user; undated copy, with the 2010 changes'}
+  effect: {value: declaratory, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: inferred,
+    note: 's. 48(2) counts permitted use without entry; only a registered user may sue, ss. 52 and 53; undated copy, with the 2010 changes'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: verified,
+    note: 's. 45(4): from the application; without goodwill it must also be advertised or has no effect, s. 42; undated copy, with the 2010 changes'}
+  partial_goods: {value: yes, source: Trade Marks Act 1999, as_of: 2026-12-23, confidence: verified,
+    note: 's. 38; undated copy, with the 2010 changes'}
 
 madrid:
   ib_licence_effect: {value: no, source: WIPO Madrid licence page, as_of: 2026-11-23, confidence: verified,

@@ -20,15 +20,20 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: 'the Directive asks for a procedure, the moment is national'}
-      window: {value: 3 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: length not read}
+      mode: {value: pre, source: 'Codice della proprietà industriale Art. 176, as changed by D.Lgs. 131/2010 Art. 91', as_of: 2010-08-18, confidence: verified,
+        note: Art. 176(1)(a)}
+      window: {value: 3 months, source: 'Codice della proprietà industriale Art. 176, as changed by D.Lgs. 131/2010 Art. 91', as_of: 2010-08-18, confidence: verified,
+        note: Art. 176(1)}
+    examination:
+      earlier_marks: {value: no, source: Codice della proprieta industriale Art. 170 as amended by Legge 102/2023 Art. 24, as_of: 2023-08-08, confidence: verified,
+        note: 'Art. 170(1)(a) names the grounds examined; Art. 12, earlier marks, is not among them'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-        note: Art. 49(3); national law not read}
+      term: {value: 10 years, source: Chamber of Commerce of Brindisi on national marks, as_of: 2026-12-23, confidence: secondary,
+        note: from filing; undated}
+      renewable: {value: yes, source: Codice della proprieta industriale Art. 16, as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 16(2), for ten years each; undated'}
+      grace: {value: 6 months, source: Chamber of Commerce of Brindisi on national marks, as_of: 2026-12-23, confidence: secondary,
+        note: with a surcharge; undated}
   patent:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
@@ -50,18 +55,22 @@ registers:
         note: EU designs are harmonised; national law not read}
 
 licence:
-  recordable: {value: yes, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-    note: 'Art. 25(5): a procedure to record licences must exist'}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
+  recordable: {value: yes, source: 'Codice della proprietà industriale Art. 138', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 138(1)(b): acts that grant rights of use; undated'}
+  effect: {value: third_party, source: 'UIBM, Effetti della trascrizione', as_of: 2026-12-23, confidence: verified,
+    note: the same rule for all acts that must be recorded; undated}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
-  partial_territory: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  partial_territory: {value: yes, source: 'UIBM, Taking advantage of a trademark', as_of: 2026-12-23, confidence: verified,
+    note: '"all or part of the state territory"; undated'}
+  partial_goods: {value: yes, source: Codice civile Art. 2573, as_of: 2026-12-23, confidence: verified,
+    note: the same sentence; undated}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
-  partial_goods: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: 'UIBM, Effetti della trascrizione', as_of: 2026-12-23, confidence: verified,
+    note: against third parties who did not know; the first to record wins; undated}
+  partial_goods: {value: yes, source: Codice civile Art. 2573, as_of: 2026-12-23, confidence: verified,
+    note: '"per la totalita o per una parte dei prodotti o servizi"; undated'}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}

@@ -20,24 +20,31 @@ region: asia
 registers:
   trade-mark:
     opposition:
-      mode: {value: post, source: Ryuka on Japanese trade marks, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 2 months, source: Ryuka on Japanese trade marks, as_of: 2026-11-23, confidence: secondary,
-        note: from publication of the registration; undated page}
+      mode: {value: post, source: '商標法 第43条の2', as_of: 2026-12-23, confidence: verified,
+        note: Art. 43-2; undated}
+      window: {value: 2 months, source: '商標法 第43条の2', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 43-2, from the gazette with the registration; undated'}
+    examination:
+      earlier_marks: {value: yes, source: '商標法 第15条, with 第4条第1項第11号', as_of: 2026-12-23, confidence: verified,
+        note: 'the examiner must refuse what Art. 4(1)(xi) bars: a like mark filed earlier for like goods; undated'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 10 years, source: '商標法 第19条, as told in an exam aid', as_of: 2026-06-01, confidence: secondary,
+        note: 'from registration, not filing; day of the source not known'}
+      term_from: {value: registration, source: '商標法 第19条, as told in an exam aid', as_of: 2026-06-01, confidence: secondary,
+        note: 'from registration, not filing; day of the source not known'}
+      renewable: {value: yes, source: '商標法 第19条, as told in an exam aid', as_of: 2026-06-01, confidence: secondary,
+        note: every ten years; day of the source not known}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
   patent:
     opposition:
-      mode: {value: post, source: Managing IP on post-grant opposition in Japan, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 6 months, source: Managing IP on post-grant opposition in Japan, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
+      mode: {value: post, source: '特許法 (Patent Act)', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 113; undated, current wording'}
+      window: {value: 6 months, source: '特許法 (Patent Act)', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 113, from the gazette; undated, current wording'}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: '特許法 (Patent Act)', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 67(1); undated, current wording'}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
@@ -54,24 +61,27 @@ registers:
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
 
 licence:
-  recordable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: licences of marks and exclusive licences of patents}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'non-exclusive licences of marks; exclusive patent licences are void until registered, Onda Techno'}
+  recordable: {value: yes, source: 'Chizai Sodan on 商標法 第31条', as_of: 2026-12-23, confidence: secondary,
+    note: undated}
+  effect: {value: third_party, source: 'Chizai Sodan on 商標法 第31条', as_of: 2026-12-23, confidence: secondary,
+    note: 'non-exclusive licences of marks; exclusive ones (専用使用権) exist only once registered, so constitutive for them; undated'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
   unrecordable:
-    patent: {value: non-exclusive, source: Onda Techno on Japanese patent licences, as_of: 2012-04-01, confidence: secondary,
-      note: no entry is possible since that day and none is needed}
+    patent: {value: non-exclusive, source: '特許法 (Patent Act)', as_of: 2026-12-23, confidence: verified,
+      note: 'Arts 27 and 99: the register has no place for them; undated, current wording'}
   effect_by_kind:
-    patent: {value: constitutive, source: Onda Techno on Japanese patent licences, as_of: 2026-11-23, confidence: secondary,
-      note: exclusive licences are void until registered; undated page}
+    patent: {value: constitutive, source: '特許法 (Patent Act)', as_of: 2026-12-23, confidence: verified,
+      note: 'Art. 98(1)(ii) for exclusive licences; others hold against all without entry, Art. 99; undated, current wording'}
 
 transfer:
-  effect: {value: third_party, source: Ryuka on Japanese trade marks, as_of: 2026-11-23, confidence: secondary,
-    note: general succession excepted; undated page}
-  partial_goods: {value: yes, source: Ryuka on Japanese trade marks, as_of: 2026-11-23, confidence: secondary,
-    note: undated page}
+  effect: {value: constitutive, source: '商標法 第35条', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 35 applies Patent Act Art. 98(1)(i) to marks: no effect unless registered, save by succession; undated'}
+  partial_goods: {value: yes, source: Ark Patent on moving Japanese marks, as_of: 2026-12-23, confidence: secondary,
+    note: per designated goods; undated}
+  effect_by_kind:
+    patent: {value: constitutive, source: '特許法 第98条', as_of: 2026-12-23, confidence: verified,
+      note: Art. 98(1)(i); undated}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}

@@ -20,29 +20,43 @@ region: asia
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: PK Kim on the Korean opposition period, as_of: 2025-07-22, confidence: secondary}
-      window: {value: 30 days, source: PK Kim on the Korean opposition period, as_of: 2025-07-22, confidence: secondary,
-        note: 'since 22 July 2025, 2 months before; 30 more days to complete the grounds'}
+      mode: {value: pre, source: '상표법 (Trademark Act)', as_of: 2025-10-01, confidence: verified,
+        note: Art. 60(1); with the changes of 2025-10-01}
+      window: {value: 30 days, source: '상표법 (Trademark Act)', as_of: 2025-10-01, confidence: verified,
+        note: 'Art. 60(1), from publication of the application; with the changes of 2025-10-01'}
+    examination:
+      earlier_marks: {value: yes, source: '상표법 (Trademark Act)', as_of: 2025-10-01, confidence: verified,
+        note: Arts 34(1)(vii) and 54; the owner of the earlier mark can consent; with the changes of 2025-10-01}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: '상표법 (Trademark Act)', as_of: 2025-01-21, confidence: verified,
+        note: 'Art. 83(1): from registration, not filing; with the changes of 2025-01-21'}
+      term_from: {value: registration, source: '상표법 (Trademark Act)', as_of: 2025-01-21, confidence: verified,
+        note: 'Art. 83(1): from registration, not filing; with the changes of 2025-01-21'}
+      renewable: {value: yes, source: '상표법 (Trademark Act)', as_of: 2025-01-21, confidence: verified,
+        note: Art. 83(2); with the changes of 2025-01-21}
+      grace: {value: 6 months, source: '상표법 (Trademark Act)', as_of: 2025-01-21, confidence: verified,
+        note: Art. 84(2); with the changes of 2025-01-21}
   patent:
     opposition:
-      mode: {value: none, source: Katzarov Manual on Korea, as_of: 2026-11-23, confidence: secondary,
-        note: 'abolished in 2007, cancellation request instead; undated page'}
+      mode: {value: post, source: Groth on changes in the Korean Patent Act, as_of: 2017-05-10, confidence: secondary,
+        note: 'anyone can ask for cancellation since 1 March 2017; ex parte, so it is no full opposition'}
+      window: {value: 6 months, source: Groth on changes in the Korean Patent Act, as_of: 2017-05-10, confidence: secondary,
+        note: from publication of the patent}
     protection:
       term: {value: 20 years, source: Katzarov Manual on Korea, as_of: 2026-11-23, confidence: secondary,
         note: undated page}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
-      mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: '디자인보호법 (Design Protection Act)', as_of: 2025-10-01, confidence: verified,
+        note: 'Art. 68(1): against designs registered after a partial examination only; with the changes of 2025-10-01'}
+      window: {value: 3 months, source: '디자인보호법 (Design Protection Act)', as_of: 2025-10-01, confidence: verified,
+        note: 'Art. 68(1), from publication of the registration; with the changes of 2025-10-01'}
     protection:
-      term: {value: 20 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: one source says 15 years}
-      renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 20 years, source: '디자인보호법 (Design Protection Act)', as_of: 2025-10-01, confidence: verified,
+        note: 'Art. 91(1), from filing; with the changes of 2025-10-01'}
+      renewable: {value: no, source: '디자인보호법 (Design Protection Act)', as_of: 2025-10-01, confidence: inferred,
+        note: Art. 91 has one term; with the changes of 2025-10-01}
   utility-model:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
@@ -51,15 +65,21 @@ registers:
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
 
 licence:
-  recordable: {value: yes, source: DLA Piper on Korean IP contracts, as_of: 2026-11-23, confidence: secondary,
-    note: undated page}
-  effect: {value: third_party, source: DLA Piper on Korean IP contracts, as_of: 2026-11-23, confidence: secondary,
-    note: valid between the parties without entry; undated page}
+  recordable: {value: yes, source: '상표법 (Trademark Act)', as_of: 2025-01-21, confidence: verified,
+    note: Art. 80(1)(ii); with the changes of 2025-01-21}
+  effect: {value: third_party, source: '상표법 (Trademark Act)', as_of: 2025-01-21, confidence: verified,
+    note: 'Art. 100(1), exclusive and non-exclusive licences alike; with the changes of 2025-01-21'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
 
 transfer:
-  effect: {value: constitutive, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: constitutive, source: '상표법 (Trademark Act)', as_of: 2025-01-21, confidence: verified,
+    note: 'Art. 96(1)(i): no effect unless registered, save by succession; with the changes of 2025-01-21'}
+  effect_by_kind:
+    design: {value: constitutive, source: '디자인보호법 (Design Protection Act)', as_of: 2025-10-01, confidence: verified,
+      note: 'Art. 98(1)(i), the same as for marks; with the changes of 2025-10-01'}
+  partial_goods: {value: yes, source: '상표법 (Trademark Act)', as_of: 2025-01-21, confidence: verified,
+    note: Art. 93(1); similar goods must move together; with the changes of 2025-01-21}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}

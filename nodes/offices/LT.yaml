@@ -20,48 +20,70 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: 'the Directive asks for a procedure, the moment is national'}
-      window: {value: 3 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: length not read}
+      mode: {value: pre, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+        note: 'Arts 47 and 56; undated, consolidated, with changes of 2020'}
+      window: {value: 3 months, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 56(1); undated, consolidated, with changes of 2020'}
+    examination:
+      earlier_marks: {value: no, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 43: absolute grounds only; Art. 8 needs a challenge; undated, consolidated, with changes of 2020'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-        note: Art. 49(3); national law not read}
+      term: {value: 10 years, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 62, from filing; undated, consolidated, with changes of 2020'}
+      renewable: {value: yes, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 63; undated, consolidated, with changes of 2020'}
+      grace: {value: 6 months, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 63(5); undated, consolidated, with changes of 2020'}
   patent:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: 'Patentų įstatymas I-372', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 36(1); consolidated, undated'}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
-      mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: 'Dizaino įstatymas IX-1181', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 23(1): against a registered design; consolidated, undated'}
+      window: {value: 3 months, source: 'Dizaino įstatymas IX-1181', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 23(1), from publication; consolidated, undated'}
     protection:
-      term: {value: 5 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
-      renewable: {value: yes, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      term: {value: 5 years, source: 'Dizaino įstatymas IX-1181', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 34(1); consolidated, undated'}
+      renewable: {value: yes, source: 'Dizaino įstatymas IX-1181', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 35(1); consolidated, undated'}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
-      most: {value: 25 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      most: {value: 25 years, source: 'Dizaino įstatymas IX-1181', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 35(1); consolidated, undated'}
 
 licence:
-  recordable: {value: yes, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-    note: 'Art. 25(5): a procedure to record licences must exist'}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
+  recordable: {value: yes, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 27(2); undated, consolidated, with changes of 2020'}
+  effect: {value: declaratory, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: inferred,
+    note: 'Art. 27 ties no effect to the entry; the Civil Code was not read; undated, consolidated, with changes of 2020'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
-  partial_territory: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  partial_territory: {value: yes, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 27(1); undated, consolidated, with changes of 2020'}
+  effect_by_kind:
+    patent: {value: third_party, source: 'Patentų įstatymas I-372', as_of: 2026-12-23, confidence: verified,
+      note: 'Art. 45(5): for third parties from the entry on; consolidated, undated'}
+  partial_goods: {value: yes, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 27(1); undated, consolidated, with changes of 2020'}
+  sublicence: {value: yes, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 27(9); undated, consolidated, with changes of 2020'}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
-  partial_goods: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: constitutive, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 26(4): in force from the day of entry, invalid if not entered; undated, consolidated, with changes of 2020'}
+  partial_goods: {value: yes, source: 'Prekių ženklų įstatymas VIII-1981', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 26(1); undated, consolidated, with changes of 2020'}
+  effect_by_kind:
+    design: {value: constitutive, source: 'Dizaino įstatymas IX-1181', as_of: 2026-12-23, confidence: verified,
+      note: 'Art. 40(5); consolidated, undated'}
+    patent: {value: constitutive, source: 'Patentų įstatymas I-372', as_of: 2026-12-23, confidence: verified,
+      note: 'Art. 42(4); consolidated, undated'}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}
@@ -70,4 +92,5 @@ madrid:
     note: an older copy of the page named LT among those that opt out; undated page}
 
 representation:
-  required_if: {value: non_eea, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  required_if: {value: non_eea, source: 'Dizaino įstatymas IX-1181', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 16(2), for designs; consolidated, undated'}

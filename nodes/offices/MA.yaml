@@ -20,38 +20,60 @@ region: africa
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 2 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: pre, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 148(2): an opposition upheld has the application refused; undated, with Loi 23-13'}
+      window: {value: 2 months, source: 'Loi 17-97 Art. 148-2, as quoted in a public file', as_of: 2026-12-23, confidence: secondary,
+        note: from publication; undated}
+    examination:
+      earlier_marks: {value: no, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 148: refusal on Arts 133 to 135 or after an opposition only; earlier rights are in Art. 137; undated, with Loi 23-13'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 152, from filing; undated, with Loi 23-13'}
+      renewable: {value: yes, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 152; undated, with Loi 23-13'}
+      grace: {value: 6 months, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 152; undated, with Loi 23-13'}
   patent:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 17; undated, with Loi 23-13'}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 5 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
-      most: {value: 25 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 5 years, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 122; undated, with Loi 23-13'}
+      renewable: {value: yes, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 122; undated, with Loi 23-13'}
+      grace: {value: 6 months, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 122; undated, with Loi 23-13'}
+      most: {value: 25 years, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+        note: 'Art. 122: four further periods of five years; undated, with Loi 23-13'}
 
 licence:
   recordable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: declaratory, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 157 excepts mark licences from the acts that must be entered to hold against others; undated, with Loi 23-13'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
+  effect_by_kind:
+    design: {value: third_party, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+      note: 'Art. 126; undated, with Loi 23-13'}
+    patent: {value: third_party, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+      note: 'Art. 58; undated, with Loi 23-13'}
+  partial_goods: {value: yes, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 156 "en totalité ou en partie"; undated, with Loi 23-13'}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 157; undated, with Loi 23-13'}
+  partial_goods: {value: yes, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 156 "en totalité ou en partie"; undated, with Loi 23-13'}
 
 representation:
-  required_if: {value: non_resident, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  required_if: {value: non_resident, source: 'Loi 17-97, OMPIC consolidation', as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 4; undated, with Loi 23-13'}

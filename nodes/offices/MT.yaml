@@ -20,15 +20,20 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: TMDN on transposition in Malta, as_of: 2026-11-23, confidence: verified,
-        note: undated page}
-      window: {value: 90 days, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: length not read}
+      mode: {value: pre, source: 'Trademarks Rules, S.L. 597.04 (Maltese text)', as_of: 2024-07-05, confidence: verified,
+        note: r. 37}
+      window: {value: 90 days, source: 'Trademarks Rules, S.L. 597.04 (Maltese text)', as_of: 2024-07-05, confidence: verified,
+        note: 'r. 37; 60 days for international marks, r. 57(2)'}
+    examination:
+      earlier_marks: {value: no, source: 'Trademarks Rules, S.L. 597.04 (Maltese text)', as_of: 2024-07-05, confidence: verified,
+        note: 'r. 35: the office searches every application and informs both sides, then publishes'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-        note: Art. 49(3); national law not read}
+      term: {value: 10 years, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+        note: 'Art. 57(1), from filing'}
+      renewable: {value: yes, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+        note: Art. 57(2)}
+      grace: {value: 6 months, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+        note: Art. 58(3)}
   patent:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
@@ -40,28 +45,34 @@ registers:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 5 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
-      renewable: {value: yes, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      term: {value: 5 years, source: 'Patents and Designs Act, Cap. 417 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+        note: Art. 72(1)}
+      renewable: {value: yes, source: 'Patents and Designs Act, Cap. 417 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+        note: Art. 72(2)}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
-      most: {value: 25 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      most: {value: 25 years, source: 'Patents and Designs Act, Cap. 417 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+        note: Art. 72(2)}
 
 licence:
-  recordable: {value: yes, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-    note: 'Art. 25(5): a procedure to record licences must exist'}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
+  recordable: {value: yes, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+    note: Art. 35(2)}
+  effect: {value: third_party, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+    note: 'Art. 35(3): from the application, against those in good faith'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
-  partial_territory: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  partial_territory: {value: yes, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+    note: Art. 39(1)}
+  partial_goods: {value: yes, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+    note: Art. 39(1)}
+  sublicence: {value: yes, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+    note: 'Art. 39(3), where the licence says so'}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
-  partial_goods: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+    note: Art. 35(3)}
+  partial_goods: {value: yes, source: 'Trademarks Act, Cap. 597 (Maltese text)', as_of: 2023-10-17, confidence: verified,
+    note: Art. 34(2)}
 
 representation:
   required_if: {value: non_eea, source: General knowledge, as_of: 2026-11-23, confidence: unverified}

@@ -20,10 +20,17 @@ region: latin-america
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 1 month, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: pre, source: 'Ramos, Ripoll & Schuster on opposition in Mexico', as_of: 2021-01-30, confidence: secondary,
+        note: 'one month from publication in the Gazette, not extendable'}
+      window: {value: 1 month, source: 'Ramos, Ripoll & Schuster on opposition in Mexico', as_of: 2021-01-30, confidence: secondary}
+    examination:
+      earlier_marks: {value: yes, source: 'Dumont on the new Mexican law, WIPR', as_of: 2020-01-01, confidence: secondary,
+        note: office actions cite earlier marks; day of the source not known}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 10 years, source: 'Dumont on the new Mexican law, WIPR', as_of: 2020-01-01, confidence: secondary,
+        note: 'from the grant for marks filed since 5 Nov 2020, from filing before; day of the source not known'}
+      term_from: {value: registration, source: 'Dumont on the new Mexican law, WIPR', as_of: 2020-01-01, confidence: secondary,
+        note: 'from the grant for marks filed since 5 Nov 2020, from filing before; day of the source not known'}
       renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
@@ -45,13 +52,18 @@ registers:
       most: {value: 25 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
 
 licence:
-  recordable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  recordable: {value: yes, source: LFPPI Arts 239 to 241, as_of: 2020-07-01, confidence: verified,
+    note: Art. 240; law of 2020-07-01}
+  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
+    note: 'open: World IP Review, Keeping the records straight, said of the old law; Arts 239 to 241 of the law of 2020 (capcot.com.mx) tie no such effect to the entry, its other articles were not read'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
+  partial_goods: {value: yes, source: LFPPI Arts 239 to 241, as_of: 2020-07-01, confidence: verified,
+    note: Art. 239; law of 2020-07-01}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: 'LFPPI Art. 137, as told in a Mexican legal skill', as_of: 2026-01-01, confidence: secondary,
+    note: Art. 137; LFPPI was reformed on 3 April 2026; day of the source not known}
 
 madrid:
   ib_licence_effect: {value: no, source: WIPO Madrid licence page, as_of: 2026-11-23, confidence: verified,

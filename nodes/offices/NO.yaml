@@ -20,42 +20,74 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: post, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 3 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+        note: s. 26; amended to 2024-05-24}
+      window: {value: 3 months, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+        note: s. 26; international marks s. 71; amended to 2024-05-24}
+    examination:
+      earlier_marks: {value: yes, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+        note: 's. 20: no registered mark or application may stand in the way; amended to 2024-05-24'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+        note: 's. 32, from filing; amended to 2024-05-24'}
+      renewable: {value: yes, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+        note: s. 32; amended to 2024-05-24}
+      grace: {value: 6 months, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+        note: s. 33; amended to 2024-05-24}
   patent:
     opposition:
-      mode: {value: post, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 9 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: Patentloven, as_of: 2024-05-24, confidence: verified,
+        note: s. 24; amended to 2024-05-24}
+      window: {value: 9 months, source: Patentloven, as_of: 2024-05-24, confidence: verified,
+        note: s. 24; three years for some grounds; amended to 2024-05-24}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: Patentloven, as_of: 2024-05-24, confidence: verified,
+        note: s. 40; amended to 2024-05-24}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
     protection:
-      term: {value: 5 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
-      most: {value: 25 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 5 years, source: Designloven, as_of: 2023-03-01, confidence: verified,
+        note: s. 23; amended to 2023-03-01}
+      renewable: {value: yes, source: Designloven, as_of: 2023-03-01, confidence: verified,
+        note: s. 23; amended to 2023-03-01}
+      grace: {value: 6 months, source: Designloven, as_of: 2023-03-01, confidence: verified,
+        note: s. 24; amended to 2023-03-01}
+      most: {value: 25 years, source: Designloven, as_of: 2023-03-01, confidence: verified,
+        note: s. 23; five years for spare parts; amended to 2023-03-01}
 
 licence:
-  recordable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  recordable: {value: yes, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+    note: s. 56; amended to 2024-05-24}
+  effect: {value: declaratory, source: Varemerkeloven, as_of: 2024-05-24, confidence: inferred,
+    note: 's. 56 ties no effect on others to the entry, while Patents Act s. 44a and Designs Act s. 54 do; amended to 2024-05-24'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
+  effect_by_kind:
+    design: {value: third_party, source: Designloven, as_of: 2023-03-01, confidence: verified,
+      note: 's. 54, in good faith; amended to 2023-03-01'}
+    patent: {value: third_party, source: Patentloven, as_of: 2024-05-24, confidence: verified,
+      note: 's. 44a: the right first lodged for entry wins, unless its holder knew; amended to 2024-05-24'}
+  partial_goods: {value: yes, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+    note: s. 54; amended to 2024-05-24}
+  partial_territory: {value: yes, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+    note: s. 54; amended to 2024-05-24}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: declaratory, source: Varemerkeloven, as_of: 2024-05-24, confidence: inferred,
+    note: s. 56 as for licences; suits and notices may still go to the recorded owner; amended to 2024-05-24}
+  effect_by_kind:
+    design: {value: third_party, source: Designloven, as_of: 2023-03-01, confidence: verified,
+      note: s. 54; amended to 2023-03-01}
+    patent: {value: third_party, source: Patentloven, as_of: 2024-05-24, confidence: verified,
+      note: s. 44a; amended to 2024-05-24}
+  partial_goods: {value: yes, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+    note: 's. 53 "helt eller delvis"; amended to 2024-05-24'}
 
 madrid:
-  refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}
+  refusal_months: {value: 18, source: Varemerkeloven, as_of: 2024-05-24, confidence: verified,
+    note: s. 70; amended to 2024-05-24}
   opposition_after_18: {value: yes, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}
   ib_licence_effect: {value: yes, source: WIPO Madrid licence page, as_of: 2026-11-23, confidence: inferred,
     note: not among the members that opt out; undated page}

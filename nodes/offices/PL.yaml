@@ -20,49 +20,62 @@ region: europe
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: 'the Directive asks for a procedure, the moment is national'}
-      window: {value: 3 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-        note: length not read}
+      mode: {value: pre, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: Art. 152(17)(1)}
+      window: {value: 3 months, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: Art. 152(17)(1)}
+    examination:
+      earlier_marks: {value: no, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: 'Arts 145 and 146(1)(6): absolute grounds only; the applicant is told of earlier marks'}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      term: {value: 10 years, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: 'Art. 153(2), from filing'}
+      renewable: {value: yes, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: Art. 153(3)}
       grace: {value: 6 months, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
         note: Art. 49(3); national law not read}
   patent:
     opposition:
-      mode: {value: post, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      window: {value: 6 months, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: Art. 246(1)}
+      window: {value: 6 months, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: 'Art. 246(1), from publication of the grant'}
     protection:
-      term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 20 years, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: Art. 63(3)}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
   design:
     opposition:
-      mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+      mode: {value: post, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: 'Art. 246(1): also against a registered design'}
+      window: {value: 6 months, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: Art. 246(1)}
     protection:
-      term: {value: 5 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
-      renewable: {value: yes, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      term: {value: 5 years, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: 'Art. 105(6): 25 years from filing in periods of five'}
+      renewable: {value: yes, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: Art. 105(6)}
       grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
         note: the least that members must give; national law not read}
-      most: {value: 25 years, source: CORDIS on Directive 98/71/EC, as_of: 1998-10-13, confidence: inferred,
-        note: EU designs are harmonised; national law not read}
+      most: {value: 25 years, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+        note: Art. 105(6)}
 
 licence:
-  recordable: {value: yes, source: Directive (EU) 2015/2436, as_of: 2015-12-16, confidence: inferred,
-    note: 'Art. 25(5): a procedure to record licences must exist'}
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
+  recordable: {value: yes, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+    note: Art. 163(5)}
+  effect: {value: declaratory, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+    note: 'Art. 78 with Art. 163(1): the licence binds the successor, recorded or not'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
   partial_territory: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  sublicence: {value: yes, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+    note: Art. 163(2)}
 
 transfer:
-  effect: {value: third_party, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: 'effect is national law, not read'}
-  partial_goods: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  effect: {value: third_party, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+    note: Art. 67(3) with Art. 162(1)}
+  partial_goods: {value: yes, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+    note: Art. 162(4)}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}
@@ -72,4 +85,5 @@ madrid:
     note: not among the members that opt out; undated page}
 
 representation:
-  required_if: {value: non_eea, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
+  required_if: {value: non_eea, source: 'Prawo własności przemysłowej', as_of: 2023-05-02, confidence: verified,
+    note: Art. 236(3); Switzerland is excepted too}

@@ -22,11 +22,16 @@ registers:
     opposition:
       mode: {value: none, source: Mondaq on Civil Code of Russia Art. 1493, as_of: 2026-11-23, confidence: secondary,
         note: anyone may file observations until the decision; undated page}
+    examination:
+      earlier_marks: {value: yes, source: 'Civil Code of Russia Art. 1499, old and new text', as_of: 2023-07-19, confidence: secondary,
+        note: Art. 1499 has Art. 1483(1) to (6) examined; Rospatent says that it checks for similar marks; Art. 1483(6) was not read}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: Civil Code of Russia Art. 1491, as_of: 2014-10-01, confidence: verified,
+        note: 'Art. 1491(1), from filing; wording since 2014-10-01'}
+      renewable: {value: yes, source: Civil Code of Russia Art. 1491, as_of: 2014-10-01, confidence: verified,
+        note: Art. 1491(2); wording since 2014-10-01}
+      grace: {value: 6 months, source: Civil Code of Russia Art. 1491, as_of: 2014-10-01, confidence: verified,
+        note: 'Art. 1491(2), on request; wording since 2014-10-01'}
   patent:
     opposition:
       mode: {value: none, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
@@ -51,16 +56,16 @@ registers:
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
 
 licence:
-  recordable: {value: yes, source: Asia IP on Civil Code of Russia Art. 1232, as_of: 2026-11-23, confidence: secondary,
-    note: state registration is mandatory; undated page}
-  effect: {value: constitutive, source: Asia IP on Civil Code of Russia Art. 1232, as_of: 2026-11-23, confidence: unverified,
-    note: 'Art. 1232(6), unregistered grants are deemed not made, was not read; undated page'}
+  recordable: {value: yes, source: Civil Code of Russia Art. 1490, as_of: 2026-12-23, confidence: verified,
+    note: 'Art. 1490(2): the grant must be registered; undated, current wording'}
+  effect: {value: constitutive, source: Lexology on registering transfers of IP in Russia, as_of: 2009-01-01, confidence: secondary,
+    note: 'registration is needed "in order to be valid"; Art. 1232(6) itself was not read; about 2009'}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
 
 transfer:
-  effect: {value: constitutive, source: Asia IP on Civil Code of Russia Art. 1232, as_of: 2026-11-23, confidence: unverified,
-    note: 'registration is mandatory; its consequence, Art. 1232(6), was not read; undated page'}
+  effect: {value: constitutive, source: Mosgorpatent on trademark assignment, as_of: 2026-12-23, confidence: secondary,
+    note: without registration the assignment is invalid; Art. 1232(6) itself was not read; undated}
 
 madrid:
   refusal_months: {value: 12, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: inferred,

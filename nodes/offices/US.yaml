@@ -20,21 +20,28 @@ region: north-america
 registers:
   trade-mark:
     opposition:
-      mode: {value: pre, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: undated page}
-      window: {value: 30 days, source: Trademark Angel on opposition, as_of: 2026-11-23, confidence: secondary,
-        note: can be extended; undated page}
+      mode: {value: pre, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+        note: s. 1063(a)}
+      window: {value: 30 days, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+        note: 's. 1063(a); 30 more days on request, then for good cause'}
+    examination:
+      earlier_marks: {value: yes, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+        note: ss. 1052(d) and 1062(a)}
     protection:
-      term: {value: 10 years, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      renewable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
-      grace: {value: 6 months, source: Paris Convention Art. 5bis, as_of: 1958-10-31, confidence: inferred,
-        note: the least that members must give; national law not read}
+      term: {value: 10 years, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+        note: 's. 1059(a): from registration, not filing'}
+      term_from: {value: registration, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+        note: 's. 1059(a): from registration, not filing'}
+      renewable: {value: yes, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+        note: 's. 1059(a); also needs declarations of use, s. 1058'}
+      grace: {value: 6 months, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+        note: s. 1059(a)}
   patent:
     opposition:
-      mode: {value: post, source: Patently-O on USPTO post-grant review, as_of: 2012-01-01, confidence: secondary,
-        note: post-grant review; day of the page not known}
-      window: {value: 9 months, source: Patently-O on USPTO post-grant review, as_of: 2012-01-01, confidence: secondary,
-        note: day of the page not known}
+      mode: {value: post, source: '35 USC, release 119-73', as_of: 2025-12-12, confidence: verified,
+        note: 's. 321: post-grant review'}
+      window: {value: 9 months, source: '35 USC, release 119-73', as_of: 2025-12-12, confidence: verified,
+        note: s. 321(c)}
     protection:
       term: {value: 20 years, source: TRIPS Art. 33, as_of: 1995-01-01, confidence: inferred,
         note: the least that members must give; national law not read}
@@ -46,23 +53,27 @@ registers:
       window: {value: 9 months, source: Patently-O on USPTO post-grant review, as_of: 2012-01-01, confidence: inferred,
         note: day of the page not known}
     protection:
-      term: {value: 15 years, source: Patentskart on design patent terms, as_of: 2026-11-23, confidence: secondary,
-        note: 'from grant, not from filing; undated page'}
+      term: {value: 15 years, source: '35 USC, release 119-73', as_of: 2025-12-12, confidence: verified,
+        note: 's. 173: from the grant, not filing'}
+      term_from: {value: registration, source: '35 USC, release 119-73', as_of: 2025-12-12, confidence: verified,
+        note: 's. 173: from the grant, not filing'}
       renewable: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified}
 
 licence:
-  recordable: {value: yes, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
-    note: no duty to record}
+  recordable: {value: yes, source: 'USPTO, TMEP 503.02 Documents that the Office will record', as_of: 2013-10-01, confidence: verified,
+    note: licence agreements may be recorded though they move no title; day of the source not known}
   effect: {value: declaratory, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no rule on effect read}
   exclusivity_blocks: {value: no, source: General knowledge, as_of: 2026-11-23, confidence: unverified,
     note: no such rule read}
 
 transfer:
-  effect: {value: race_notice, source: 15 USC 1060, as_of: 2026-11-23, confidence: verified,
-    note: 'void against a later buyer without notice unless recorded within 3 months or before the later purchase; patents alike, 35 USC 261; text in an undated book'}
-  record_within: {value: 3 months, source: 15 USC 1060, as_of: 2026-11-23, confidence: verified,
-    note: 'or before the later purchase; text in an undated book'}
+  effect: {value: race_notice, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+    note: 's. 1060(a)(4), read in the Code'}
+  record_within: {value: 3 months, source: '15 USC, release 119-73', as_of: 2026-03-26, confidence: verified,
+    note: s. 1060(a)(4)}
+  partial_goods: {value: yes, source: TMEP s. 501.06, as_of: 2016-10-01, confidence: verified,
+    note: with the goodwill that belongs to those goods; day of the source not known}
 
 madrid:
   refusal_months: {value: 18, source: WIPO Madrid declarations of 20 Sept 2011, as_of: 2011-09-20, confidence: verified}

@@ -7,6 +7,7 @@ description: >
   Later the disk of an office is full. It stops before it could say anything that it has not written down,
   and starts again when there is room.
   Everything here is simulated and has no legal effect.
+  Since law 2026-12, the entry at JPO makes the transfer; under 2026-11 it only bound third parties.
 tags: [basics, disk, clock]
 seed: 1
 duration: 4 min 30 s

@@ -7,6 +7,7 @@ description: >
   and nothing may: requests wait where they were handed in. When the broker is back,
   the offices must find one another by themselves and finish what waited.
   Everything here is simulated and has no legal effect.
+  Since law 2026-12, the entry at JPO makes the transfer; under 2026-11 it only bound third parties.
 tags: [basics, broker, outage]
 seed: 1
 duration: 5 min

@@ -6,6 +6,7 @@ description: >
   sold and licensed, a patent is filed, and everyday filings arrive all the while.
   This is the measure for all other scenarios: how fast, at what cost, and with every
   guarantee checked. Everything here is simulated and has no legal effect.
+  Since law 2026-12, a sale that JPO has not recorded has no effect in Japan, even between the parties.
 tags: [basics, trade-mark, patent]
 seed: 1
 duration: 5 min

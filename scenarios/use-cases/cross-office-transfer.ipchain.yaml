@@ -8,6 +8,7 @@ description: >
   portfolio is half sold. A second, smaller deal goes through as a whole, a third is refused
   as a whole. Since when the sale binds others differs by office: from the entry, from the
   contract, or not at all. Everything here is simulated and has no legal effect.
+  Since law 2026-12, the entry at JPO makes the transfer; under 2026-11 it only bound third parties.
 tags: [trade-mark, transfer, portfolio, atomicity, legal-effect]
 seed: 8
 calendar: 2026-02-02
@@ -156,7 +157,7 @@ expect:
   - id: effect-at-jp
     legal_effect: {of: sale-at-jp, in: [JP], gap_days: {JP: 98}}
     workstream: regulation
-    why: Until the registration somebody else could have bought the mark in good faith
+    why: In Japan the sale has no effect before the registration, even between the parties
 
   - id: the-russian-mark-is-still-his
     at_end: {right: lumen-ru, owner: lumen, at_offices: all}

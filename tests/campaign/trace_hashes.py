@@ -8,12 +8,16 @@ Each line has the scenario, the model, the seed and the hash. A comparison is pl
 the cell in place of the model. With `--against`, the runs that the file lists are played again, and those with another
 hash are printed. Lines that begin with `#` are comments.
 
+Runs use the law and the Raft settings of the first release, unless `--current` is given.
+
 This file imports only what users import, so that it also plays older and newer versions: put the folder of another
 checkout in PYTHONPATH.
 """
 
 import argparse
 import sys
+from contextlib import suppress
+from functools import partial
 from multiprocessing import Pool
 from pathlib import Path
 
@@ -40,12 +44,23 @@ def allows(scenario, model):
     return True
 
 
-def trace_hash(run):
+def as_released(scenario):
+    """The scenario with the defaults of the first release, which itself knows neither key."""
+    variant = dict(scenario.value.cell).get("consensus")
+    consensus = f"variants.consensus.{variant}" if variant else "consensus"
+    for key, value in (("law", "2026-11"), (f"{consensus}.commit_notice", "no")):
+        with suppress(IpchainError):
+            scenario = scenario.set(key, value)
+    return scenario
+
+
+def trace_hash(run, *, current=False):
     """The hash of this run; where it raises an error, the error."""
     name, variant, seed = run
     try:
         scenario = ipchain.load(name)
         chosen = scenario.cells[variant] if scenario.compares else scenario.set("consensus.model", variant)
+        chosen = chosen if current else as_released(chosen)
         return ipchain.run(chosen, seed=int(seed), keep_messages=False).trace_hash
     except Exception as error:  # noqa: BLE001 - the other runs are still to be compared
         first_line, _, _ = str(error).partition("\n")
@@ -69,6 +84,7 @@ def main():
     read.add_argument("--seeds", type=seeds, default="1-5", help="first-last, both included")
     read.add_argument("--only", nargs="+", metavar="NAME", help="these scenarios")
     read.add_argument("--against", type=Path, metavar="FILE", help="compare with the hashes in this file")
+    read.add_argument("--current", action="store_true", help="use today's law and settings")
     asked = read.parse_args()
 
     if asked.against:
@@ -82,7 +98,7 @@ def main():
 
     different = 0
     with Pool(asked.processes) as pool:
-        for run, found in zip(runs, pool.imap(trace_hash, runs), strict=True):
+        for run, found in zip(runs, pool.imap(partial(trace_hash, current=asked.current), runs), strict=True):
             if not asked.against:
                 print(*run, found, flush=True)
             elif found != known[run]:

@@ -1,13 +1,13 @@
-"""Drawn sequences of entries, and what must hold after each: the ledger's statements on rights.
+"""Random sequences of entries, and the invariants of rights after each.
 
-The checks look at the state from outside and know the tables only. `play(seed)` raises at the first that breaks.
+The checks use only public queries and the life-cycle tables. `play(seed)` raises at the first violation.
 """
 
 from datetime import timedelta
 from fractions import Fraction
 from itertools import combinations
 
-from rights_desk import Desk, filing, licence, profile, sale
+from rights_harness import RightsHarness, filing, licence, profile, sale
 
 from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import (
@@ -47,7 +47,7 @@ HAPPENINGS = {
 
 
 def mixed_desk():
-    return Desk(
+    return RightsHarness(
         profile("EM", OppositionMode.PRE),
         profile("CH", OppositionMode.POST, blocks=True),
         profile("RU", OppositionMode.NONE, window=None, partial_goods=False),
@@ -55,9 +55,9 @@ def mixed_desk():
     )
 
 
-def drawn_act(desk, draw):
+def drawn_act(harness, draw):
     """One act, likely to be lawful: it names rights and parties that exist."""
-    rights = desk.registers.rights()
+    rights = harness.registers.rights()
     verb = draw.choose(("register", "assign", "assign", "license", "license", *VERBS))
     if verb == "register" or not rights:
         name = f"right-{len(rights)}"
@@ -65,7 +65,7 @@ def drawn_act(desk, draw):
         earlier = draw.choose(rights) if rights and draw.happens(1, 4) else ""
         return filing(name, draw.choose(PARTIES), draw.choose(KINDS), draw.sample(range(1, 6), 3), number, earlier)
     right = draw.choose(rights)
-    view = desk.view(right)
+    view = harness.view(right)
     owner = draw.choose(view.owners)[0]
     party, other = draw.choose((owner, owner, draw.choose(PARTIES))), draw.choose(PARTIES)
     match verb:
@@ -87,7 +87,7 @@ def drawn_act(desk, draw):
                 holder, other, territory, exclusive=exclusive, term=term, power=power, right=right, goods=goods
             )
         case "record":
-            untold = [name for name in rights if desk.registers.right(name).unrecorded_at]
+            untold = [name for name in rights if harness.registers.right(name).unrecorded_at]
             return Record(draw.choose(untold or [right]))
         case "renew":
             return Renew(right)
@@ -105,9 +105,9 @@ def drawn_act(desk, draw):
             return Unfreeze(right, "a court", "")
 
 
-def office_for(desk, draw, act):
+def office_for(harness, draw, act):
     """Mostly an office where the act can be lawful."""
-    right = desk.registers.right(act.right)
+    right = harness.registers.right(act.right)
     if right is None or draw.happens(1, 6):
         return draw.choose(OFFICES)
     if isinstance(act, Extend):
@@ -120,26 +120,26 @@ def office_for(desk, draw, act):
 
 
 class Watch:
-    """What must hold after every entry, told from outside."""
+    """Checks the invariants after every entry."""
 
-    def __init__(self, desk):
-        self.laws = {office: office_law(item) for office, item in desk.profiles.items()}
+    def __init__(self, harness):
+        self.laws = {office: office_law(item) for office, item in harness.profiles.items()}
         self.states = {}
         self.spent = {}
         self.tokens = {}
         self.numbers = {}
         self.scopes = {}
 
-    def see(self, desk, office, act, receipt):
+    def see(self, harness, office, act, receipt):
         if receipt.outcome in {"final", "pending"}:
-            self.life_cycle(desk, office, receipt)
+            self.life_cycle(harness, office, receipt)
             self.numbers_are_unique(office, act, receipt)
         for name in (receipt.right, receipt.divided):
-            right = desk.registers.right(name)
+            right = harness.registers.right(name)
             if right is not None:
                 self.title(right, receipt)
                 self.licences(right)
-        self.scope(desk, receipt)
+        self.scope(harness, receipt)
 
     def title(self, right, receipt):
         """One title: the shares make one whole, and each version is spent once."""
@@ -155,10 +155,10 @@ class Watch:
             assert before.get(token, owner) == owner
         self.tokens[right.id] = now
 
-    def life_cycle(self, desk, office, receipt):
+    def life_cycle(self, harness, office, receipt):
         """From the state last seen, by the calendar alone to the state before, by one row to the state after."""
         key = (receipt.right, office)
-        right = desk.registers.right(receipt.right)
+        right = harness.registers.right(receipt.right)
         law = self.laws[office].kinds[right.kind]
         before, after = State(receipt.status_before), State(receipt.status_after)
         seen = self.states.get(key, State.NONE)
@@ -203,12 +203,12 @@ class Watch:
         if receipt.verb == "register" and act.number:
             assert self.numbers.setdefault((office, act.kind, act.number), receipt.right) == receipt.right
 
-    def scope(self, desk, receipt):
+    def scope(self, harness, receipt):
         """What is split off leaves the parent, nothing is lost, nothing is in two rights."""
         if receipt.verb == "register" and receipt.outcome == "final":
-            self.scopes[receipt.right] = set(desk.registers.right(receipt.right).scope)
+            self.scopes[receipt.right] = set(harness.registers.right(receipt.right).scope)
         if receipt.divided:
-            rest, divided = (set(desk.registers.right(n).scope) for n in (receipt.right, receipt.divided))
+            rest, divided = (set(harness.registers.right(n).scope) for n in (receipt.right, receipt.divided))
             assert rest
             assert divided
             assert not rest & divided
@@ -241,22 +241,22 @@ def below(low, high, by_number):
 
 
 def play(seed, entries=ENTRIES):
-    """Draw and execute entries; the desk, the watch and the outcomes by (verb, outcome)."""
-    draw, desk = RandomStream(seed, "rights"), mixed_desk()
-    watch, seen, past = Watch(desk), {}, []
+    """Draw and execute entries. Returns the harness, the checker and the counts by (verb, outcome)."""
+    draw, harness = RandomStream(seed, "rights"), mixed_desk()
+    watch, seen, past = Watch(harness), {}, []
     for _ in range(entries):
         if draw.happens(1, 6):
-            desk.today += timedelta(days=draw.choose((1, 40, 100, 400)))
+            harness.today += timedelta(days=draw.choose((1, 40, 100, 400)))
         if past and draw.happens(1, 15):
-            root = desk.registers.root
-            assert desk.hand_in(draw.choose(past))[0].outcome == "repeated"
-            assert desk.registers.root == root
+            root = harness.registers.root
+            assert harness.hand_in(draw.choose(past))[0].outcome == "repeated"
+            assert harness.registers.root == root
             continue
-        act = drawn_act(desk, draw)
-        office = office_for(desk, draw, act)
-        entry = desk.entry(office, act)
+        act = drawn_act(harness, draw)
+        office = office_for(harness, draw, act)
+        entry = harness.entry(office, act)
         past.append(entry)
-        receipt = desk.hand_in(entry)[0]
-        watch.see(desk, office, act, receipt)
+        receipt = harness.hand_in(entry)[0]
+        watch.see(harness, office, act, receipt)
         seen[receipt.verb, receipt.outcome] = seen.get((receipt.verb, receipt.outcome), 0) + 1
-    return desk, seen
+    return harness, seen

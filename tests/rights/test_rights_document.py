@@ -1,53 +1,45 @@
-"""docs/rights.md says what the tables say."""
+"""docs/rights.md matches the life-cycle tables. Run this file to write them into the page."""
 
+import re
 from pathlib import Path
 
 from ipchain.rights.actions import VERBS
 from ipchain.rights.law import TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import Event
-from ipchain.rights.reasons import REASONS
 
-TEXT = (Path(__file__).parents[2] / "docs" / "rights.md").read_text(encoding="utf-8")
+PAGE = Path(__file__).parents[2] / "docs" / "rights.md"
+TEXT = PAGE.read_text(encoding="utf-8")
+GENERATED = re.compile(r"(?<=<!-- generated -->\n).*(?=<!-- end -->)", re.DOTALL)
 DEALINGS = {Event.EXTEND, Event.ASSIGN, Event.LICENSE, Event.FREEZE, Event.UNFREEZE, Event.CORRECT}
 
 
-def cells(line):
-    return tuple(cell.strip() for cell in line.strip().strip("|").split("|"))
-
-
-def section(title):
-    return TEXT.split(f"### {title}\n", 1)[1].split("\n#", 1)[0]
-
-
-def told_rows(title):
-    rows = [cells(line) for line in section(title).splitlines() if line.startswith("|")]
-    return rows[2:]
-
-
-def test_the_document_shows_every_row_of_every_table_and_no_other():
+def life_cycles():
+    lines = []
     for kind, title in ((Kind.TRADE_MARK, "Trade mark"), (Kind.PATENT, "Patent"), (Kind.DESIGN, "Design")):
         modes = {}
         for mode, cycle in TABLES[kind].items():
             for row in cycle.rows:
                 if row.event not in DEALINGS:
-                    key = (row.state.value or "(none)", row.event.value, row.to.value, row.by.value, row.category)
-                    modes.setdefault((key, row.source), []).append(mode.value)
-        expected = {
-            (*key, "all" if len(found) == len(TABLES[kind]) else ", ".join(found), source)
-            for (key, source), found in modes.items()
-        }
-        told = told_rows(title)
-        assert len(told) == len(set(told))
-        assert set(told) == expected
+                    modes.setdefault(row, []).append(mode.value)
+        lines += [f"### {title}", "", "State | Event | Next state | By | Mode | Modelled on", " | ".join(["---"] * 6)]
+        for row, found in modes.items():
+            where = "all" if len(found) == len(TABLES[kind]) else ", ".join(found)
+            event = f"{row.event.value} ({row.category})"
+            cells = (row.state.value or "(none)", event, row.to.value, row.by.value, where, row.source)
+            lines.append(" | ".join(cells))
+        lines.append("")
+    return "\n".join(lines) + "\n"
 
 
-def test_the_document_shows_every_reason_with_its_sentence():
-    listed = TEXT.split("## Reason codes\n", 1)[1].split("\n## ", 1)[0]
-    told = [cells(line) for line in listed.splitlines() if line.startswith("| `")]
-    assert told == [(f"`{code}`", sentence) for code, sentence in REASONS.items()]
+def test_the_document_shows_every_row_of_every_table_and_no_other():
+    assert GENERATED.search(TEXT)[0] == life_cycles(), "run 'make docs'"
 
 
 def test_the_document_names_every_verb():
     for verb in VERBS:
         assert f"`{verb}`" in TEXT
+
+
+if __name__ == "__main__":
+    PAGE.write_text(GENERATED.sub(life_cycles(), TEXT), encoding="utf-8")

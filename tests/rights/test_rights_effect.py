@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
-from rights_desk import fact, profile
+from rights_harness import fact, profile
 
 from ipchain.rights.legal_effect import EFFECT_REASONS, Dealing, Route, effect_of
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, MadridRules, OptOut, Term

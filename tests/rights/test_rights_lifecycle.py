@@ -3,7 +3,7 @@
 from itertools import product
 
 import pytest
-from rights_desk import Desk, filing, licence, profile, refusal, sale
+from rights_harness import RightsHarness, filing, licence, profile, refusal, sale
 
 from ipchain.errors import InvariantViolation
 from ipchain.rights.actions import (
@@ -29,14 +29,14 @@ ROWS = [
 ]
 
 
-def desk_for(kind, mode, *, window, grace):
+def harness_for(kind, mode, *, window, grace):
     """One office under test, and a second one that an extension can name."""
     law = {"window": Term(months=3) if window else None, "grace": Term(months=6) if grace else None}
-    return Desk(profile("EM", mode, **law, renewable=True), profile("RU", mode))
+    return RightsHarness(profile("EM", mode, **law, renewable=True), profile("RU", mode))
 
 
 def can_happen(row, *, window, grace):
-    """Whether the profile of `desk_for` lets this row be used."""
+    """Whether the profile of `harness_for` lets this row be used."""
     if row.event is Event.WINDOW_PASSED:
         return window
     if row.state is State.PUBLISHED and row.event is Event.DECIDE_FOR:
@@ -61,7 +61,7 @@ def path_to(cycle, state, **law):
     return paths.get(state)
 
 
-def act_for(desk, event):
+def act_for(harness, event):
     """The entry that brings the event about at EM."""
     return {
         Event.OPPOSE: lambda: Oppose("mark", "carpathia", "an older mark"),
@@ -72,21 +72,21 @@ def act_for(desk, event):
         Event.EXTEND: lambda: Extend("mark", ("RU",)),
         Event.ASSIGN: lambda: sale("aurora", "borealis"),
         Event.LICENSE: lambda: licence("aurora", "daintree", ("EM",)),
-        Event.CORRECT: lambda: Correct("mark", newest_of_em(desk), "", "", "a remark"),
+        Event.CORRECT: lambda: Correct("mark", newest_of_em(harness), "", "", "a remark"),
         Event.FREEZE: lambda: Freeze("mark", "a court", "an order"),
         Event.UNFREEZE: lambda: Unfreeze("mark", "a court", "order lifted"),
     }[event]()
 
 
-def newest_of_em(desk):
-    return next(entry.entry.hex() for entry in reversed(desk.view().history) if entry.office == "EM")
+def newest_of_em(harness):
+    return next(entry.entry.hex() for entry in reversed(harness.view().history) if entry.office == "EM")
 
 
-def bring_about(desk, row):
+def bring_about(harness, row):
     """Let the row's event happen: by an entry, or by moving the calendar to the day it is due."""
-    part = desk.registers.right("mark").part("EM", desk.today)
+    part = harness.registers.right("mark").part("EM", harness.today)
     if row.event in BY_DATE:
-        desk.today = {
+        harness.today = {
             Event.WINDOW_PASSED: part.opposable_until,
             Event.RENEWAL_MISSED: part.expires_on,
             Event.TERM_PASSED: part.expires_on,
@@ -94,32 +94,32 @@ def bring_about(desk, row):
         }[row.event]
         return
     if row.event is Event.UNFREEZE:
-        desk.must("EM", Freeze("mark", "a court", "an order"))
-    receipt = desk.must("EM", act_for(desk, row.event))
+        harness.must("EM", Freeze("mark", "a court", "an order"))
+    receipt = harness.must("EM", act_for(harness, row.event))
     assert receipt.status_before == row.state.value
     assert receipt.status_after == row.to.value
     assert receipt.changed == ("EM",)
 
 
 def brought_to(kind, mode, state, *needed):
-    """A desk at which the right stands in this state, under a law that also lets the needed rows happen."""
+    """A harness whose right is in this state, under a law that allows the needed rows."""
     declined = TABLES[kind][mode].row(State.NONE, Event.DECLINE).to
     if state is declined and path_to(TABLES[kind][mode], state, window=True, grace=True) is None:
-        desk = desk_for(kind, mode, window=True, grace=True)
-        desk.must("RU", filing(kind=kind.value))
-        desk.must("RU", Extend("mark", ("EM",)))
-        desk.must("EM", refusal())
-        return desk
+        harness = harness_for(kind, mode, window=True, grace=True)
+        harness.must("RU", filing(kind=kind.value))
+        harness.must("RU", Extend("mark", ("EM",)))
+        harness.must("EM", refusal())
+        return harness
     for window, grace in product((True, False), repeat=2):
         law = {"window": window, "grace": grace}
         path = path_to(TABLES[kind][mode], state, **law)
         if path is not None and all(can_happen(row, **law) for row in needed):
-            desk = desk_for(kind, mode, **law)
-            desk.file(kind=kind.value)
+            harness = harness_for(kind, mode, **law)
+            harness.file(kind=kind.value)
             for step in path:
-                bring_about(desk, step)
-            assert desk.status() == state.value
-            return desk
+                bring_about(harness, step)
+            assert harness.status() == state.value
+            return harness
     raise AssertionError(f"no way to {state}")
 
 
@@ -127,19 +127,19 @@ def brought_to(kind, mode, state, *needed):
 def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
     cycle = TABLES[kind][mode]
     if row.event is Event.DECLINE:
-        desk = desk_for(kind, mode, window=True, grace=True)
-        desk.file(kind=kind.value)
-        desk.must("EM", Extend("mark", ("RU",)))
-        desk.must("RU", refusal())
-        assert desk.status("RU") == row.to.value
+        harness = harness_for(kind, mode, window=True, grace=True)
+        harness.file(kind=kind.value)
+        harness.must("EM", Extend("mark", ("RU",)))
+        harness.must("RU", refusal())
+        assert harness.status("RU") == row.to.value
     elif row.event in OPENING:
-        desk = desk_for(kind, mode, window=True, grace=True)
-        assert desk.do("EM", filing(kind=kind.value)).status_after == cycle.opened.value
+        harness = harness_for(kind, mode, window=True, grace=True)
+        assert harness.do("EM", filing(kind=kind.value)).status_after == cycle.opened.value
         assert row.event in cycle.opening
     else:
-        desk = brought_to(kind, mode, row.state, row)
-        bring_about(desk, row)
-        assert desk.status() == row.to.value
+        harness = brought_to(kind, mode, row.state, row)
+        bring_about(harness, row)
+        assert harness.status() == row.to.value
 
 
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
@@ -150,10 +150,10 @@ def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
     for state in cycle.states():
         if state in {State.NONE, State.FILED}:
             continue
-        desk = brought_to(kind, mode, state)
+        harness = brought_to(kind, mode, state)
         for event in entered:
             if cycle.row(state, event) is None:
-                reason = desk.refused("EM", act_for(desk, event))
+                reason = harness.refused("EM", act_for(harness, event))
                 assert reason in {"life-cycle", "window-closed", "opposition-not-offered", "nothing-to-decide"}
                 refused += 1
     assert refused > 20

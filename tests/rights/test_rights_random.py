@@ -1,7 +1,4 @@
-"""Drawn sequences of entries: whatever is asked in whatever order, the ledger's statements on rights hold.
-
-What must hold says `drawn_entries`; each statement is proved by a planted fault.
-"""
+"""The invariants of `drawn_entries` hold for random sequences of entries. A planted fault proves each."""
 
 import pytest
 from drawn_entries import KINDS, OFFICES, play
@@ -18,21 +15,21 @@ SEEDS = range(12)
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_same_root(seed):
-    desk, _ = play(seed)
-    again = desk.replayed()
-    assert again.root == desk.registers.root
-    assert again.rights() == desk.registers.rights()
+    harness, _ = play(seed)
+    again = harness.replayed()
+    assert again.root == harness.registers.root
+    assert again.rights() == harness.registers.rights()
     for name in again.rights():
-        assert again.view(name, desk.today) == desk.registers.view(name, desk.today)
+        assert again.view(name, harness.today) == harness.registers.view(name, harness.today)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypatch):
     """Offices that share a memory hold them as they are."""
     monkeypatch.setattr(shelf, "NEWEST", 1)
-    desk, _ = play(seed)
-    packed, plain = desk.registers, Registers(desk.profiles, {})
-    for height, batch in enumerate(desk.batches, start=1):
+    harness, _ = play(seed)
+    packed, plain = harness.registers, Registers(harness.profiles, {})
+    for height, batch in enumerate(harness.batches, start=1):
         plain.apply(height, batch)
 
     assert sum(isinstance(right, bytes) for right in packed._rights._rights.values()) > len(packed.rights()) - 3
@@ -40,7 +37,7 @@ def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypa
     assert [packed.right(name) for name in packed.rights()] == [plain.right(name) for name in plain.rights()]
     assert list(packed._acts) == plain._acts
     for office in OFFICES:
-        assert packed.effects(office, desk.today) == plain.effects(office, desk.today)
+        assert packed.effects(office, harness.today) == plain.effects(office, harness.today)
 
 
 def test_the_drawn_entries_reach_every_verb_both_ways():

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 from msgspec.structs import replace
-from rights_desk import DAY, Desk, filing, licence, profile, refusal, sale
+from rights_harness import DAY, RightsHarness, filing, licence, profile, refusal, sale
 
 from ipchain.encoding import encode
 from ipchain.ledger.transaction import SignedTransaction, Transaction
@@ -30,157 +30,157 @@ ACCEPT = Answer("mark", accept=True, reason="")
 
 
 def filed(*profiles, **act):
-    desk = Desk(*profiles)
-    desk.file(**act)
-    return desk
+    harness = RightsHarness(*profiles)
+    harness.file(**act)
+    return harness
 
 
 def frozen():
-    desk = filed()
-    desk.must("EM", Freeze("mark", "a court", "an order"))
-    return desk
+    harness = filed()
+    harness.must("EM", Freeze("mark", "a court", "an order"))
+    return harness
 
 
 def co_owned(share=(1, 2)):
-    desk = filed()
-    desk.must("EM", sale("aurora", "borealis", share))
-    return desk
+    harness = filed()
+    harness.must("EM", sale("aurora", "borealis", share))
+    return harness
 
 
 def licensed(**terms):
     """A five-year exclusive licence at CH, whose law blocks what collides with it."""
-    desk = filed(profile("EM"), profile("CH", blocks=True))
-    desk.extend_to("CH")
-    desk.must("CH", licence("aurora", "daintree", ("CH",), **{"exclusive": True, "term": (5, 0, 0), **terms}))
-    return desk
+    harness = filed(profile("EM"), profile("CH", blocks=True))
+    harness.extend_to("CH")
+    harness.must("CH", licence("aurora", "daintree", ("CH",), **{"exclusive": True, "term": (5, 0, 0), **terms}))
+    return harness
 
 
 def unreadable_payload():
-    desk = filed()
-    return desk.hand_in(desk.raw("EM", "renew", b"\xc1"))[0].reason
+    harness = filed()
+    return harness.hand_in(harness.raw("EM", "renew", b"\xc1"))[0].reason
 
 
 def unreadable_body():
-    return Desk().hand_in(SignedTransaction(b"nothing", bytes(64)))[0].reason
+    return RightsHarness().hand_in(SignedTransaction(b"nothing", bytes(64)))[0].reason
 
 
 def impossible_date():
-    desk = Desk()
-    return desk.hand_in(desk.raw("EM", *encode_action(filing()), legal_date=2**62))[0].reason
+    harness = RightsHarness()
+    return harness.hand_in(harness.raw("EM", *encode_action(filing()), legal_date=2**62))[0].reason
 
 
 def number_used():
-    desk = Desk()
-    first, second = (desk.entry("EM", filing(name), number=7) for name in ("mark", "other"))
-    return desk.hand_in(first, second)[1].reason
+    harness = RightsHarness()
+    first, second = (harness.entry("EM", filing(name), number=7) for name in ("mark", "other"))
+    return harness.hand_in(first, second)[1].reason
 
 
 def unknown_office():
-    desk = Desk()
-    return desk.hand_in(desk.raw("ZZ", *encode_action(filing())))[0].reason
+    harness = RightsHarness()
+    return harness.hand_in(harness.raw("ZZ", *encode_action(filing())))[0].reason
 
 
 def surrendered():
-    desk = filed()
-    desk.must("EM", Surrender("mark", "aurora"))
-    return desk
+    harness = filed()
+    harness.must("EM", Surrender("mark", "aurora"))
+    return harness
 
 
 def priority(of="first", *, kind="trade-mark", first_kind="trade-mark", owner="aurora", on=DAY):
-    desk = filed(right="first", kind=first_kind)
-    desk.today = on
-    return desk.refused("RU", filing(kind=kind, owner=owner, priority=of))
+    harness = filed(right="first", kind=first_kind)
+    harness.today = on
+    return harness.refused("RU", filing(kind=kind, owner=owner, priority=of))
 
 
 def renewed_at_once():
-    desk = filed()
-    desk.today = date(2026, 4, 1)
-    desk.must("EM", Renew("mark"))
-    return desk.refused("EM", Renew("mark"))
+    harness = filed()
+    harness.today = date(2026, 4, 1)
+    harness.must("EM", Renew("mark"))
+    return harness.refused("EM", Renew("mark"))
 
 
 def at_the_longest_term():
-    desk = filed(profile("EM", term=Term(years=5), most=Term(years=7)))
-    desk.must("EM", Renew("mark"))
-    desk.today = date(2032, 12, 31)
-    return desk.refused("EM", Renew("mark"))
+    harness = filed(profile("EM", term=Term(years=5), most=Term(years=7)))
+    harness.must("EM", Renew("mark"))
+    harness.today = date(2032, 12, 31)
+    return harness.refused("EM", Renew("mark"))
 
 
 def window_over(mode):
-    desk = filed(profile("EM", mode))
-    desk.today = date(2026, 4, 1)
-    return desk.refused("EM", Oppose("mark", "carpathia", ""))
+    harness = filed(profile("EM", mode))
+    harness.today = date(2026, 4, 1)
+    return harness.refused("EM", Oppose("mark", "carpathia", ""))
 
 
-def entry_of(desk, office):
-    return next(entry.entry.hex() for entry in desk.view().history if entry.office == office)
+def entry_of(harness, office):
+    return next(entry.entry.hex() for entry in harness.view().history if entry.office == office)
 
 
 def entry_of_another_office():
-    desk = filed()
-    desk.extend_to("RU")
-    return desk.refused("EM", Correct("mark", entry_of(desk, "RU"), "", "", "a remark"))
+    harness = filed()
+    harness.extend_to("RU")
+    return harness.refused("EM", Correct("mark", entry_of(harness, "RU"), "", "", "a remark"))
 
 
 def field_not_correctable(field="owner", value="carpathia"):
-    desk = filed()
-    return desk.refused("EM", Correct("mark", entry_of(desk, "EM"), field, value, ""))
+    harness = filed()
+    return harness.refused("EM", Correct("mark", entry_of(harness, "EM"), field, value, ""))
 
 
 def words_of_a_later_entry():
-    desk = filed()
-    desk.must("EM", Freeze("mark", "a court", ""))
-    return desk.refused("EM", Correct("mark", desk.view().newest_entry.entry.hex(), "words", "NEW", ""))
+    harness = filed()
+    harness.must("EM", Freeze("mark", "a court", ""))
+    return harness.refused("EM", Correct("mark", harness.view().newest_entry.entry.hex(), "words", "NEW", ""))
 
 
 def divided_elsewhere():
-    desk = filed(profile("EM"), profile("RU", partial_goods=False))
-    desk.extend_to("RU")
-    desk.must("EM", sale("aurora", "borealis", goods=(29,)))
-    return desk.refused("RU", Answer("mark/2", accept=True, reason=""))
+    harness = filed(profile("EM"), profile("RU", partial_goods=False))
+    harness.extend_to("RU")
+    harness.must("EM", sale("aurora", "borealis", goods=(29,)))
+    return harness.refused("RU", Answer("mark/2", accept=True, reason=""))
 
 
 def sublicence(*, power, wider, allowed=None):
-    desk = filed(profile("EM", sublicence=allowed), profile("RU"))
-    desk.extend_to("RU")
-    desk.must("EM", licence("aurora", "borealis", ("EM",), power=power))
+    harness = filed(profile("EM", sublicence=allowed), profile("RU"))
+    harness.extend_to("RU")
+    harness.must("EM", licence("aurora", "borealis", ("EM",), power=power))
     territory = ("EM", "RU") if wider else ("EM",)
-    return desk.refused("EM", licence("borealis", "carpathia", territory))
+    return harness.refused("EM", licence("borealis", "carpathia", territory))
 
 
 def frozen_elsewhere(act):
-    desk = filed()
-    desk.extend_to("RU")
-    desk.must("RU", Freeze("mark", "a court", ""))
-    return desk.refused("EM", act)
+    harness = filed()
+    harness.extend_to("RU")
+    harness.must("RU", Freeze("mark", "a court", ""))
+    return harness.refused("EM", act)
 
 
 def suspended():
-    desk = filed()
-    desk.registers.mix_into_root(Digest(bytes(32)), ("EM",))
-    desk.must("RU", filing("other"))
-    return desk.refused("EM", sale("aurora", "borealis"))
+    harness = filed()
+    harness.registers.mix_into_root(Digest(bytes(32)), ("EM",))
+    harness.must("RU", filing("other"))
+    return harness.refused("EM", sale("aurora", "borealis"))
 
 
 def under_a_wrong_key(code):
-    desk = filed()
+    harness = filed()
     kind, payload = encode_action(sale("aurora", "borealis"))
     body = encode(Transaction("EM", 1, DAY.toordinal(), "r", kind, payload))
-    return desk.registers.reject_signature(9, 0, SignedTransaction(body, b""), code).reason
+    return harness.registers.reject_signature(9, 0, SignedTransaction(body, b""), code).reason
 
 
 def extended():
-    desk = filed()
-    desk.extend_to("RU")
-    return desk
+    harness = filed()
+    harness.extend_to("RU")
+    return harness
 
 
 def sold_at_home(frozen_at=""):
-    desk = extended()
-    desk.must("EM", sale("aurora", "borealis"))
+    harness = extended()
+    harness.must("EM", sale("aurora", "borealis"))
     if frozen_at:
-        desk.must(frozen_at, Freeze("mark", "a court", ""))
-    return desk
+        harness.must(frozen_at, Freeze("mark", "a court", ""))
+    return harness
 
 
 CASES = [
@@ -195,8 +195,8 @@ CASES = [
     ("key-replaced", lambda: under_a_wrong_key("key-replaced")),
     ("key-revoked", lambda: under_a_wrong_key("key-revoked")),
     ("unknown-office", lambda: filed().refused("EM", Extend("mark", ("RU", "ZZ")))),
-    ("unknown-right", lambda: Desk().refused("EM", Renew("mark"))),
-    ("unknown-right", lambda: Desk().refused("EM", refusal())),
+    ("unknown-right", lambda: RightsHarness().refused("EM", Renew("mark"))),
+    ("unknown-right", lambda: RightsHarness().refused("EM", refusal())),
     ("right-exists", lambda: filed().refused("RU", filing())),
     ("no-part-here", lambda: filed().refused("RU", sale("aurora", "borealis"))),
     ("life-cycle", lambda: surrendered().refused("EM", sale("aurora", "borealis"))),
@@ -207,21 +207,22 @@ CASES = [
     ("frozen", lambda: frozen().refused("EM", Surrender("mark", "aurora"))),
     ("frozen", lambda: frozen_elsewhere(sale("aurora", "borealis"))),
     ("frozen", lambda: frozen_elsewhere(licence("aurora", "daintree", ("RU",)))),
-    ("kind-not-kept", lambda: Desk(profile("EM", kinds=(Kind.PATENT,))).refused("EM", filing())),
-    ("kind-not-kept", lambda: Desk().refused("EM", filing(kind="star"))),
-    ("law-not-stated", lambda: Desk(profile("EM", stated=())).refused("EM", filing())),
-    ("name-missing", lambda: Desk().refused("EM", filing(right=""))),
-    ("name-missing", lambda: Desk().refused("EM", filing(owner=""))),
+    ("kind-not-kept", lambda: RightsHarness(profile("EM", kinds=(Kind.PATENT,))).refused("EM", filing())),
+    ("kind-not-kept", lambda: RightsHarness().refused("EM", filing(kind="star"))),
+    ("law-not-stated", lambda: RightsHarness(profile("EM", stated=())).refused("EM", filing())),
+    ("name-missing", lambda: RightsHarness().refused("EM", filing(right=""))),
+    ("name-missing", lambda: RightsHarness().refused("EM", filing(owner=""))),
     ("name-missing", lambda: filed().refused("EM", sale("aurora", ""))),
     ("name-missing", lambda: filed().refused("EM", licence("", "daintree", ("EM",)))),
     ("name-missing", lambda: filed().refused("EM", Oppose("mark", "", ""))),
-    ("class-unknown", lambda: Desk().refused("EM", filing(classes=(46,)))),
-    ("class-unknown", lambda: Desk().refused("EM", filing(classes=(1, 1)))),
+    ("class-unknown", lambda: RightsHarness().refused("EM", filing(classes=(46,)))),
+    ("class-unknown", lambda: RightsHarness().refused("EM", filing(classes=(1, 1)))),
     ("number-taken", lambda: filed(number="1").refused("EM", filing("other", number="1"))),
     ("priority-unknown", lambda: priority(of="nothing")),
     ("priority-not-offered", lambda: priority(first_kind="patent")),
     ("priority-not-offered", lambda: priority(kind="gi", first_kind="gi")),
     ("priority-other-applicant", lambda: priority(owner="borealis")),
+    ("earlier-mark", lambda: examined().refused("JP", filing("copy", "borealis", words="MARK"))),
     ("priority-too-late", lambda: priority(on=date(2026, 7, 2))),
     ("not-office-of-origin", lambda: extended().refused("RU", Extend("mark", ("AU",)))),
     ("nothing-asked", lambda: filed().refused("EM", Extend("mark", ()))),
@@ -294,9 +295,9 @@ CASES = [
 
 
 def asked():
-    desk = filed()
-    desk.must("EM", Extend("mark", ("RU",)))
-    return desk
+    harness = filed()
+    harness.must("EM", Extend("mark", ("RU",)))
+    return harness
 
 
 def part_sale():
@@ -305,6 +306,12 @@ def part_sale():
 
 def use_at_em(**other):
     return replace(licence("aurora", "daintree", ("EM",)), **other)
+
+
+def examined():
+    harness = RightsHarness(profile("JP", earlier_marks=True))
+    harness.file("JP")
+    return harness
 
 
 def japanese():

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 from msgspec.structs import replace as changed
-from rights_desk import DAY, Desk, fact, filing, licence, profile, sale
+from rights_harness import DAY, RightsHarness, fact, filing, licence, profile, sale
 
 from ipchain.rights.actions import Decide, Extend, Freeze, Oppose, Record, Surrender
 from ipchain.rights.legal_effect import Route
@@ -16,9 +16,9 @@ OPTED_OUT = MadridRules(ib_licence_effect=fact(False))
 COUNTS = MadridRules(ib_licence_effect=fact(True))
 
 
-def desk():
+def harness():
     """EM opposes before registration and counts the international register, RU opted out, KR says nothing."""
-    return Desk(
+    return RightsHarness(
         replace(profile("EM", OppositionMode.PRE), madrid=COUNTS),
         replace(profile("RU", window=None), madrid=OPTED_OUT),
         profile("KR"),
@@ -35,7 +35,7 @@ def told(made, office, on=None):
 
 def international():
     """A mark at the International Bureau, extended to three offices, and then licensed once there."""
-    made = desk()
+    made = harness()
     made.file("IB")
     made.extend_to("EM", "RU", "KR", origin="IB")
     made.today = date(2026, 5, 4)
@@ -68,7 +68,7 @@ def test_the_same_licence_entered_at_home_has_effect_there_and_none_elsewhere():
 
 
 def test_the_contract_may_be_older_than_the_entry():
-    made = desk()
+    made = harness()
     made.file("RU")
     made.today = date(2026, 3, 1)
     made.must("RU", changed(sale("aurora", "borealis"), signed_on=date(2026, 1, 15).toordinal()))
@@ -77,7 +77,7 @@ def test_the_contract_may_be_older_than_the_entry():
 
 
 def test_a_sale_concerns_every_office_where_the_right_lived_on_its_day_but_no_later_one():
-    made = desk()
+    made = harness()
     made.file("EM")
     made.extend_to("RU")
     made.today = date(2026, 2, 1)
@@ -92,7 +92,7 @@ def test_a_sale_concerns_every_office_where_the_right_lived_on_its_day_but_no_la
 class TestASaleThatFurtherRegistersAreToldOf:
     def sold(self):
         """Sold at EM on 4 May, a right that RU and KR have too."""
-        made = desk()
+        made = harness()
         made.file("EM")
         made.extend_to("RU", "KR")
         made.today = date(2026, 5, 4)
@@ -125,7 +125,7 @@ class TestASaleThatFurtherRegistersAreToldOf:
         made.must("KR", Record("mark"))
 
     def test_taken_over_by_the_international_register_it_counts_as_entered_there(self):
-        made = desk()
+        made = harness()
         made.file("IB")
         made.extend_to("EM", "RU", origin="IB")
         made.must("EM", sale("aurora", "borealis"))
@@ -135,7 +135,7 @@ class TestASaleThatFurtherRegistersAreToldOf:
         assert self.sale_at(made, "RU")[0] is Route.OWN
 
     def test_a_right_that_was_split_off_for_the_buyer_needs_no_further_entry(self):
-        made = desk()
+        made = harness()
         made.file("EM")
         made.extend_to("RU")
         made.must("EM", sale("aurora", "borealis", goods=(29,)))
@@ -150,7 +150,7 @@ class TestASaleThatFurtherRegistersAreToldOf:
 
 
 def test_a_sale_that_an_office_refused_is_on_its_list_with_the_reason():
-    made = desk()
+    made = harness()
     made.file("RU")
     made.must("RU", Freeze("mark", "a court", ""))
     made.do("RU", sale("aurora", "borealis"))
@@ -159,7 +159,7 @@ def test_a_sale_that_an_office_refused_is_on_its_list_with_the_reason():
 
 
 def test_an_extension_has_effect_where_the_right_is_protected_since_that_day():
-    made = desk()
+    made = harness()
     made.file("KR")
     made.must("KR", Extend("mark", ("EM", "RU")))
     assert told(made, "EM")["step"] == ("unknown", "not-answered", None)
@@ -170,7 +170,7 @@ def test_an_extension_has_effect_where_the_right_is_protected_since_that_day():
 
 
 def test_an_extension_that_was_refused_or_fell_later_has_none():
-    made = Desk(profile("KR"), profile("EM", OppositionMode.POST), profile("RU", kinds=(Kind.PATENT,)))
+    made = RightsHarness(profile("KR"), profile("EM", OppositionMode.POST), profile("RU", kinds=(Kind.PATENT,)))
     made.file("KR")
     made.must("KR", Extend("mark", ("EM", "RU")))
     made.answer_all()
@@ -183,7 +183,7 @@ def test_an_extension_that_was_refused_or_fell_later_has_none():
 
 
 def test_a_licence_names_the_earlier_ones_it_collides_with():
-    made = desk()
+    made = harness()
     made.file("KR")
     made.must("KR", licence("aurora", "borealis", ("KR",), exclusive=True))
     made.must("KR", licence("aurora", "carpathia", ("KR",), exclusive=True))
@@ -206,7 +206,7 @@ def test_a_register_that_looks_up_what_another_executed_says_the_same():
 
 class TestTheLifeInOneRegister:
     def test_it_tells_the_law_the_states_and_when_the_status_was_settled(self):
-        made = Desk(profile("EM", OppositionMode.PRE), profile("RU", window=None))
+        made = RightsHarness(profile("EM", OppositionMode.PRE), profile("RU", window=None))
         made.file("EM")
         made.today = date(2026, 1, 20)
         made.must("EM", Oppose("mark", "rival", ""))
@@ -221,7 +221,7 @@ class TestTheLifeInOneRegister:
         assert made.registers.life("mark", "EM", made.today).settled_on == date(2026, 1, 20)
 
     def test_there_is_none_where_the_right_has_no_part(self):
-        made = Desk()
+        made = RightsHarness()
         made.must("EM", filing())
         assert made.registers.life("mark", "RU", DAY) is None
         assert made.registers.life("nothing", "EM", DAY) is None
@@ -232,7 +232,7 @@ def test_the_record_never_depends_on_what_it_does_in_law(effect):
     """Title is title: the owners of record are the same under every class of effect."""
     law = profile("EM", licence_effect=effect)
     law = replace(law, transfer=replace(law.transfer, effect=fact(effect)))
-    made = Desk(law)
+    made = RightsHarness(law)
     made.file("EM")
     made.must("EM", sale("aurora", "borealis"))
     made.must("EM", licence("borealis", "daintree", ("EM",)))
@@ -241,7 +241,7 @@ def test_the_record_never_depends_on_what_it_does_in_law(effect):
 
 
 def test_a_refused_dealing_with_an_impossible_day_raises_nowhere():
-    made = desk()
+    made = harness()
     made.file("EM")
     made.do("EM", changed(sale("aurora", "borealis"), signed_on=9_999_999))
     assert made.registers.effects("EM", made.today)[-1].contract_on == made.today

@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
-from rights_desk import DAY, Desk, profile
+from rights_harness import DAY, RightsHarness, profile
 
 from ipchain.rights.actions import Decide, Oppose, Renew, Surrender
 from ipchain.rights.legal_profile import OppositionMode
@@ -16,29 +16,29 @@ CLOSES = date(2026, 4, 1)
 
 
 def filed(mode, window=...):
-    desk = Desk(profile("EM", mode) if window is ... else profile("EM", mode, window=window))
-    desk.mode = mode
-    desk.file()
-    return desk
+    harness = RightsHarness(profile("EM", mode) if window is ... else profile("EM", mode, window=window))
+    harness.mode = mode
+    harness.file()
+    return harness
 
 
-def told(desk):
-    """(protected, settled) as of the desk's day."""
-    part = desk.registers.right("mark").part("EM", desk.today)
-    return protected_on(part), settled_on(part, desk.mode, desk.today)
+def told(harness):
+    """(protected, settled) as of the harness's day."""
+    part = harness.registers.right("mark").part("EM", harness.today)
+    return protected_on(part), settled_on(part, harness.mode, harness.today)
 
 
-def on(desk, day):
-    desk.today = day
-    return desk
+def on(harness, day):
+    harness.today = day
+    return harness
 
 
 def opposed(mode, upheld=None, decided=date(2026, 2, 15)):
-    desk = on(filed(mode), date(2026, 1, 20))
-    desk.must("EM", Oppose("mark", "rival", ""))
+    harness = on(filed(mode), date(2026, 1, 20))
+    harness.must("EM", Oppose("mark", "rival", ""))
     if upheld is not None:
-        on(desk, decided).must("EM", Decide("mark", upheld, ""))
-    return desk
+        on(harness, decided).must("EM", Decide("mark", upheld, ""))
+    return harness
 
 
 def test_without_opposition_the_first_day_settles_it():
@@ -46,16 +46,16 @@ def test_without_opposition_the_first_day_settles_it():
 
 
 def test_before_registration_nothing_is_settled_until_the_window_closes():
-    desk = filed(PRE)
-    assert told(on(desk, CLOSES - timedelta(1))) == (None, None)
-    assert told(on(desk, CLOSES)) == (CLOSES, CLOSES)
-    assert told(on(desk, date(2026, 9, 1))) == (CLOSES, CLOSES)
+    harness = filed(PRE)
+    assert told(on(harness, CLOSES - timedelta(1))) == (None, None)
+    assert told(on(harness, CLOSES)) == (CLOSES, CLOSES)
+    assert told(on(harness, date(2026, 9, 1))) == (CLOSES, CLOSES)
 
 
 def test_after_registration_the_right_is_protected_at_once_and_settled_when_the_window_closes():
-    desk = filed(POST)
-    assert told(on(desk, CLOSES - timedelta(1))) == (DAY, None)
-    assert told(on(desk, CLOSES)) == (DAY, CLOSES)
+    harness = filed(POST)
+    assert told(on(harness, CLOSES - timedelta(1))) == (DAY, None)
+    assert told(on(harness, CLOSES)) == (DAY, CLOSES)
 
 
 def test_an_opposition_before_registration_is_settled_by_the_decision_for_or_against():
@@ -81,25 +81,25 @@ def test_one_that_succeeds_settles_it_on_the_day_of_the_decision():
 
 
 def test_a_window_without_a_stated_end_is_open_until_a_decision():
-    desk = on(filed(POST, window=None), date(2030, 1, 1))
-    assert told(desk) == (DAY, None)
-    desk.must("EM", Oppose("mark", "rival", ""))
-    desk.must("EM", Decide("mark", False, ""))
-    assert told(desk) == (DAY, date(2030, 1, 1))
+    harness = on(filed(POST, window=None), date(2030, 1, 1))
+    assert told(harness) == (DAY, None)
+    harness.must("EM", Oppose("mark", "rival", ""))
+    harness.must("EM", Decide("mark", False, ""))
+    assert told(harness) == (DAY, date(2030, 1, 1))
 
 
 def test_a_right_given_up_while_it_can_be_opposed_is_settled_by_that():
-    desk = on(filed(POST), date(2026, 1, 20))
-    desk.must("EM", Surrender("mark", ""))
-    assert told(desk) == (DAY, date(2026, 1, 20))
-    assert told(on(desk, date(2027, 1, 1))) == (DAY, date(2026, 1, 20))
+    harness = on(filed(POST), date(2026, 1, 20))
+    harness.must("EM", Surrender("mark", ""))
+    assert told(harness) == (DAY, date(2026, 1, 20))
+    assert told(on(harness, date(2027, 1, 1))) == (DAY, date(2026, 1, 20))
 
 
 def test_a_renewal_or_an_expiry_much_later_moves_nothing():
-    desk = on(filed(PRE), date(2026, 5, 1))
-    before = told(desk)
-    on(desk, date(2035, 12, 1)).must("EM", Renew("mark"))
-    assert told(on(desk, date(2047, 1, 1))) == before
+    harness = on(filed(PRE), date(2026, 5, 1))
+    before = told(harness)
+    on(harness, date(2035, 12, 1)).must("EM", Renew("mark"))
+    assert told(on(harness, date(2047, 1, 1))) == before
 
 
 @pytest.mark.parametrize(("mode", "phase"), [(PRE, "pending"), (POST, "protected")])

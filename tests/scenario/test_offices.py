@@ -211,14 +211,25 @@ def test_japan_does_not_record_non_exclusive_licences_of_patents():
     assert (sort.value.kind, sort.value.exclusive) == (Kind.PATENT, False)
 
 
-def test_what_nobody_read_is_marked_so():
-    """The survey's list of what could not be verified."""
-    assert load_profile("RU").legal.licence.effect.confidence is Confidence.UNVERIFIED
-    assert load_profile("KR").legal.protection[Kind.DESIGN].term.confidence is Confidence.UNVERIFIED
-    assert load_profile("CH").legal.opposition[Kind.TRADE_MARK].mode.confidence is Confidence.UNVERIFIED
-    window = load_profile("MT").legal.opposition[Kind.TRADE_MARK].window
-    assert window is not None
-    assert window.confidence is Confidence.UNVERIFIED
+def test_a_fact_has_the_confidence_of_its_source():
+    assert load_profile("RU").legal.licence.effect.confidence is Confidence.SECONDARY
+    assert load_profile("NO").legal.licence.effect.confidence is Confidence.INFERRED
+    assert load_profile("EE").legal.transfer.effect.confidence is Confidence.UNVERIFIED
+    assert load_profile("CH").legal.opposition[Kind.TRADE_MARK].mode.confidence is Confidence.VERIFIED
+
+
+def test_transfers_and_licences_have_the_effect_that_the_statutes_state():
+    assert {load_profile(code).legal.transfer.effect.value for code in ("JP", "LT")} == {Effect.CONSTITUTIVE}
+    assert {load_profile(code).legal.licence.effect.value for code in ("MA", "PL")} == {Effect.DECLARATORY}
+
+
+@pytest.mark.parametrize(
+    ("code", "kind", "months"),
+    [("EE", "patent", 9), ("KR", "patent", 6), ("KR", "design", 3), ("LT", "design", 3), ("PL", "design", 6)],
+)
+def test_granted_patents_and_designs_can_be_opposed(code, kind, months):
+    opposition = load_profile(code).legal.opposition[Kind(kind)]
+    assert (opposition.mode.value, opposition.window.value) == (OppositionMode.POST, Term(months=months))
 
 
 class TestDamagedFiles:

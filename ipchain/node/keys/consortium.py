@@ -38,7 +38,7 @@ from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_text
+from ipchain.scenario.loader import load_stored, load_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
 from ipchain.scenario.yaml.forms import Form, form
@@ -206,7 +206,7 @@ def _read(file: Form, path: Path) -> ConsortiumFile | None:
     if network is None or name is None or text is None:
         return None
     # Its problems have lines of their own, counted from its first one.
-    scenario = load_text(ScenarioText(name, f"{path}, scenario", text.encode(), allow_large=True))
+    scenario = load_stored(ScenarioText(name, f"{path}, scenario", text.encode(), allow_large=True))
     offices = sorted(office.code for office in scenario.offices)
     members = file.part("members", offices)
     if members is None:

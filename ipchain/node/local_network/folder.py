@@ -30,6 +30,7 @@ from ipchain.node.keys import ConsortiumFile, consortium_of, make_keys, read_car
 from ipchain.node.keys.cards import NAME as CARD
 from ipchain.node.local_network.brokers import runs
 from ipchain.node.local_network.state import BROKER, NetworkState, Region, read_state
+from ipchain.scenario.law_editions import installed_law
 from ipchain.scenario.model import Scenario
 
 CONSORTIUM: Final = "consortium.yaml"
@@ -57,7 +58,20 @@ def with_test_keys(folder: Path, network: str, scenario: Scenario) -> Consortium
         keys = keys_of(folder, office.code)
         card = read_card(keys / CARD) if (keys / CARD).exists() else make_keys(keys, network, office.code, None)
         members[office.code] = card.keys
-    return consortium_of(network, scenario, members)
+    made = consortium_of(network, scenario, members)
+    if (folder / CONSORTIUM).exists():
+        # A network keeps the law that it began with, whatever the office files say today.
+        began = read_consortium(folder / CONSORTIUM).scenario
+        if _settings(began) == _settings(made.scenario) and scenario.law in {began.law, installed_law(members)}:
+            return replace(made, scenario=began)
+    return made
+
+
+def _settings(scenario: Scenario) -> object:
+    """The parts of a scenario that identify a network, without its law and its wording."""
+    offices = [(office.code, office.weight, office.review_us) for office in scenario.offices]
+    steps = [step.act for step in scenario.steps]
+    return scenario.name, scenario.seed, offices, scenario.consensus, scenario.governance.constitution, steps
 
 
 def keys_of(folder: Path, office: OfficeId) -> Path:

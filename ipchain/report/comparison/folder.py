@@ -34,7 +34,7 @@ from ipchain.report.provenance import Making, provenance
 from ipchain.report.rewrite import PAGE, SHOWN, shown_as_json
 from ipchain.report.tables import as_csv
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_text
+from ipchain.scenario.loader import load_stored
 from ipchain.scenario.writer import kept_beside, kept_source, resolved
 from ipchain.sentences.catalogue import Language
 
@@ -102,6 +102,7 @@ def read_comparison(folder: Path) -> Comparison:
         summary = msgspec.json.decode(written(folder, "summary.json"), type=ComparisonSummary)
         lines = written(folder, RECORDS).splitlines()
         source = written(folder, "scenario.yaml")
+        resolved_yaml = written(folder, "scenario.resolved.yaml")
         beside = tuple(
             (path.relative_to(folder / "beside").as_posix(), written(folder, path.relative_to(folder).as_posix()))
             for path in sorted((folder / "beside").rglob("*"))
@@ -122,7 +123,7 @@ def read_comparison(folder: Path) -> Comparison:
     origin = summary.made_from
     text = ScenarioText(origin.scenario, origin.scenario, source, beside, origin.overrides, allow_large=True)
     return again(
-        load_text(text),
+        load_stored(text, resolved_yaml),
         runs,
         cells=origin.cells,
         seeds=origin.seeds,

@@ -11,6 +11,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
+from ipchain.metrics.coexisting_marks import CoexistingMarks, coexisting_marks
 from ipchain.metrics.deals import Deals, DealSeen
 from ipchain.metrics.legal_effect import LegalEffects, ShownEffect
 from ipchain.metrics.licence_conflicts import licence_conflicts
@@ -133,6 +134,7 @@ class LegalShown(Struct, frozen=True, kw_only=True):
     noticed: int
     refused_for_conflict: tuple[str, ...]
     false_rejections: tuple[str, ...]
+    coexisting: tuple[CoexistingMarks, ...] = ()
 
 
 def gather_legal(result: Result, story: Story) -> LegalShown:
@@ -167,6 +169,7 @@ def gather_legal(result: Result, story: Story) -> LegalShown:
         noticed=len(conflicts.noticed),
         refused_for_conflict=conflicts.refused,
         false_rejections=conflicts.false_rejections,
+        coexisting=coexisting_marks(result.scenario, result.trace.records),
     )
 
 

@@ -10,20 +10,20 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.checkers.lifecycle import HAPPENINGS, by_the_calendar
+from ipchain.checkers.lifecycle import HAPPENINGS, LifeCycles, by_the_calendar
 from ipchain.experiment.runner import Result
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.report.data.entry import Details, details_of
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.story import Story, reason_said
-from ipchain.rights.law import TABLES, laws_of
-from ipchain.rights.legal_profile import Kind, LegalProfile, OppositionMode
-from ipchain.rights.lifecycle import Event, LifeCycle, State
+from ipchain.rights.legal_profile import Kind, LegalProfile
+from ipchain.rights.lifecycle import Event, State
 from ipchain.trace import (
     CalendarJumped,
     CertificateChecked,
     CertificateIssued,
+    DecisionEnacted,
     EntryExecuted,
     KeyChanged,
     RegisterShown,
@@ -44,12 +44,12 @@ class Categories:
     """Looks the letters up, by the law of each office."""
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
-        self._laws = laws_of(profiles)
+        self.cycles = LifeCycles(profiles)
 
     def of(self, event: EntryExecuted, *, accepted: bool) -> tuple[str, str]:
         """Standard and letter; no letter for what took no effect. `accepted`: see `entry.Details`."""
         standard = STANDARDS.get(event.kind, "")
-        cycle = self._cycle(event)
+        cycle = self.cycles.of(event)
         if event.outcome not in ("final", "pending") or cycle is None:
             return standard, ""
         for happening in _happenings(event.verb, accepted=accepted):
@@ -58,13 +58,6 @@ class Categories:
                 if row is not None:
                     return standard, row.category
         return standard, ""
-
-    def _cycle(self, event: EntryExecuted) -> LifeCycle | None:
-        kinds = {kind.value: kind for kind in Kind}
-        law, kind = self._laws.get(event.signer), kinds.get(event.kind)
-        if law is None or kind is None:
-            return None
-        return law.kinds[kind].cycle if kind in law.kinds else TABLES[kind][OppositionMode.NONE]
 
 
 def _happenings(verb: str, *, accepted: bool) -> tuple[Event, ...]:
@@ -191,6 +184,8 @@ class _Seen:
                         self.others.add(event.right)
                 case RegisterShown():
                     self.shown.setdefault(event.right, event)
+                case DecisionEnacted():
+                    self.categories.cycles.enact(event)
                 case KeyChanged():
                     self.contestable.update(event.contested)
                 case CalendarJumped():

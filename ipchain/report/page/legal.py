@@ -129,6 +129,8 @@ class Grid:
 
 def grids(legal: LegalShown, words: Words, called: DisplayNames) -> Iterator[Grid]:
     """The tables for which the run has rows."""
+    if legal.coexisting:
+        yield _short(_coexisting(legal, words, called), words)
     if legal.lives:
         yield _short(_settled(legal.lives, words, called), words)
     if legal.claims:
@@ -144,6 +146,26 @@ def _short(grid: Grid, words: Words) -> Grid:
         return grid
     left_out = words.say("page.more-left-out", count=more, file="data/dossier.json")
     return replace(grid, rows=grid.rows[:MOST_ROWS], note=words.sentences(grid.note, left_out))
+
+
+def _coexisting(legal: LegalShown, words: Words, called: DisplayNames) -> Grid:
+    head = (
+        words.say("legal.head-words"),
+        words.say("legal.head-office"),
+        words.say("legal.head-earlier-mark"),
+        words.say("legal.head-later-mark"),
+        words.say("legal.head-common-classes"),
+    )
+    rows = tuple(
+        (one.words, called.office(one.office), one.earlier, one.later, ", ".join(map(str, one.classes)))
+        for one in legal.coexisting
+    )
+    title, note = words.say("legal.coexisting"), words.say("legal.coexisting-note")
+    return Grid("legal-coexisting", title, _both_stand(legal, words), head, rows, note)
+
+
+def _both_stand(legal: LegalShown, words: Words) -> str:
+    return words.say("legal.both-stand", offices=words.list(sorted({one.office for one in legal.coexisting})))
 
 
 def _settled(lives: Sequence[LifeRow], words: Words, called: DisplayNames) -> Grid:
@@ -304,17 +326,17 @@ class Told:
 
 
 def shows(dossier: RunData, words: Words) -> Told | None:
-    """The section; None where no act, no deal, no claim and no opposition was seen."""
+    """The section; None where no act, no deal, no claim, no conflicting marks and no opposition was seen."""
     legal = dossier.legal
     if legal is None:
         return None
     opposed = any(life.opposed_while for life in legal.lives)
-    if not (legal.acts or legal.deals or legal.claims or opposed):
+    if not (legal.acts or legal.deals or legal.claims or legal.coexisting or opposed):
         return None
     called = DisplayNames(dossier.head, words)
     least, acts = _least(legal), _in_order(legal)
     return Told(
-        finding=_finding(least, words),
+        finding=_both_stand(legal, words) if legal.coexisting and least is None else _finding(least, words),
         matrix=_matrix(acts, words) if acts else None,
         acts=tuple(
             _act(act, f"legal-act-{number}", words, called, is_open=act is least) for number, act in enumerate(acts, 1)

@@ -1,4 +1,4 @@
-"""A desk for tests of the law: small legal profiles, and a register to which entries are handed in one by one."""
+"""A harness for tests of the law: small legal profiles, and registers that execute entries one by one."""
 
 from datetime import date
 from itertools import count
@@ -53,12 +53,14 @@ def profile(
     unrecordable: tuple[tuple[Kind, bool], ...] = (),
     licence_effect: Effect = Effect.THIRD_PARTY,
     partial_licence: bool | None = None,
+    earlier_marks: bool | None = None,
 ) -> LegalProfile:
     """One office's law, the same for every kind it keeps."""
     known = kinds if stated is None else stated
     return LegalProfile(
         office=OfficeId(office),
         kinds=kinds,
+        earlier_marks=None if earlier_marks is None else fact(earlier_marks),
         opposition={kind: Opposition(fact(mode), fact(window) if window else None) for kind in known},
         protection={
             kind: Protection(fact(term), fact(renewable), fact(grace) if grace else None, fact(most) if most else None)
@@ -85,8 +87,8 @@ THREE = (
 )
 
 
-class Desk:
-    """Hands entries to a register, one block each, and keeps the blocks' batches for replay."""
+class RightsHarness:
+    """Submits entries to the registers, one block each, and keeps the batches for replay."""
 
     def __init__(self, *profiles: LegalProfile) -> None:
         self.profiles = {item.office: item for item in profiles or THREE}
@@ -155,8 +157,10 @@ class Desk:
         return fresh
 
 
-def filing(right="mark", owner="aurora", kind="trade-mark", classes=(29, 30), number="", priority="") -> Register:
-    words = right.upper()
+def filing(
+    right="mark", owner="aurora", kind="trade-mark", classes=(29, 30), number="", priority="", words=None
+) -> Register:
+    words = right.upper() if words is None else words
     return Register(RightId(right), kind, PartyId(owner), words, classes, (), number, (), RightId(priority))
 
 

@@ -1,7 +1,7 @@
 """An action with confidential contents is the same action, and its contents are bound to its entry."""
 
 import pytest
-from rights_desk import Desk
+from rights_harness import RightsHarness
 
 from ipchain.encoding import encode
 from ipchain.errors import EncodingError
@@ -43,14 +43,14 @@ def test_nothing_can_be_enclosed_twice():
 
 
 def test_the_register_takes_it_like_any_other_and_knows_where_it_stands():
-    desk, plain = Desk(), Desk()
-    entry = desk.raw("EM", *encode_request(enclosing(reference="step")))
-    (receipt,) = desk.hand_in(entry)
+    harness, plain = RightsHarness(), RightsHarness()
+    entry = harness.raw("EM", *encode_request(enclosing(reference="step")))
+    (receipt,) = harness.hand_in(entry)
     (other,) = plain.hand_in(plain.raw("EM", *encode_action(FILING)))
 
     assert (receipt.outcome, receipt.owners, receipt.status_after) == (other.outcome, other.owners, other.status_after)
     assert plain.registers.confidential_entries == {}
-    ((place, at),) = desk.registers.confidential_entries.items()
+    ((place, at),) = harness.registers.confidential_entries.items()
     assert (place, at.height, at.index) == (("EM", "step"), 1, 0)
     bound = confidential_contents_of(entry)
     assert VAULT.cipher("RU").open(bound.about, bound.contents).text == "4 %"
@@ -60,18 +60,18 @@ def test_the_register_takes_it_like_any_other_and_knows_where_it_stands():
 def test_contents_that_another_office_copies_are_noise_there():
     stolen = enclosing(reference="step").contents
     verb, action = encode_action(FILING)
-    copied = confidential_contents_of(Desk().raw("RU", verb, encode(ConfidentialAction(verb, action, stolen))))
+    copied = confidential_contents_of(RightsHarness().raw("RU", verb, encode(ConfidentialAction(verb, action, stolen))))
 
     assert copied.contents == stolen
     assert VAULT.cipher("EM").open(copied.about, copied.contents) == "unreadable"
 
 
 def test_what_is_no_entry_carries_no_letter():
-    desk = Desk()
+    harness = RightsHarness()
 
     assert confidential_contents_of(SignedTransaction(b"nonsense", b"")) is None
-    assert confidential_contents_of(desk.raw("EM", "register", encode(enclosing())[:9])) is None
-    assert confidential_contents_of(desk.raw("EM", *encode_action(FILING))) is None
+    assert confidential_contents_of(harness.raw("EM", "register", encode(enclosing())[:9])) is None
+    assert confidential_contents_of(harness.raw("EM", *encode_action(FILING))) is None
 
 
 def test_a_request_does_not_show_its_text():

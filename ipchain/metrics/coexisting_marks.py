@@ -1,0 +1,59 @@
+"""Finds the conflicting marks that both stand in one register at the end of a run."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from msgspec import Struct
+
+from ipchain.ledger.transaction import SignedTransaction
+from ipchain.metrics.legal_calendar import legal_calendar
+from ipchain.metrics.replayed_registers import replay
+from ipchain.names import Micros, OfficeId
+from ipchain.rights.actions import Correct, Register
+from ipchain.rights.earlier_marks import MarkIndex, comparable
+from ipchain.rights.entry_reader import read
+from ipchain.rights.register import Registers
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.times import latest_start
+from ipchain.trace import EntryExecuted, Event
+
+
+class CoexistingMarks(Struct, frozen=True):
+    """A live mark and an earlier one of another owner, with the same words and these common classes."""
+
+    office: str
+    later: str
+    earlier: str
+    words: str
+    classes: tuple[int, ...]
+
+
+def coexisting_marks(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> tuple[CoexistingMarks, ...]:
+    """Return one row for each later mark and office."""
+    profiles = {office.code: office.legal for office in scenario.offices}
+    run = replay(records, profiles, latest_start(scenario))
+    words = list(filter(None, map(_words_of, run.entries)))
+    if len(set(words)) == len(words):
+        return ()
+    for _ in run:
+        pass
+    today = max(run.registers.today, legal_calendar(scenario.calendar, records).on(records[-1][0]))
+    return tuple(pair for office in profiles for pair in _at(office, run.registers, today))
+
+
+def _words_of(entry: EntryExecuted) -> str:
+    match read(SignedTransaction(entry.body, entry.signature)).action:
+        case Register(words=words) | Correct(field="words", value=words):
+            return comparable(words)
+        case _:
+            return ""
+
+
+def _at(office: OfficeId, registers: Registers, today: date) -> Iterator[CoexistingMarks]:
+    index = MarkIndex({office}, registers.right)
+    held = (right for right in map(registers.right, registers.rights()) if right and right.part(office, today))
+    for right in sorted(held, key=lambda right: index.rank(right, office, today) or date.max):
+        if earlier := index.earlier(right, office, today):
+            classes = tuple(number for number in right.scope if number in earlier.scope)
+            yield CoexistingMarks(office, right.id, earlier.id, right.words, classes)
+        index.add(right)

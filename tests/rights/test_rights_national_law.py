@@ -1,0 +1,171 @@
+"""The shipped law in the registers: start of the term, earlier marks, and a change of edition."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+from random import Random
+
+import pytest
+from rights_harness import DAY, RightsHarness, filing, sale
+
+from ipchain.rights.actions import Correct, Decide, Extend, Oppose, Renew, Surrender
+from ipchain.rights.legal_profile import Effect
+from ipchain.rights.packed_store import PackedRights
+from ipchain.scenario.law_editions import profiles_under
+from ipchain.scenario.offices import known_codes
+
+EXAMINING = {"AU", "BR", "CA", "CN", "IN", "JP", "KR", "MX", "NO", "RU", "SG", "US"}
+FROM_REGISTRATION = {"BR", "CA", "CN", "JP", "KR", "MX", "US"}
+
+
+def offices(*codes, law="2026-12"):
+    return RightsHarness(*profiles_under(law, codes).values())
+
+
+def part(harness, office, right="mark"):
+    return harness.registers.right(right).part(office, harness.today)
+
+
+def rival(name="copy", **other):
+    return filing(name, **{"owner": "borealis", "words": "MARK", **other})
+
+
+@pytest.mark.parametrize("code", sorted(set(known_codes()) - {"IB"}))
+def test_the_term_of_a_mark_starts_where_the_national_law_says(code):
+    harness = offices("IB", code)
+    harness.file("IB")
+    harness.must("IB", Extend("mark", (code,)))
+    harness.today = date(2026, 2, 10)
+    harness.answer_all()
+    harness.today = date(2027, 1, 1)
+    registered = harness.registers.life("mark", code, harness.today).protected_on
+    assert registered > DAY
+    assert part(harness, code).expires_on == (registered if code in FROM_REGISTRATION else DAY).replace(year=2036)
+
+
+def test_an_opposition_postpones_term_grace_and_renewal():
+    harness = offices("CN")
+    harness.file("CN")
+    harness.must("CN", Oppose("mark", "borealis", ""))
+    harness.today = date(2028, 5, 5)
+    harness.must("CN", Decide("mark", upheld=False, grounds=""))
+    assert (part(harness, "CN").expires_on, part(harness, "CN").grace_until) == (date(2038, 5, 5), date(2038, 11, 5))
+    harness.today = date(2038, 5, 4)
+    assert harness.must("CN", Renew("mark")).status_before == "registered"
+    assert part(harness, "CN").expires_on == date(2048, 5, 5)
+
+
+@pytest.mark.parametrize("code", known_codes())
+def test_only_examining_offices_refuse_for_an_earlier_mark(code):
+    harness = offices(code)
+    harness.file(code)
+    assert harness.do(code, rival()).reason == ("earlier-mark" if code in EXAMINING else "")
+
+
+@pytest.mark.parametrize(
+    ("first", "later", "is_refused"),
+    [
+        ({}, {"classes": (9, 30)}, True),
+        ({"words": "Caf\u00e9 Noir"}, {"words": " CAFE\u0301  \uff2eOIR"}, True),
+        ({}, {"classes": (9,)}, False),
+        ({}, {"words": "MARKS"}, False),
+        ({}, {"owner": "aurora"}, False),
+        ({}, {"kind": "design"}, False),
+        ({"kind": "design"}, {}, False),
+        ({"words": ""}, {"words": ""}, False),
+        ({"words": " "}, {"words": " "}, False),
+    ],
+)
+def test_a_conflict_needs_the_same_words_a_common_class_and_another_owner(first, later, is_refused):
+    harness = offices("JP")
+    harness.file("JP", **first)
+    assert harness.do("JP", rival(**later)).reason == ("earlier-mark" if is_refused else "")
+
+
+def test_the_first_of_two_extensions_wins_even_if_both_acceptances_were_signed():
+    harness = offices("EM", "JP")
+    for mark in (filing(), rival(), rival("third", owner="cato")):
+        harness.must("EM", mark)
+        harness.must("EM", Extend(mark.right, ("JP",)))
+    assert harness.refused("JP", rival("direct", owner="dora")) == "earlier-mark"
+    for answer in [harness.registers.answer_by_law("JP", name) for name in ("mark", "copy")]:
+        harness.must("JP", answer)
+    assert harness.registers.answer_by_law("JP", "third").reason == "earlier-mark"
+    harness.answer_all()
+    assert [harness.status("JP", name) for name in ("mark", "copy", "third")] == ["registered", "refused", "refused"]
+    assert [one.effect.facts for one in harness.registers.effects("JP", DAY)][1:] == [
+        (("refusal", "earlier-mark"),)
+    ] * 2
+
+
+def test_a_priority_claim_ranks_before_a_filing_in_between():
+    harness = offices("EM", "JP")
+    harness.file("EM")
+    harness.file("EM", "other")
+    harness.today += timedelta(30)
+    harness.must("JP", rival())
+    assert harness.refused("JP", filing("late", words="MARK", priority="other")) == "earlier-mark"
+    harness.must("JP", filing("late", words="MARK", priority="mark"))
+
+
+def test_a_correction_does_not_evade_the_examination():
+    harness = offices("JP")
+    harness.file("JP")
+    harness.must("JP", rival(words="MARX"))
+    assert harness.refused("JP", Correct("copy", "", "words", "MARK", "")) == "earlier-mark"
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_the_index_agrees_with_a_full_search_through_sales_divisions_corrections_and_expiry(seed):
+    draw, harness, outcomes = Random(seed), offices("JP"), set()
+    for number in range(120):
+        harness.today += timedelta(draw.randrange(300))
+        owner, words, classes = draw.choice("ab"), draw.choice("XY"), tuple(draw.sample(range(1, 9), 2))
+        rights = [harness.registers.right(name) for name in harness.registers.rights()]
+        live = [one for one in rights if one.live_parts(harness.today)]
+        blocked = any(
+            one.words == words and {*one.scope} & {*classes} and one.title.share_of(owner) < 1 for one in live
+        )
+        outcomes.add(blocked)
+        assert bool(harness.do("JP", filing(f"m{number}", owner, classes=classes, words=words)).reason) == blocked
+        for one in draw.sample(live, min(1, len(live))):
+            acts = [sale(*draw.sample("ab", 2), goods=goods, right=one.id) for goods in ((), one.scope[:1])]
+            harness.do("JP", draw.choice([*acts, Surrender(one.id, ""), Correct(one.id, "", "words", words, "")]))
+    assert outcomes == {True, False}
+
+
+@pytest.mark.parametrize("words", [None, "SAME"])
+def test_a_filing_reads_a_fixed_number_of_rights_however_large_the_register(monkeypatch, words):
+    reads, get = [], PackedRights.get
+    monkeypatch.setattr(PackedRights, "get", lambda self, name: reads.append(name) or get(self, name))
+    harness, counts = offices("JP"), []
+    for number in range(300):
+        reads.clear()
+        harness.file("JP", f"m{number}", words=words)
+        counts.append(len(reads))
+    assert counts[-1] == counts[2] > 0
+
+
+def test_new_law_applies_to_later_entries_only():
+    harness = offices("PL", "JP", law="2026-11")
+    harness.file("PL", "old", kind="design")
+    harness.file("JP")
+    harness.must("JP", rival())
+    harness.must("JP", sale("aurora", "cato"))
+    harness.registers.change_law(profiles_under("2026-12", harness.profiles))
+
+    harness.file("PL", "new", kind="design")
+    assert [harness.do("PL", Oppose(name, "cato", "")).outcome for name in ("old", "new")] == ["refused", "pending"]
+    assert harness.registers.life("old", "PL", DAY).settled_on == DAY
+    assert harness.status("JP", "copy") == "registered"
+    assert harness.refused("JP", rival("third", owner="dora")) == "earlier-mark"
+    harness.must("JP", sale("cato", "dora"))
+    effects = [one.effect.effect for one in harness.registers.effects("JP", DAY)]
+    assert effects == [Effect.THIRD_PARTY, Effect.CONSTITUTIVE]
+
+
+def test_rights_of_a_kind_that_new_law_drops_can_still_be_renewed():
+    harness = offices("PL")
+    harness.file("PL", kind="design")
+    harness.registers.change_law({"PL": replace(harness.profiles["PL"], kinds=())})
+    harness.must("PL", Renew("mark"))
+    assert harness.refused("PL", filing("next", kind="design")) == "kind-not-kept"
