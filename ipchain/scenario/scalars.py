@@ -5,7 +5,7 @@ A schema pattern accepts at least everything that the parser accepts.
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from types import MappingProxyType
 from typing import Any, Final, Literal, NamedTuple
@@ -94,11 +94,16 @@ def format_version(text: str) -> int | InvalidValue:
 
 def spread(text: str) -> Fraction | Micros | InvalidValue:
     """A jitter: a share of the delay (Fraction), or a length of time (whole microseconds)."""
-    if "%" in text or "/" in text:
+    if re.search(r"%|/|cent|pct", text):
         return values.share(text)
     value = values.duration(text)
-    if isinstance(value, InvalidValue) and value.code == "E303":
-        return InvalidValue("E303", value.message, f"write '{text.strip()} %' or '{text.strip()} ms'")
+    if isinstance(value, InvalidValue) and value.code == "E303" and ":" not in text:
+        valid = [
+            f"'{one}'"
+            for one in (f"{text.strip()} %", f"{text.strip()} ms")
+            if not isinstance(spread(one), InvalidValue)
+        ]
+        return replace(value, note=f"write {' or '.join(valid)}" if valid else "write it like '10 %' or '20 ms'")
     return value
 
 
@@ -110,10 +115,13 @@ def slowing(text: str) -> Slowing | InvalidValue:
         return (
             Slowing(times=times) if times >= 1 else InvalidValue("E302", "this would be faster", "write 'x 2' or more")
         )
+    if found := re.fullmatch(r"([1-9]\d{0,5}(?:\.\d{1,6})?) ?(?:[x\u00d7]|times)", plain, re.ASCII):
+        return InvalidValue("E305", "the factor stands after the 'x'", f"write 'x {found[1]}'", meant=f"x {found[1]}")
     value = values.duration(plain.removeprefix("+"))
     if isinstance(value, InvalidValue):
-        note = value.note.replace("'", "'+", 1) if value.code == "E303" else "write '+200 ms' or 'x 5'"
-        return InvalidValue(value.code, value.message, note)
+        if not value.note.startswith("write '"):
+            return replace(value, note="write it like '+200 ms' or 'x 5'")
+        return replace(value, note=value.note.replace("'", "'+", 1), meant=value.meant and f"+{value.meant}")
     return Slowing(plus_us=value)
 
 
@@ -154,7 +162,13 @@ def seeds(text: str) -> range | InvalidValue:
     if found is None:
         number = values.whole(text)
         note = "write it like '1-30'"
-        return range(number, number + 1) if isinstance(number, int) else InvalidValue("E301", number.message, note)
+        ends = re.fullmatch(r"(\d{1,18}) ?(?:to|\.\.) ?(\d{1,18})", text.strip(), re.ASCII)
+        meant = f"{ends[1]}-{ends[2]}" if ends and int(ends[1]) <= int(ends[2]) else ""
+        return (
+            range(number, number + 1)
+            if isinstance(number, int)
+            else InvalidValue("E301", number.message, note, meant=meant)
+        )
     first, last = int(found[1]), int(found[2])
     if first > last:
         return InvalidValue("E309", f"'{shortened(text)}' runs backwards", f"write '{last}-{first}'")
@@ -179,7 +193,10 @@ def shift(text: str) -> Micros | InvalidValue:
     plain = text.strip()
     value = values.duration(plain.lstrip("+-"), FARTHEST_CLOCK_US)
     if isinstance(value, InvalidValue):
-        return InvalidValue(value.code, value.message, "write it like '+3 s'")
+        meant = value.meant and f"{'-' if plain.startswith('-') else '+'}{value.meant}"
+        return InvalidValue(
+            value.code, value.message, f"write '{meant}'" if meant else "write it like '+3 s'", meant=meant
+        )
     return -value if plain.startswith("-") else value
 
 

@@ -77,7 +77,7 @@ def test_a_value_is_read_exactly(read, text, value):
         (values.duration, "5 years", "E305", "to move the legal calendar, use the step 'jump'"),
         (values.duration, "5 parsec", "E305", "known units: ms, s, min, h, days"),
         (values.duration, "30 s 2 min", "E305", "write '2 min 30 s'"),
-        (values.duration, "1 s 1 s", "E305", "write '2 min 30 s'"),
+        (values.duration, "1 s 1 s", "E305", "write each unit once"),
         (values.duration, "0.0000001 s", "E305", "write fewer digits"),
         (values.duration, "soon", "E305", "write it like '30 s' or '2 min 30 s'"),
         (values.duration, "-5 s", "E305", "write it like '30 s' or '2 min 30 s'"),

@@ -1,12 +1,15 @@
 """Parsers for scalars: each returns an exact value, or an `InvalidValue` that says what to write.
 
+A suggestion "write '...'" has the value of the text it replaces; a mere example reads "write it like '...'".
 Times are whole microseconds, and shares are fractions. Grammar: docs/writing-scenarios.md.
 """
 
 import re
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from datetime import date
+from decimal import Decimal
 from difflib import get_close_matches
 from fractions import Fraction
 from types import MappingProxyType
@@ -23,6 +26,7 @@ class InvalidValue:
     """What is wrong with a value: a code, a sentence, what to write beside the marker, and further sentences.
 
     `start` and `length` narrow the marker to a part of the value; length 0 marks the whole of it.
+    `meant` is the valid spelling of a text that has exactly one meaning; it is empty for a guess.
     """
 
     code: str
@@ -31,6 +35,7 @@ class InvalidValue:
     advice: tuple[str, ...] = ()
     start: int = 0
     length: int = 0
+    meant: str = ""
 
 
 LONGEST: Final[Micros] = 1_000 * DAY
@@ -56,9 +61,13 @@ _LEGAL_UNITS: Final[Mapping[str, str]] = MappingProxyType(
 _OTHER_NAMES: Final[Mapping[str, str]] = MappingProxyType(
     {
         "sec": "s", "secs": "s", "second": "s", "seconds": "s",
-        "mins": "min", "minute": "min", "minutes": "min",
+        "mn": "min", "mins": "min", "minute": "min", "minutes": "min",
         "hr": "h", "hrs": "h", "hour": "h", "hours": "h",
         "d": "days", "msec": "ms", "millisecond": "ms", "milliseconds": "ms",
+        "msecs": "ms", "millis": "ms", "usec": "us", "\u03bcs": "us", "microsecond": "us", "microseconds": "us",
+        "ns": "ns", "nsec": "ns", "nanosecond": "ns", "nanoseconds": "ns",
+        "w": "weeks", "wk": "weeks", "wks": "weeks", "week": "weeks", "weeks": "weeks",
+        "mon": "months", "mos": "months", "mth": "months", "mths": "months",
         "mo": "months", "y": "years", "yr": "years", "yrs": "years",
     }
 )  # fmt: skip
@@ -71,31 +80,44 @@ _SPEED_UNITS: Final[Mapping[str, int]] = MappingProxyType(
 )
 
 _NUMBER: Final = re.compile(r"\d+(?:\.\d+)?", re.ASCII)
-_PART: Final = re.compile(r"(\d+(?:\.\d+)?)\s*([^\W\d_]+)\s*", re.ASCII)
+_PART: Final = re.compile(r"(\d+(?:\.\d+)?)\s*([A-Za-z\u00b5\u03bc]+)\s*", re.ASCII)
+_DATA_UNIT: Final = re.compile(r"((?i:[kmg]i?|kilo|mega|giga)?)((?i:bits?|bytes?|b))((?i:/s|/sec|ps)?)", re.ASCII)
+_MONTHS: Final = (
+    "january",
+    "february",
+    "march",
+    "april",
+    "may",
+    "june",
+    "july",
+    "august",
+    "september",
+    "october",
+    "november",
+    "december",
+)
 _NAME: Final = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]*", re.ASCII)
 _MOST_DIGITS: Final = 18
 
 
 def duration(text: str, longest: Micros = LONGEST) -> Micros | InvalidValue:
     """A length of simulated time: `250 ms`, `2 min 30 s`. Whole microseconds, from 0 to `LONGEST`."""
-    if bare := _without_unit(text, "write '{n} s' or '{n} min'"):
+    if bare := _without_unit(text, "write '{n} s' or '{n} min'") or _clock_time(text):
         return bare
     parts = _parts(text)
     if parts is None:
-        return InvalidValue(
+        return _repunctuated(text, lambda other: duration(other, longest), "E305") or InvalidValue(
             "E305", f"'{shortened(text)}' is not a length of time", "write it like '30 s' or '2 min 30 s'"
         )
-    total = Fraction(0)
-    seen: list[Micros] = []
-    for number, unit in parts:
-        if unit == "m":
-            return InvalidValue("E305", f"'{shortened(text)}': is 'm' a minute or a month?", f"write '{number} min'")
-        if unit not in _TIME_UNITS:
-            return _unknown_unit(text, number, unit, _TIME_UNITS)
-        seen.append(_TIME_UNITS[unit])
-        total += Fraction(number) * _TIME_UNITS[unit]
-    if seen != sorted(set(seen), reverse=True):
-        return InvalidValue("E305", f"'{shortened(text)}' does not go from large to small units", "write '2 min 30 s'")
+    if any(unit not in _TIME_UNITS for _, unit in parts):
+        return _other_units(text, parts, _TIME_UNITS, lambda other: duration(other, longest))
+    ordered = sorted(parts, key=lambda part: -_TIME_UNITS[part[1]])
+    is_repeated = len({_TIME_UNITS[unit] for _, unit in parts}) < len(parts)
+    total = sum(Fraction(number) * _TIME_UNITS[unit] for number, unit in parts)
+    if is_repeated or ordered != parts:
+        said = f"'{shortened(text)}' does not go from large to small units"
+        invalid = InvalidValue("E305", said, "write each unit once")
+        return invalid if is_repeated else _means(invalid, _joined(ordered), lambda other: duration(other, longest))
     if total.denominator != 1:
         return InvalidValue("E305", f"'{shortened(text)}' is finer than a microsecond", "write fewer digits")
     if total > longest:
@@ -109,14 +131,14 @@ def legal_term(text: str) -> Term | InvalidValue:
         return bare
     parts = _parts(text)
     if parts is None:
-        return InvalidValue("E305", f"'{shortened(text)}' is not a term", "write it like '5 years' or '18 months'")
+        return _repunctuated(text, legal_term, "E305") or InvalidValue(
+            "E305", f"'{shortened(text)}' is not a term", "write it like '5 years' or '18 months'"
+        )
+    if any(unit not in _LEGAL_UNITS for _, unit in parts):
+        return _other_units(text, parts, _LEGAL_UNITS, legal_term)
     counts: dict[str, int] = {}
     for number, unit in parts:
-        if unit == "m":
-            return InvalidValue("E305", f"'{shortened(text)}': is 'm' a minute or a month?", f"write '{number} months'")
-        name = _LEGAL_UNITS.get(unit)
-        if name is None:
-            return _unknown_unit(text, number, unit, _LEGAL_UNITS)
+        name = _LEGAL_UNITS[unit]
         if "." in number or name in counts:
             note = "write whole years, months and days, each once"
             return InvalidValue("E305", f"'{shortened(text)}' is not a term", note)
@@ -131,13 +153,16 @@ def rate(text: str) -> Fraction | InvalidValue:
     if bare := _without_unit(text, "write '{n} / min' or '{n} / s'", code="E303"):
         return bare
     found = re.fullmatch(r"(\d+(?:\.\d+)?)\s*/\s*([A-Za-z]+)", text.strip(), re.ASCII)
+    invalid = InvalidValue("E311", f"'{shortened(text)}' is not a rate", "write it like '20 / min'")
     if found is None or len(found[1]) > _MOST_DIGITS:
-        return InvalidValue("E311", f"'{shortened(text)}' is not a rate", "write it like '20 / min'")
+        if (slashed := re.sub(r" (?:per|an?|every|each) ", " / ", text)) != text:
+            return replace(invalid, meant=_means(invalid, slashed, rate).meant)
+        return _repunctuated(text, rate, "E311") or invalid
     unit = _OTHER_NAMES.get(found[2], found[2]).removesuffix("s") or "s"
     if unit not in _RATE_UNITS:
-        return InvalidValue(
-            "E311", f"'{shortened(text)}' is not a rate", f"write '{found[1]} / min' or '{found[1]} / s'"
-        )
+        if found[2] != found[2].lower():
+            return _means(invalid, text.lower(), rate)
+        return replace(invalid, note=f"known units: {', '.join(_RATE_UNITS)}")
     value = Fraction(found[1]) / _RATE_UNITS[unit]
     if value > SECOND:
         return InvalidValue(
@@ -158,15 +183,26 @@ def share(text: str) -> Fraction | InvalidValue:
             return InvalidValue("E310", f"'{shortened(text)}' divides by nothing", "write it like '2/3'")
         value = Fraction(int(found[1]), int(found[2]))
     elif _NUMBER.fullmatch(plain):
-        number = Fraction(plain)
-        per_cent = number * 100 if number <= 1 else number
-        told = f"{float(per_cent):g} %" if per_cent <= 100 else "75 %"
-        return InvalidValue("E303", f"'{shortened(text)}' has no unit", f"write '{told}' or a fraction such as '2/3'")
+        return _bare_share(plain)
     else:
-        return InvalidValue("E310", f"'{shortened(text)}' is not a share", "write it like '75 %' or '2/3'")
+        invalid = InvalidValue("E310", f"'{shortened(text)}' is not a share", "write it like '75 %' or '2/3'")
+        if (signed := re.sub(r"(?i) ?(?:per ?cent|pct)$", " %", plain)) != plain:
+            return _means(invalid, signed, share)
+        return _repunctuated(plain, share, "E310") or invalid
     if value > 1:
         return InvalidValue("E306", f"'{shortened(text)}' is more than the whole", "write at most '100 %'")
     return value
+
+
+def _bare_share(plain: str) -> InvalidValue:
+    said, number = f"'{plain}' has no unit", Decimal(plain)
+    if number > 100:
+        return InvalidValue("E303", said, "write it like '75 %' or '2/3'")
+    per_cent = f"{(number * 100 if number <= 1 else number).normalize():f} %"
+    other = (f"If you mean {plain} per cent, write '{plain} %'.",) if 0 < number <= 1 else ()
+    return InvalidValue(
+        "E303", said, f"write '{per_cent}' or a fraction such as '2/3'", other, meant="" if number else "0 %"
+    )
 
 
 def size(text: str) -> int | InvalidValue:
@@ -184,7 +220,11 @@ def yes_no(text: str) -> bool | InvalidValue:
     """A plain yes or no; true and false are understood."""
     value = {"yes": True, "no": False, "true": True, "false": False}.get(text)
     if value is None:
-        return InvalidValue("E307", f"'{shortened(text)}' is neither yes nor no", "write 'yes' or 'no'")
+        spelled = text.strip().lower()
+        meant = (
+            "yes" if spelled in {"yes", "y", "true", "on"} else "no" if spelled in {"no", "n", "false", "off"} else ""
+        )
+        return InvalidValue("E307", f"'{shortened(text)}' is neither yes nor no", "write 'yes' or 'no'", meant=meant)
     return value
 
 
@@ -192,7 +232,11 @@ def whole(text: str) -> int | InvalidValue:
     """A whole number, 0 or more, in plain digits."""
     plain = text.strip()
     if not re.fullmatch(r"\d+", plain, re.ASCII):
-        return InvalidValue("E301", f"'{shortened(text)}' is not a whole number", "write digits only, such as 42")
+        grouped = re.fullmatch(r"[1-9]\d{0,2}([ ,_'])\d{3}(?:\1\d{3}){0,4}", plain, re.ASCII)
+        meant = plain.replace(grouped[1], "") if grouped else ""
+        return InvalidValue(
+            "E301", f"'{shortened(text)}' is not a whole number", "write digits only, such as 42", meant=meant
+        )
     if len(plain) > _MOST_DIGITS:
         return InvalidValue("E302", f"'{shortened(text)}' is too large", f"write at most {_MOST_DIGITS} digits")
     if len(plain) > 1 and plain.startswith("0"):
@@ -208,7 +252,30 @@ def calendar_date(text: str) -> date | InvalidValue:
             return date.fromisoformat(plain)
         except ValueError:
             return InvalidValue("E304", f"'{shortened(text)}' is not a day of the calendar", "write year-month-day")
-    return InvalidValue("E304", f"'{shortened(text)}' is not a date", "write year-month-day, such as 2026-01-31")
+    days = _possible_dates(plain)
+    if len(days) == 2:
+        return InvalidValue("E304", f"'{shortened(text)}' can be two dates", f"write '{days[0]}' or '{days[1]}'")
+    note = "write year-month-day, such as 2026-01-31"
+    return InvalidValue("E304", f"'{shortened(text)}' is not a date", note, meant=str(days[0]) if days else "")
+
+
+def _possible_dates(text: str) -> list[date]:
+    """The dates that a text with a four-digit year can mean: `31.12.2026`, `2026/12/31`, `1 March 2026`."""
+    words = re.split(r"[ .,/\u5e74\u6708-]+", re.sub(r"(?<=\d)(?:st|nd|rd|th|\u65e5)", "", text.lower()))
+    months = {
+        word: str(n) for word in words for n, month in enumerate(_MONTHS, 1) if word[2:] and month.startswith(word)
+    }
+    if len(words) != 3:
+        return []
+    first, second, third = words
+    orders = (
+        [(first, second, third)] if re.fullmatch(r"\d{4}", first) else [(third, second, first), (third, first, second)]
+    )
+    days = set()
+    for year, month, day in orders:
+        with suppress(ValueError):
+            days.add(date.fromisoformat(f"{year}-{months.get(month, month):0>2}-{day:0>2}"))
+    return sorted(days)
 
 
 def name(text: str) -> str | InvalidValue:
@@ -266,41 +333,127 @@ def _without_unit(text: str, note: str, code: str = "E303") -> InvalidValue | No
     plain = text.strip()
     if _NUMBER.fullmatch(plain) and len(plain) <= _MOST_DIGITS:
         return InvalidValue(code, f"'{plain}' has no unit", note.format(n=plain))
-    if found := re.fullmatch(r"(\d{1,4}):(\d{2})(?::(\d{2}))?", plain, re.ASCII):
-        clock = zip((found[1], found[2], found[3]), ("h", "min", "s") if found[3] else ("min", "s", ""), strict=True)
-        spelt = " ".join(f"{int(number)} {unit}" for number, unit in clock if number and int(number)) or "0 s"
-        return InvalidValue(code, f"'{plain}' has no unit", f"write '{spelt}'")
     return None
 
 
-def _unknown_unit(text: str, number: str, unit: str, units: Mapping[str, object]) -> InvalidValue:
-    known = _OTHER_NAMES.get(unit.lower(), unit.lower())
-    if known in units:
-        return InvalidValue("E305", f"'{shortened(unit)}' is not a unit here", f"write '{number} {known}'")
-    if unit in _LEGAL_UNITS or known in _LEGAL_UNITS:
-        said = f"'{shortened(text)}' is a legal term; the network's time goes up to days"
-        return InvalidValue("E305", said, "to move the legal calendar, use the step 'jump'")
-    near = get_close_matches(
-        unit.lower(), [*units, *(other for other, one in _OTHER_NAMES.items() if one in units)], 1, 0.7
+def _clock_time(text: str) -> InvalidValue | None:
+    """The error for `2:30` or `1:02:30`. With two numbers, the first can be minutes or hours."""
+    plain = text.strip()
+    if not re.fullmatch(r"\d{1,4}(?::\d{2}){1,2}", plain, re.ASCII):
+        return None
+    numbers = [int(number) for number in plain.split(":")]
+    hours, minutes = (
+        " ".join(f"{number} {unit}" for number, unit in zip(numbers, units, strict=False) if number) or "0 s"
+        for units in (("h", "min", "s"), ("min", "s"))
     )
-    if near:
-        meant = _OTHER_NAMES.get(near[0], near[0])
-        return InvalidValue("E305", f"'{shortened(unit)}' is not a unit here", f"write '{number} {meant}'")
-    shown = ", ".join(dict.fromkeys(word for word in units if word not in {"us", "day", "month", "year"}))
-    return InvalidValue("E305", f"'{shortened(unit)}' is not a unit here", f"known units: {shown}")
+    said = f"'{plain}' has no unit"
+    if len(numbers) == 3 or hours == minutes:
+        return InvalidValue("E303", said, f"write '{hours}'", meant=hours)
+    return InvalidValue("E303", said, f"write '{minutes}'", (f"If you mean hours and minutes, write '{hours}'.",))
+
+
+def _means(invalid: InvalidValue, other: str, parse: Callable[[str], object]) -> InvalidValue:
+    """The error with an equivalent spelling as its suggestion. The spelling is parsed first, and may be corrected too."""
+    read = parse(other)
+    if isinstance(read, InvalidValue):
+        return replace(invalid, note=read.note, advice=read.advice, meant=read.meant)
+    return replace(invalid, note=f"write '{other}'", meant=other)
+
+
+def _repunctuated(text: str, parse: Callable[[str], object], code: str) -> InvalidValue | None:
+    """The error for a decimal comma, `.5`, or a comma or "and" between the parts; None if that is not the cause."""
+    plain = re.sub(r"(?<=[A-Za-z])(?:,? and |, ?|\. |\.$)", " ", text).strip()
+    decimal = re.sub(r"^\.(?=\d)", "0.", re.sub(r"(?<=\d),(?=\d)", ".", plain))
+    if decimal == text.strip() or len(text) > LONGEST_NAME:
+        return None
+    invalid = InvalidValue(code, f"'{shortened(text)}' has punctuation that is not used here")
+    if re.search(r"(?<!\d)[1-9]\d{0,2},\d{3}(?!\d)", plain):
+        both = [_means(invalid, other, parse).meant for other in (plain.replace(",", ""), decimal)]
+        note = f"write '{both[0]}' or '{both[1]}'" if all(both) else "write the number without a comma"
+        return InvalidValue(code, f"'{shortened(text)}': does the comma mark thousands or decimals?", note)
+    corrected = _means(invalid, decimal, parse)
+    return corrected if corrected.meant else None
+
+
+def _other_units(
+    text: str, parts: list[tuple[str, str]], units: Mapping[str, object], parse: Callable[[str], object]
+) -> InvalidValue:
+    """The error for a time with units that are not `units`. Its suggestion keeps every part."""
+    unknown = next(unit for _, unit in parts if unit not in units)
+    invalid = InvalidValue("E305", f"'{shortened(unknown)}' is not a unit here")
+    names = {unit: unit for unit in (*_TIME_UNITS, *_LEGAL_UNITS)} | dict(_OTHER_NAMES)
+    is_certain = True
+    corrected = []
+    for number, written in parts:
+        unit = names.get(written.casefold())
+        if written in {"m", "M"}:
+            unit = "min" if "min" in units else "months"
+            # Hours, seconds or years beside it settle the question; days do not.
+            if not {names.get(other.casefold()) for _, other in parts} & {"h", "s", "ms", "year", "years"}:
+                invalid = InvalidValue("E305", f"'{shortened(text)}': is 'm' a minute or a month?")
+                is_certain = False
+        elif unit is None:
+            alike = [name for name in names if name[0] == written[0].lower() and abs(len(name) - len(written)) <= 1]
+            unit = next((names[name] for name in get_close_matches(written.lower(), alike, 1, 0.75)), "")
+            is_certain = False
+        if unit == "weeks":
+            corrected.append((f"{(Decimal(number) * 7).normalize():f}", "days"))
+        elif unit in units:
+            corrected.append((number, "day" if (number, unit) == ("1", "days") else unit))
+        elif unit in _LEGAL_UNITS:
+            said = f"'{shortened(text)}' is a legal term; the network's time goes up to days"
+            return InvalidValue("E305", said, "to move the legal calendar, use the step 'jump'")
+        else:
+            shown = ", ".join(name for name in units if name not in {"us", "day", "month", "year"})
+            return InvalidValue("E305", f"'{shortened(written)}' is not a unit here", f"known units: {shown}")
+    invalid = _means(invalid, _joined(corrected), parse)
+    return invalid if is_certain else replace(invalid, meant="")
+
+
+def _joined(parts: list[tuple[str, str]]) -> str:
+    return " ".join(f"{number} {unit}" for number, unit in parts)
 
 
 def _amount(text: str, units: Mapping[str, int], code: str, noun: str, example: str) -> int | InvalidValue:
     if bare := _without_unit(text, f"write it like {example}"):
         return bare
     found = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([A-Za-z/]+)", text.strip(), re.ASCII)
+    parse = size if "B" in units else speed
     if found is None or len(found[1]) > _MOST_DIGITS:
-        return InvalidValue(code, f"'{shortened(text)}' is not {noun}", f"write it like {example}")
+        invalid = InvalidValue(code, f"'{shortened(text)}' is not {noun}", f"write it like {example}")
+        return _repunctuated(text, parse, code) or invalid
     if found[2] not in units:
-        near = next((unit for unit in units if unit.lower() == found[2].lower()), "")
-        note = f"write '{found[1]} {near}'" if near else f"known units: {', '.join(units)}"
-        return InvalidValue(code, f"'{shortened(found[2])}' is not a unit here", note)
+        invalid = InvalidValue(code, f"'{shortened(found[2])}' is not a unit here", f"known units: {', '.join(units)}")
+        readings = [_means(invalid, other, parse) for other in _data_spellings(found[1], found[2], units)]
+        if len(readings) == 2 and all(one.meant for one in readings):
+            said = f"'{shortened(text)}': bits or bytes?"
+            return InvalidValue(code, said, f"write '{readings[0].meant}' or '{readings[1].meant}'")
+        return readings[0] if len(readings) == 1 else invalid
     value = Fraction(found[1]) * units[found[2]]
     if value.denominator != 1:
         return InvalidValue(code, f"'{shortened(text)}' is not a whole amount", "write fewer digits")
     return int(value)
+
+
+def _data_spellings(number: str, written: str, units: Mapping[str, int]) -> list[str]:
+    """What an amount in a foreign unit can mean, in `units`. `b` is a bit and `B` a byte, where case was typed with care."""
+    found, is_size = _DATA_UNIT.fullmatch(written), "B" in units
+    if found is None or bool(found[3]) == is_size:
+        return []
+    prefix, word = found[1].lower(), found[2]
+    scale = (1024 if prefix.endswith("i") else 1000) ** ("kmg".index(prefix[0]) + 1) if prefix else 1
+    bits: tuple[int, ...]
+    if len(word) > 1:
+        bits = (1,) if word.lower().startswith("bit") else (8,)
+    elif is_size:
+        bits = (8,) if word == "B" or written.islower() else (8, 1)
+    elif written.isupper() or written.startswith(("mb/", "gb/")):
+        bits = (1, 8)
+    else:
+        bits = (8,) if word == "B" else (1,)
+    spellings = []
+    for each in bits:
+        factor = Decimal(scale * each) / (8 if is_size else 1)
+        unit = next((unit for unit, one in units.items() if one == factor), next(iter(units)))
+        spellings.append(f"{(Decimal(number) * factor / units[unit]).normalize():f} {unit}")
+    return spellings

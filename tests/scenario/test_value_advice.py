@@ -1,0 +1,136 @@
+"""A suggested spelling is read back, and must have the value of the text that it replaces."""
+
+import re
+from datetime import date
+from fractions import Fraction
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from ipchain.rights.legal_profile import Term
+from ipchain.scenario import scalars
+from ipchain.scenario.yaml import values
+from ipchain.scenario.yaml.values import InvalidValue
+
+TIME_UNITS = {
+    86_400_000_000: "d days Day",
+    3_600_000_000: "h hr hours Hour H",
+    60_000_000: "min m mins minutes Minute minuets",
+    1_000_000: "s sec seconds S secnds",
+    1_000: "ms msec milliseconds miliseconds",
+    1: "us \u00b5s microseconds microsecnds",
+}
+TERM_UNITS = {"years": "y yr Years yeers", "months": "m mo months Months", "days": "d days DAYS"}
+BITS = {
+    "bps": 1, "kbps": 10**3, "Kb/s": 10**3, "Kbit/s": 10**3, "Mb/s": 10**6, "Mbps": 10**6, "mbit/s": 10**6,
+    "Gb/s": 10**9, "B/s": 8, "kB/s": 8_000, "MBps": 8 * 10**6, "GB/s": 8 * 10**9, "MiB/s": 8 << 20, "Mibit/s": 1 << 20,
+}  # fmt: skip
+
+
+def read_back(parse, text):
+    """The value of the text, or the values of all spellings that its error suggests."""
+    read = parse(text)
+    if not isinstance(read, InvalidValue):
+        return {read}
+    found = re.findall(r"write '([^']+)'(?: or '([^']+)')?", " ".join((read.note, *read.advice)))
+    return {parse(one) for one in (read.meant, *(one for pair in found for one in pair)) if one}
+
+
+@st.composite
+def spelled(draw, units):
+    counts = draw(st.dictionaries(st.sampled_from(list(units)), st.integers(1, 99), min_size=1))
+    gap, between = draw(st.sampled_from(["", " "])), draw(st.sampled_from(["", " "]))
+    return counts, between.join(f"{n}{gap}{draw(st.sampled_from(units[unit].split()))}" for unit, n in counts.items())
+
+
+@given(spelled(TIME_UNITS))
+def test_advice_on_a_time_keeps_every_part(case):
+    counts, text = case
+    total = sum(size * count for size, count in counts.items())
+    assert read_back(values.duration, text) == read_back(scalars.spread, text) == {total}
+    assert read_back(scalars.slowing, f"+{text}") == {scalars.Slowing(total)}
+    assert read_back(scalars.shift, f"-{text}") <= {-total}
+
+
+@given(spelled(TERM_UNITS))
+def test_advice_on_a_legal_term_keeps_every_part(case):
+    counts, text = case
+    assert read_back(values.legal_term, text) == {Term(**counts)}
+
+
+@given(st.integers(1, 10**6), st.sampled_from(list(BITS)))
+def test_advice_on_a_bandwidth_keeps_bits_and_bytes_apart(count, unit):
+    assert read_back(values.speed, f"{count} {unit}") == {count * BITS[unit]}
+
+
+@given(st.dates(date(1900, 1, 1)), st.sampled_from(["%d.%m.%Y", "%m/%d/%Y", "%Y/%m/%d", "%d %B %Y", "%b %d, %Y"]))
+def test_the_date_that_was_written_is_among_the_suggested_ones(day, layout):
+    assert day in read_back(values.calendar_date, day.strftime(layout))
+
+
+PIECES = [
+    *"0157.,:/%+- ",
+    "000",
+    "30",
+    "m",
+    "h",
+    "sec",
+    "weeks",
+    "y",
+    "Mb",
+    "B",
+    "/s",
+    " per ",
+    " and ",
+    "x",
+    "percent",
+]
+
+
+@given(st.lists(st.sampled_from(PIECES), max_size=7).map("".join))
+def test_a_spelling_that_counts_as_meant_is_valid(text):
+    for kind in scalars.SCALARS.values():
+        read = kind.read(text)
+        if isinstance(read, InvalidValue) and read.meant:
+            assert not isinstance(kind.read(read.meant), InvalidValue)
+
+
+@pytest.mark.parametrize(
+    ("parse", "text", "spelling"),
+    [
+        (values.speed, "10 Mb/s", "10 Mbit/s"),
+        (values.duration, "1h 30m", "1 h 30 min"),
+        (values.duration, "2 minutes 30 seconds", "2 min 30 s"),
+        (values.duration, "1m10s", "1 min 10 s"),
+        (values.duration, "10 s 5 min", "5 min 10 s"),
+        (values.duration, "1 hour and 5 minutes", "1 h 5 min"),
+        (values.duration, "1,5 s", "1.5 s"),
+        (values.legal_term, "6 weeks", "42 days"),
+        (values.share, "0,5 per cent", "0.5 %"),
+    ],
+)
+def test_a_text_with_one_meaning_gets_that_spelling(parse, text, spelling):
+    assert (parse(text).note, parse(text).meant) == (f"write '{spelling}'", spelling)
+
+
+@pytest.mark.parametrize(
+    ("parse", "text", "meanings"),
+    [
+        (values.duration, "2:30", {150_000_000, 9_000_000_000}),
+        (values.duration, "1,500 ms", {1_500_000, 1_500}),
+        (values.speed, "10 mb/s", {10**7, 8 * 10**7}),
+        (values.size, "8 Mb", {8 * 10**6, 10**6}),
+        (values.share, "0.1234567", {Fraction("0.1234567"), Fraction("0.001234567")}),
+        (values.calendar_date, "01/02/2026", {date(2026, 1, 2), date(2026, 2, 1)}),
+        (values.duration, "5 nanoseconds", set()),
+        (values.duration, "5 mon", set()),
+        (values.legal_term, "2:30", set()),
+        (values.legal_term, "5 minutes", set()),
+        (values.rate, "20 / week", set()),
+        (values.share, "150", set()),
+    ],
+)
+def test_a_text_with_two_meanings_or_none_is_not_guessed(parse, text, meanings):
+    assert read_back(parse, text) == meanings
+    assert not parse(text).meant
