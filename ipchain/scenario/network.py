@@ -4,8 +4,6 @@ A profile gives the defaults. A pair's delay comes from the first of these: its 
 profile's fixed delay, the distance between the cities.
 """
 
-import csv
-import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
@@ -27,14 +25,14 @@ from ipchain.scenario.binding import (
     with_defaults,
     write_fields,
 )
+from ipchain.scenario.delay_table import read_delays
 from ipchain.scenario.distances import one_way_delay_us
 from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.files import shipped
 from ipchain.scenario.offices import OfficeProfile
 from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
 from ipchain.scenario.yaml.forms import Form, Parse, Value, form, not_listed
-from ipchain.scenario.yaml.guard import Refused, checked_text
-from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, shortened
+from ipchain.scenario.yaml.problems import Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.scenario.yaml.values import InvalidValue, duration, free_text, share, speed
 from ipchain.scenario.yaml.writing import Line, in_braces
@@ -91,6 +89,7 @@ class Network:
     processing_us: Micros = 0
     links: tuple[Link, ...] = ()
     delays_us: Mapping[tuple[OfficeId, OfficeId], Micros] = field(default_factory=dict)
+    delays_file: str = ""
 
 
 Pair = tuple[OfficeId, OfficeId]
@@ -250,81 +249,6 @@ def _word_of(words: Mapping[str, Value]) -> Parse[Value]:
     return parse
 
 
-_COLUMNS: Final = ("from", "to", "one_way_ms")
-_HEADER: Final = ",".join(_COLUMNS)
-_CODE: Final = re.compile(r"[A-Z]{2}", re.ASCII)
-_DIVIDERS: Final = (";", "\t", ",")
-_MILLISECONDS: Final = re.compile(r"\d{1,6}(?:([.,])\d{1,3})?", re.ASCII)
-_MOST_DELAY_US: Final = 60_000_000
-
-
-def read_delays(raw: bytes, name: str) -> Mapping[Pair, Micros]:
-    """One-way delays in microseconds for `Network.delays_us`; `name` is what messages call the table.
-
-    Raises ScenarioError with all mistakes in the table.
-    """
-    try:
-        source, _ = checked_text(raw, name, table=True)
-    except Refused as refused:
-        raise ScenarioError([refused.problem]) from None
-    first = source.lines[0] if source.lines else ""
-    divider = next((one for one in _DIVIDERS if one in first), ",")
-    problems: list[Problem] = []
-    delays: dict[Pair, Micros] = {}
-    marks = {"."} if divider == "," else set[str]()
-    if tuple(part.lower() for part in _parts(first, divider)) != _COLUMNS:
-        problems.append(
-            Problem("E203", Position(source, 1, 1), "the first line names the columns", f"write '{_HEADER}'")
-        )
-    for number, line in enumerate(source.lines[1:], start=2):
-        parts = _parts(line, divider)
-        if not any(parts):
-            continue
-        row = _row(parts, marks)
-        if isinstance(row, InvalidValue):
-            problems.append(Problem(row.code, Position(source, number, 1, len(line)), row.message, row.note))
-        elif row[0] in delays:
-            said = f"the way from {row[0][0]} to {row[0][1]} stands twice"
-            problems.append(Problem("E104", Position(source, number, 1, len(line)), said, "take one of the two away"))
-        else:
-            delays[row[0]] = row[1]
-    if problems:
-        raise ScenarioError(problems)
-    return delays
-
-
-def _parts(line: str, divider: str) -> list[str]:
-    """The values of a line, without quotes; a quote that nobody closes ends with the line."""
-    return [part.strip() for row in csv.reader([line], delimiter=divider) for part in row]
-
-
-def _row(parts: list[str], marks: set[str]) -> tuple[Pair, Micros] | InvalidValue:
-    """A pair and its delay. `marks` are the decimal marks that the table has used so far: a second one is an error."""
-    if len(parts) != len(_COLUMNS):
-        return InvalidValue("E203", f"a line has {len(_COLUMNS)} values, this one {len(parts)}", f"write '{_HEADER}'")
-    sender, receiver, milliseconds = parts
-    for code in (sender, receiver):
-        if not _CODE.fullmatch(code):
-            return InvalidValue("E401", f"'{shortened(code)}' is no ST.3 code", "write two capital letters")
-    if sender == receiver:
-        return InvalidValue("E302", "an office has no delay to itself", "take the line away")
-    read = _MILLISECONDS.fullmatch(milliseconds)
-    if not read:
-        said = f"'{shortened(milliseconds)}' is not a delay in milliseconds"
-        return InvalidValue("E302", said, "write digits, at most three of them after the point")
-    if read[1]:
-        marks.add(read[1])
-        if len(marks) > 1:
-            said = f"'{milliseconds}': the decimals of this table have another mark"
-            return InvalidValue(
-                "E302", said, "write a point or a comma, the same everywhere, and nothing between thousands"
-            )
-    delay_us = int(Fraction(milliseconds.replace(",", ".")) * 1_000)
-    if not 0 < delay_us <= _MOST_DELAY_US:
-        return InvalidValue("E302", "a delay is above 0 and at most 60 seconds")
-    return (OfficeId(sender), OfficeId(receiver)), delay_us
-
-
 def link_key(key: str, meaning: str) -> Key:
     """A key whose value is the two ends of a link."""
     return Key(
@@ -389,7 +313,12 @@ NETWORK: Final = Group(
             "where delays come from",
             default="geographic",
         ),
-        Key("delays", Scalar("path"), "for 'measured': a CSV file beside this one: from,to,one_way_ms", attribute=()),
+        Key(
+            "delays",
+            Scalar("path"),
+            "for 'measured': a CSV file beside this one: from,to,one_way_ms",
+            attribute="delays_file",
+        ),
         Key(
             "topology",
             OneOf("topology", {"mesh": "every pair has a line", "links": "only the pairs in 'links' have a line"}),
@@ -500,9 +429,9 @@ def _measured(
     return delays
 
 
-def network_lines(network: Network, table: str | None, origin_of: Callable[[str], str]) -> Iterator[Line]:
-    """The network with all its defaults. `table` names the file of delays; `origin_of` gives the remark for a path."""
-    texts = ({"delays": table} if table else {}) | write_fields(NETWORK.fields, network)
+def network_lines(network: Network, origin_of: Callable[[str], str]) -> Iterator[Line]:
+    """The network with all its defaults. `origin_of` gives the remark for a path."""
+    texts = write_fields(NETWORK.fields, network)
     yield Line("network:")
     yield Line(f"  profile: {texts.pop('profile')}", "network.profile")
     for key, text in texts.items():

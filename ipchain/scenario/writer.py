@@ -201,13 +201,6 @@ class _Origin:
         key = path.partition(".")[0]
         return f"variants.{key}.{self._cell[key]}{path[len(key) :]}" if key in self._cell else path
 
-    def text(self, path: str) -> str | None:
-        """A single value of the file, as written."""
-        node = self._tree
-        for key in self._written(path).split("."):
-            node = node.get(key) if isinstance(node, MapNode) else None
-        return node.text if isinstance(node, ScalarNode) else None
-
 
 def _line_of(node: Node | None, path: list[str]) -> int | None:
     line: int | None = None
@@ -231,7 +224,7 @@ def _lines(scenario: Scenario, origin: _Origin) -> Iterator[Line]:
     yield from _parties(scenario)
     yield from consensus_lines(scenario.consensus, len(scenario.offices))
     yield from governance_lines(scenario.governance)
-    yield from network_lines(scenario.network, origin.text("network.delays"), origin.of)
+    yield from network_lines(scenario.network, origin.of)
     yield Line("steps: []" if not scenario.steps else "steps:")
     for number, step in enumerate(scenario.steps):
         yield from step_lines(step, scenario.steps[number - 1] if number else None)

@@ -8,6 +8,7 @@ import pytest
 
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
+from ipchain.scenario.delay_table import read_delays
 from ipchain.scenario.distances import LEAST_DELAY_US
 from ipchain.scenario.files import shipped
 from ipchain.scenario.network import (
@@ -16,7 +17,6 @@ from ipchain.scenario.network import (
     delays_between,
     known_networks,
     load_network,
-    read_delays,
     read_network,
 )
 from ipchain.scenario.offices import invented_profile, known_codes, load_profile

@@ -121,13 +121,10 @@ class Refused(Exception):
         self.problem = problem
 
 
-def checked_text(
-    raw: str | bytes, name: str, limits: TextLimits = DATA_FILE, *, table: bool = False
-) -> tuple[Source, str]:
+def checked_text(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE) -> tuple[Source, str]:
     """The text of a scenario, fit for the parser. Raises Refused for what no scenario may contain.
 
-    Tabs are refused, except in a `table`, where they divide values, and in text written as JSON, where they are white
-    space like any other.
+    Tabs are refused, except in JSON.
     """
     size = len(raw) if isinstance(raw, bytes) else len(raw.encode("utf-8", "surrogatepass"))
     if size > limits.size_bytes:
@@ -143,7 +140,7 @@ def checked_text(
     source = Source.of(name, text)
     if found := _FORBIDDEN.search(text):
         raise Refused(_forbidden(source, text, found.start()))
-    if "\t" in text and not table:
+    if "\t" in text:
         if not text.lstrip().startswith(("{", "[")):
             raise Refused(
                 Problem(

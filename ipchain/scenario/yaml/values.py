@@ -353,7 +353,7 @@ def _clock_time(text: str) -> InvalidValue | None:
 
 
 def _means(invalid: InvalidValue, other: str, parse: Callable[[str], object]) -> InvalidValue:
-    """The error with an equivalent spelling as its suggestion. The spelling is parsed first, and may be corrected too."""
+    """The error with an equivalent spelling as its suggestion. That spelling is parsed first."""
     read = parse(other)
     if isinstance(read, InvalidValue):
         return replace(invalid, note=read.note, advice=read.advice, meant=read.meant)
@@ -436,7 +436,7 @@ def _amount(text: str, units: Mapping[str, int], code: str, noun: str, example: 
 
 
 def _data_spellings(number: str, written: str, units: Mapping[str, int]) -> list[str]:
-    """What an amount in a foreign unit can mean, in `units`. `b` is a bit and `B` a byte, where case was typed with care."""
+    """What an amount in a foreign unit can mean, in `units`. `b` is a bit and `B` a byte, in mixed case."""
     found, is_size = _DATA_UNIT.fullmatch(written), "B" in units
     if found is None or bool(found[3]) == is_size:
         return []
