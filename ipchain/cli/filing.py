@@ -32,9 +32,11 @@ from ipchain.cli.running_office import (
 from ipchain.cli.showing import share
 from ipchain.encoding import digest
 from ipchain.errors import ComputerError, UsageError
+from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
+from ipchain.office.own_entries import NUMBER_USED
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.actions import VERBS, Action, Extend, License
 from ipchain.rights.legal_profile import Kind
@@ -202,7 +204,7 @@ def file(
     place = data_of(office, folder, data)
 
     async def enter() -> Exit:
-        outcome = _Outcome(name)
+        outcome = _Outcome(office, name)
         async with connect_when_ready(place, outcome) as client:
             _check_registers(action, (await check_office(client, office, place)).registers)
             return await _entered(client, office, action, on or datetime.now(UTC).date(), outcome)
@@ -226,7 +228,8 @@ _REFUSED: Final[Mapping[str, str]] = {
 class _Outcome:
     """Collects the office's events about one entry."""
 
-    def __init__(self, reference: str) -> None:
+    def __init__(self, office: str, reference: str) -> None:
+        self._office = office
         self.reference: Final = reference
         self.executed: EntryExecuted | None = None
         self.refused = ""
@@ -235,7 +238,9 @@ class _Outcome:
     def __call__(self, notification: Happened | Spoke | Heard) -> None:
         """Handle one notification."""
         event = unpacked(notification.event) if isinstance(notification, Happened) else None
-        if isinstance(event, EntryExecuted) and event.reference == self.reference:
+        if isinstance(event, EntryExecuted) and (event.signer, event.reference) == (self._office, self.reference):
+            if event.reason in {NUMBER_USED, *KEY_FAULTS} or event.outcome == "repeated":
+                return  # not its result: the office signs it again, or it was executed before
             self.executed = event
             self.is_known.set()
         elif isinstance(event, AdmissionRefused):
@@ -258,7 +263,11 @@ async def _entered(client: ControlClient, office: str, action: Action, on: date,
     except OfficeGone:
         said = f"{office} ended before it answered, and may have taken it in. Start it."
         raise ComputerError(f"{said} {_AGAIN} --reference {outcome.reference}") from None
-    if taken.was_in:
+    if taken.was_in and taken.refusal:
+        why = f"{REASONS.get(taken.refusal, taken.refusal)} ({taken.refusal})"
+        print(visible_text(f"'{outcome.reference}' was refused before: {why} Use another --reference to try again."))
+        return Exit.NOT_HELD
+    if taken.was_in and not taken.is_pending:
         print(
             visible_text(
                 f"{office} took in '{outcome.reference}' before, and takes each name in once: nothing new is entered."

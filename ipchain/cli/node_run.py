@@ -103,6 +103,7 @@ def run(
             waits=wait,
             status_port=status_port,
             recordings=record,
+            store_height=file.store_height(me),
             keys=event_keys(keys, file, me, signer, secret, test_keys=test_keys),
             failpoint=Failpoint(place) if test_keys and (place := os.environ.get(FAILPOINT)) else None,
         )

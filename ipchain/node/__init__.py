@@ -1,7 +1,7 @@
 """One office as a process: keys, store, broker connection and control socket around an `Office`.
 
 | module | job |
-| start, config, first_store | configure a node, create and open its store |
+| start, config, first_store, instances | configure a node, open its store, number its start |
 | node | the running office |
 | host, record_writer, clock | inputs, effects, group commit and timers in real time |
 | control_server, control_client, control_messages | the local control socket |

@@ -8,14 +8,18 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.confidential import TextCipher
 from ipchain.identity.keys import Signer, Verifier
-from ipchain.names import MILLISECOND, OfficeId
+from ipchain.names import MILLISECOND, Height, OfficeId
 from ipchain.node.failpoints import Failpoint
+from ipchain.node.instances import Instances
 from ipchain.node.keys.event_keys import EventKeys, packed
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.recording import Recorder, recorder_in
 from ipchain.node.storage.opening import OpenedStore
 from ipchain.node.wire.members import Consortium
 from ipchain.office.config import OfficeConfig
+from ipchain.office.office import Office
+from ipchain.recovery.new_store import continuing, decides_alone
+from ipchain.recovery.restart import Deployment, Restart
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.office_setup import office_configs
 
@@ -47,11 +51,17 @@ class NodeConfig:
     is_remembered: bool = True
     keys: EventKeys | None = None
     start: int | None = None
+    store_height: Height = 0
+    """The height of the ledger when this store replaced a lost one."""
 
     @property
     def me(self) -> OfficeId:
         """The code of this office."""
         return self.signer.office
+
+    def first_number(self, instance: int) -> int:
+        """A deployed office numbers its entries from its instance number: no other start or copy has that range."""
+        return instance if self.start is None else 0
 
 
 EXECUTES_AFTER_US: Final = 3 * MILLISECOND
@@ -74,11 +84,13 @@ def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Call
         votes=votes,
         keys=known,
         executes_after_us=EXECUTES_AFTER_US,
+        first_number=config.first_number(start),
+        store_height=config.store_height,
         ended=ended,
     )
 
 
-def office_config_of(config: NodeConfig, recorder: Recorder | None, *, votes: bool) -> OfficeConfig:
+def office_config_of(config: NodeConfig, recorder: Recorder | None, start: int, *, votes: bool) -> OfficeConfig:
     """The configuration of the office. One that does not vote gets a learner as its core."""
     signer, verifier = config.signer, config.verifier
     if recorder is not None:
@@ -101,4 +113,25 @@ def office_config_of(config: NodeConfig, recorder: Recorder | None, *, votes: bo
             ring=ring,
             consensus_ring=consensus_ring,
         )
+    office_config = continuing(office_config, model, config.first_number(start), config.store_height)
     return office_config if votes else replace(office_config, make_core=model.learner)
+
+
+def restart_of(config: NodeConfig, opened: OpenedStore, instances: Instances, office: Office) -> Restart:
+    """The recovery of this start. It requests one damaged record at a time, to spare its peers' disks."""
+    model, members = MODELS[config.consortium.protocol], config.consortium.current.membership
+    deployment = Deployment(
+        instances.latest,
+        may_be_copy=instances.may_be_copy,
+        height=max(office.height, config.store_height),
+        decides_alone=decides_alone(model, len(members)) and office.status.leader == config.me,
+    )
+    return Restart(
+        members.peers_of(config.me),
+        model,
+        opened.found,
+        opened.store.last,
+        asks=config.is_remembered,
+        records_at_once=1,
+        deployment=deployment if config.is_remembered else None,
+    )

@@ -35,7 +35,7 @@ MOST_TOLD_BYTES: Final = 64 * 1024 * 1024
 """No answer is longer; the longest is a ledger's end with all its rights."""
 
 
-# ---- what is asked ------------------------------------------------------------------------------
+# ---- requests -----------------------------------------------------------------------------------
 
 
 class Begin(Struct, frozen=True, array_like=True, tag=201):
@@ -171,7 +171,7 @@ Asked = (
 )  # fmt: skip
 
 
-# ---- what is told -------------------------------------------------------------------------------
+# ---- replies and notifications ------------------------------------------------------------------
 
 
 class Refused(Struct, frozen=True, array_like=True, tag=211):
@@ -191,13 +191,16 @@ class Done(Struct, frozen=True, array_like=True, tag=212):
 class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
     """The durable result of `HandIn`. `is_in` is False if the office did not accept the request.
 
-    `was_in`: the reference was used before, so this request changed nothing.
+    `was_in`: the reference was used before, so this request changed nothing. `is_pending`: the entry with this
+    reference is not on the ledger yet. `refusal` is the reason why the ledger refused it, or empty.
     """
 
     call: int
     at: Micros
     is_in: bool
     was_in: bool = False
+    is_pending: bool = False
+    refusal: str = ""
 
 
 class Answered(Struct, frozen=True, array_like=True, tag=214):
@@ -240,6 +243,11 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     """When its TLS certificate expires, in seconds since 1970; 0 without one."""
     registers: tuple[OfficeId, ...] = ()
     """The offices that keep a register on this ledger."""
+    is_heard: bool = True
+    """False while too few peers accept its messages."""
+    unheard_by: tuple[OfficeId, ...] = ()
+    needed_height: Height = 0
+    """Requests wait until it has this block."""
 
 
 class EndShown(Struct, frozen=True, array_like=True, tag=216):
@@ -357,7 +365,7 @@ class TooLong(IpchainError):
     """A message exceeds the size limit."""
 
     def __init__(self, length: int, most_bytes: int) -> None:
-        super().__init__(f"one word here has at most {most_bytes:,} bytes, this one {length:,}")
+        super().__init__(f"a message has at most {most_bytes:,} bytes, this one {length:,}")
 
 
 class FrameWriter:

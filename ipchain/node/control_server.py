@@ -99,6 +99,11 @@ class ControlledNode(Protocol):
         """The cipher for confidential texts."""
         ...
 
+    @property
+    def is_catching_up(self) -> bool:
+        """True until the office has the blocks that its peers had when it started."""
+        ...
+
     def now(self) -> Micros:
         """The current time of the run; 0 before it begins."""
         ...
@@ -193,6 +198,7 @@ class ControlServer:
         self._path = folder / NAME
         self._server: asyncio.Server | None = None
         self._clients: set[_Client] = set()
+        self._postponed: list[tuple[_Client, HandIn]] = []
         self._decoder: msgpack.Decoder[Asked] = msgpack.Decoder(Asked)
 
     async def open(self) -> None:
@@ -208,7 +214,7 @@ class ControlServer:
             self._server = await loop.create_unix_server(self._new_client, sock=listening)
         except OSError as error:
             listening.close()
-            raise ComputerError(f"cannot open the window {self._path}: {error.strerror or error}") from error
+            raise ComputerError(f"cannot open the control socket {self._path}: {error.strerror or error}") from error
 
     async def close(self) -> None:
         """Let clients read their pending replies, then close the socket."""
@@ -254,11 +260,11 @@ class ControlServer:
         match asked:
             case Begin(call, started_ns, numerator, denominator):
                 if numerator < 1 or denominator < 1:
-                    client.reply(Refused(call, "speed", "a speed is above nothing; write 1 and 1 for real time"))
+                    client.reply(Refused(call, "speed", "the speed must be positive; write 1 and 1 for real time"))
                 elif node.begin(RunClock(started_ns, Fraction(numerator, denominator))):
                     client.reply(Done(call))
                 else:
-                    client.reply(Refused(call, "begun", "this office lives already"))
+                    client.reply(Refused(call, "begun", "this office has already begun"))
             case HandIn():
                 self._hand_in(client, asked)
             case WantCertificate(call, right, day):
@@ -308,6 +314,13 @@ class ControlServer:
             case _:
                 assert_never(asked)
 
+    def submit_postponed(self) -> None:
+        """Submit the waiting requests, if the office has caught up and so knows all used references."""
+        if self._postponed and not self._node.is_catching_up:
+            postponed, self._postponed = self._postponed, []
+            for client, request in postponed:
+                self._hand_in(client, request)
+
     def _hand_in(self, client: "_Client", asked: HandIn) -> None:
         host, call = self._node.host, asked.call
         if host is None:
@@ -316,6 +329,9 @@ class ControlServer:
         refusal = self._node.refuses_work()
         if refusal is not None:
             client.reply(Refused(call, *refusal))
+            return
+        if self._postponed or self._node.is_catching_up:
+            self._postponed.append((client, asked))
             return
         try:
             asked_for = decode_request(asked.verb, asked.payload)
@@ -334,7 +350,8 @@ class ControlServer:
 
         def told(at: Micros) -> None:
             self._node.reach("before-answer")
-            client.reply(RequestAccepted(call, at, host.office.knows(asked.reference), was_in))
+            is_in, outcome = host.office.knows(asked.reference), host.office.outcome(asked.reference)
+            client.reply(RequestAccepted(call, at, is_in, was_in, outcome is None, outcome or ""))
             self._node.reach_soon("after-answer")
 
         host.hand_in(Submitted(asked.legal_day, asked.reference, request), told)

@@ -38,6 +38,7 @@ class Instances:
         newest, self.latest = self._numbers(_NEWEST), self._numbers(_LATEST)
         if newest and newest[0] not in self.latest:
             self.latest = newest  # written by a version that keeps no list
+        self._is_unnumbered = not self.latest
         self.may_be_copy = bool(self.latest) and self._read(_LOCATION) != _location(path)
         """True if the folder was copied or moved, or the computer restarted."""
         self.raise_above(max(self.latest, default=0))
@@ -50,13 +51,16 @@ class Instances:
     def raise_above(self, number: int) -> None:
         """Choose and store a higher number."""
         step = 1 + int.from_bytes(randombytes(_STEP_BYTES))
-        latest = (*self.latest, next_instance(number, time.time_ns() // 1000, step))[-_MOST_KEPT:]
+        # A folder that lost both files may have used `number` itself, so its list begins anew.
+        earlier = () if self._is_unnumbered else self.latest
+        latest = (*earlier, next_instance(number, time.time_ns() // 1000, step))[-_MOST_KEPT:]
         self._write(_LATEST, "".join(f"{one}\n" for one in latest).encode())
         self._write(_NEWEST, f"{latest[-1]}\n".encode())
         self.latest = latest
 
     def store_location(self) -> None:
         """The office votes from here, so the next start here need not wait for an original."""
+        self._is_unnumbered = False
         if self._read(_LOCATION) != (location := _location(self._path)):
             self._write(_LOCATION, location)
 

@@ -1,6 +1,6 @@
 """A running office: the `Office` of the simulation with a real store, a broker and a control socket.
 
-    node = Node(config, opened, life, thread, log)
+    node = Node(config, opened, instances, thread, log)
     await node.run()        # returns after `stop`; raises any error that ends it
 
 Everything runs on one event loop, except the store, which has its own thread. If one task ends, the node ends. After a
@@ -25,20 +25,20 @@ from ipchain.identity.confidential import TextCipher
 from ipchain.identity.keys import SEED_BYTES
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.names import Micros, OfficeId
+from ipchain.names import Height, Micros, OfficeId
 from ipchain.node.clock import RunClock
-from ipchain.node.config import EXECUTES_AFTER_US, NodeConfig, office_config_of, recorder_of
+from ipchain.node.config import EXECUTES_AFTER_US, NodeConfig, office_config_of, recorder_of, restart_of
 from ipchain.node.control_messages import Heard, KeyTold, NodeStatus, Refused, Spoke
 from ipchain.node.control_server import ControlServer
 from ipchain.node.failpoints import FailingPort, FailingWriter
 from ipchain.node.host import AsyncOfficeHost, Port
+from ipchain.node.instances import Instances
 from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.event_keys import put
 from ipchain.node.keys.key_store import ON_LEDGER
 from ipchain.node.log import Log
-from ipchain.node.mending import PeerRecovery, RecordsRepaired
 from ipchain.node.mqtt.port import MqttPort
-from ipchain.node.peer_recovery import ASKING, Restart
+from ipchain.node.peer_recovery import PeerRecovery
 from ipchain.node.quarantine import LearnerPort, LearnerWriter
 from ipchain.node.record_writer import RecordWriter, StoreWriter
 from ipchain.node.status_page import StatusPage, ailment, exposition, figures_of
@@ -48,11 +48,11 @@ from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.last_heard import Recall, counted
-from ipchain.node.wire.node_messages import Aside, Gone, RecordGiven, RecordWanted
+from ipchain.node.wire.last_heard import counted, header_in
+from ipchain.node.wire.node_messages import Aside, Gone
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
-from ipchain.recovery.diagnosis import Action, StoreState
+from ipchain.recovery.restart import State
 from ipchain.scenario_driver.end_state import OfficeAtEnd as AtEnd
 from ipchain.scenario_driver.end_state import record_end_state
 from ipchain.scenario_driver.office_setup import config_at_start
@@ -88,16 +88,17 @@ class Node:
     """One start of one office. Implements `ControlledNode` and `PortOwner`."""
 
     def __init__(
-        self, config: NodeConfig, opened: OpenedStore, life: int, thread: ThreadPoolExecutor, log: Log
+        self, config: NodeConfig, opened: OpenedStore, instances: Instances, thread: ThreadPoolExecutor, log: Log
     ) -> None:
         self._config = config
         self._store = opened.store
         self._found = opened.found
         self._log = log
-        self.life = life
+        self.me = config.me
+        life = instances.current
         start = life if config.start is None else config.start
         self._recorder = recorder_of(config, opened, start, lambda why: self.note("recording-ended", why=why))
-        office_config = office_config_of(config, self._recorder, votes=opened.found.may_promise)
+        office_config = office_config_of(config, self._recorder, start, votes=opened.found.may_promise)
         self._ledger = StoredLedger(opened.store, thread)
         records = StoredRecords(opened.store, thread, opened.sound, self._ledger)
         office_config = config_at_start(office_config, config.scenario.seed, start, ())
@@ -113,23 +114,11 @@ class Node:
         )
         status = None if config.waits else lambda: encode(self.standing(0))
         self.port = MqttPort(config.broker, with_current_keys(config.consortium, registry), voice, life, self, status)
-        self._is_unwitnessed = opened.found.case is StoreState.WITNESS_DAMAGED
-        self._is_confirmed = asyncio.Event()
-        self._recollection: Restart | None = None
-        if self._is_unwitnessed or (config.is_remembered and opened.found.may_promise):
-            self._recollection = Restart(
-                with_past_keys(config.consortium, registry, b"" if config.keys is None else config.keys.entered),
-                config.me,
-                life,
-                opened.store.last,
-                ask=self._ask,
-                sure=self._go_on,
-                unwitnessed=self._unconfirmed if self._is_unwitnessed else None,
-            )
-            if self._recollection.is_sure:
-                self._is_confirmed.set()  # alone in its network
-        peers = config.consortium.current.membership.peers_of(config.me)
-        self._mending = PeerRecovery(opened.store, thread, peers, self.port.send)
+        self._restart = restart_of(config, opened, instances, self.office)
+        past = with_past_keys(config.consortium, registry, b"" if config.keys is None else config.keys.entered)
+        self._recovery = PeerRecovery(
+            self, self._restart, instances, lambda proof: header_in(proof, past, config.me), opened.store, thread
+        )
         self.control = ControlServer(self, config.folder)
         self.page = StatusPage(self.figures, lambda: ailment(self.standing(0)), self.fail)
         self.host: AsyncOfficeHost | None = None
@@ -155,9 +144,7 @@ class Node:
                 self.port.run(),
                 self._watch_disk(),
                 self._watch_backlog(),
-                self._remember(),
-                self._mending.give(),
-                self._mend(),
+                self._recovery.run(),
                 self._until_ended(),
             )
         finally:
@@ -172,22 +159,6 @@ class Node:
         await self._ended.wait()
         if self._why is not None:
             raise self._why
-
-    async def _remember(self) -> None:
-        """Hear from colleagues what this office once said; before that it stands still, and whoever asks it waits."""
-        if self._recollection is not None:
-            await self._recollection.run()
-        await self._ended.wait()
-
-    async def _mend(self) -> None:
-        """Have damaged records given back, and a damaged witness made up for. Raises Mended."""
-        if self._found.row.action is Action.REPAIR:
-            await self._mending.mend()
-        if self._is_unwitnessed:
-            await self._is_confirmed.wait()
-            await asyncio.get_running_loop().run_in_executor(self._thread, self._store.rewrite_witness)
-            raise RecordsRepaired("colleagues confirmed all that this office had said")
-        await self._ended.wait()
 
     async def _watch_disk(self) -> None:
         """Check the free disk space periodically."""
@@ -218,6 +189,11 @@ class Node:
         if self._config.keys is not None and isinstance(cipher, SealingCipher):
             cipher.heed(self.office.consensus_keys.keys)
         return cipher
+
+    @property
+    def is_catching_up(self) -> bool:
+        """True until the office has the blocks that its peers had when it started."""
+        return self._is_asking or self.office.height < self._restart.needed_height
 
     def take_key(self, seed: bytes, role: str) -> bool:
         """Add a secret key. False if keys cannot change."""
@@ -264,9 +240,7 @@ class Node:
             clock.now(), OfficeStarted(self._config.me, office.height, office.head.hex(), self._is_restart)
         )
         self.host.start()
-        if self._is_asking:
-            self.note("asking")
-            self.host.pause()
+        self.pause_while_asking()
         self.note("begun", height=office.height)
         self.reach("after-begin")
         return True
@@ -279,7 +253,7 @@ class Node:
             call=call,
             at=self.now(),
             office=self._config.me,
-            role="" if self.host is None else ASKING if self._is_asking else status.role,
+            role="" if self.host is None else State.ASKING.value if self._is_asking else status.role,
             round=status.round,
             leader=status.leader,
             height=office.height,
@@ -291,6 +265,9 @@ class Node:
             registers=tuple(one.code for one in self._config.scenario.offices),
             may_vote=self._found.may_promise,
             found=self._found.case.value,
+            is_heard=self._restart.is_heard,
+            unheard_by=self._restart.unheard_by,
+            needed_height=self._restart.needed_height,
             keyless=next((role.value for role in _SIGNING_ROLES if office.keys.is_without(self._config.me, role)), ""),
         )
 
@@ -332,6 +309,8 @@ class Node:
 
     def fail(self, error: BaseException) -> None:
         """Stop with an error."""
+        if self.host is not None:
+            self.host.stop()
         self._why = self._why or error
         self._ended.set()
 
@@ -352,7 +331,15 @@ class Node:
 
     def records(self) -> int:
         """The `records` field of outgoing frames. A record counts once it is synced and witnessed."""
-        return counted(self._store.last) if self._found.may_promise else 0
+        return counted(self._store.last) if self._restart.state is State.VOTING else 0
+
+    def height(self) -> Height:
+        """The height of the office's ledger."""
+        return self.office.height
+
+    def connected(self) -> None:
+        """The port has connected."""
+        self._recovery.connected()
 
     def aside(self, peer: OfficeId, message: Aside) -> None:
         """Handle a message that is for the node, not for the core."""
@@ -364,10 +351,8 @@ class Node:
             if transfer is not None and self.host is not None:
                 self.note("stands-for-leader", gone=peer)
                 self.port.suppose(peer, transfer)
-        elif isinstance(message, RecordWanted | RecordGiven):
-            self._mending.take(peer, message)
-        elif self._recollection is not None:
-            self._recollection.take(peer, message)
+        else:
+            self._recovery.receive(peer, message)
 
     def spoke(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
         """A message left."""
@@ -384,22 +369,23 @@ class Node:
 
     # ---- inside ----------------------------------------------------------------------------------
 
-    def _ask(self, peer: OfficeId) -> None:
-        self.port.send(peer, Recall())
-
     @property
     def _is_asking(self) -> bool:
         """True while the office waits for its peers' answers. In quarantine it does not wait."""
-        return self._found.may_promise and self._recollection is not None and not self._recollection.is_sure
+        return self._restart.state is State.ASKING
 
-    def _go_on(self) -> None:
-        self._is_confirmed.set()
-        if self.host is not None:
+    def pause_while_asking(self) -> None:
+        """Pause the office while it waits for its peers' answers, and resume it afterwards."""
+        if self.host is None:
+            return
+        if self._is_asking:
+            self.note("asking")
+            self.host.pause()
+        else:
             self.host.resume()
-
-    def _unconfirmed(self, peer: OfficeId) -> None:
-        self.note("unconfirmed", peer=peer)
+            self.control.submit_postponed()
 
     def _record_event(self, at: Micros, event: Event) -> None:
         self.events[type(event).__name__] += 1
         self.control.publish_event(at, event)
+        self.control.submit_postponed()

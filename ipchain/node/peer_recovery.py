@@ -1,144 +1,182 @@
-"""Whether colleagues have heard more from this office than its store remembers.
+"""Drives `ipchain.recovery.restart` in a node: signed frames for its questions, the store's thread for its writes.
 
-A data folder that was set back as a whole, from an old backup or a snapshot of the computer, is sound in itself: only
-others can know that the office went on from there. So before it says anything, a process asks them all. It says
-nothing until
+It also serves records to peers that repair their stores. Under Raft all offices store the same bytes for a block;
+other records can be repaired only if a peer happens to have the same bytes.
 
-- everybody has answered, which takes one round trip, or
-- enough have, and the others were given a while. Enough the model knows: under Raft and authority rotation a majority,
-  counted with this office; under PBFT one more than may lie; under a hub one (`Model.restart_quorum`).
-
-Later answers count too: whoever was cut off is asked until it answers. One proven word that rests on more records than
-this store had when it was opened, and the office has forgotten: `SetBack`.
-
-A clock that was ahead once gives a life a number that later ones may not reach. Colleagues refuse what they say, but
-show them that later life: then the office begins again above it (`Surpassed`).
-
-A store whose witness is damaged has no proof of its own that it is whole. There an answer counts only from who
-remembers words of an earlier life, and all have to give one but as many as may lie. Such an office is
-in quarantine meanwhile, where no word says how many records there are; else it would itself tell colleagues that have
-started again what they are to remember.
-
-Not here: what a proof is (`runtime.wire.recall`), what follows from it (`starting`).
+Not here: answering `Recall` (`mqtt.port`), reopening the store (`start`).
 """
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from typing import Final
+from typing import Final, Protocol, TypeVar, assert_never
 
-from ipchain.consensus.catalogue import MODELS
-from ipchain.errors import ComputerError
-from ipchain.names import OfficeId
-from ipchain.node.wire.last_heard import Recall, Recalled, counted, header_in
-from ipchain.node.wire.members import Consortium
+from ipchain.errors import ComputerError, IpchainError
+from ipchain.names import SECOND, OfficeId
+from ipchain.node.instances import Instances
+from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
+from ipchain.node.storage.store import Store
+from ipchain.node.task_group import run_until_one_ends
+from ipchain.node.wire.last_heard import Recall, Recalled, SignedHeader
+from ipchain.node.wire.node_messages import RecordGiven, RecordWanted, StartHints
+from ipchain.recovery import restart
 
-ASKING: Final = "asking"
-"""The role of an office that does not speak yet."""
+REST_S: Final = 0.05
+"""The pause after each lookup for a peer, so that no peer can keep the disk busy."""
 
-PATIENCE_S: Final = 1
-"""For those who have not answered, when enough have; then they are asked again."""
+MOST_WAITING: Final = 16
+"""Queued requests and records; further ones are dropped, and requested again."""
 
-ASKS_AGAIN_AFTER_S: Final = 10
-"""Once the office speaks."""
+Result = TypeVar("Result")
 
 
 class StoreRolledBack(ComputerError):
-    """A colleague holds a word of this office that its store knows nothing of."""
+    """A peer has proved that the store lacks something that this office promised."""
 
-    def __init__(self, office: OfficeId, peer: OfficeId, heard: int, held: int) -> None:
-        super().__init__(
-            f"the store of {office} was set back: {peer} holds a word that {office} said when it had {heard:,} "
-            f"records, and {held:,} are left"
-        )
-        self.peer = peer
-        self.heard = heard
-        self.held = held
+    def __init__(self, office: OfficeId, proof: restart.Quarantine) -> None:
+        super().__init__(f"the store of {office} is out of date: {proof.why}")
+        self.proof = proof
 
 
-class StaleLifeNumber(ComputerError):
-    """A colleague heard this office in a later life than the present one, and hears nothing of this one."""
-
-    def __init__(self, office: OfficeId, peer: OfficeId, life: int) -> None:
-        super().__init__(f"{peer} heard {office} under a later number than that of this start")
-        self.peer = peer
-        self.life = life
+class StoreRepaired(IpchainError):
+    """The damage is repaired, and the store must be opened again."""
 
 
-class Restart:
-    """Asks for one life of an office. `held` is how many records its store had when it was opened.
+class RecoveringNode(Protocol):
+    """What recovery needs from its node."""
 
-    `ask` puts the question to one colleague; `sure` is told, once, that the office may speak. With `unwitnessed` only
-    who remembers counts, and that is told once of each colleague who does not.
-    """
+    me: OfficeId
+    port: MqttPort
+
+    def pause_while_asking(self) -> None:
+        """Pause the office if the state is `asking`, and resume it otherwise."""
+        ...
+
+    def note(self, reason: str, /, **facts: str | int) -> None:
+        """Write a line to the log."""
+        ...
+
+    def fail(self, error: BaseException) -> None:
+        """Stop with an error."""
+        ...
+
+
+class PeerRecovery:
+    """The host of one `Restart`. `verify` checks a proof in `Recalled`. Only `thread` may use the store."""
 
     def __init__(
         self,
-        consortium: Consortium,
-        me: OfficeId,
-        life: int,
-        held: int,
-        *,
-        ask: Callable[[OfficeId], None],
-        sure: Callable[[], None],
-        unwitnessed: Callable[[OfficeId], None] | None = None,
+        node: RecoveringNode,
+        machine: restart.Restart,
+        instances: Instances,
+        verify: Callable[[bytes], SignedHeader | None],
+        store: Store,
+        thread: ThreadPoolExecutor,
     ) -> None:
-        membership = consortium.current.membership
-        model = MODELS[consortium.protocol]
-        self._consortium = consortium
-        self._me = me
-        self._life = life
-        self._held = held
-        self._ask = ask
-        self._sure = sure
-        self._unwitnessed = unwitnessed
-        self._silent = set(membership.peers_of(me))
-        self._forgetful: set[OfficeId] = set()
-        if unwitnessed is None:
-            self._silence_allowed = len(self._silent) - model.restart_quorum(len(membership))
-        else:
-            self._silence_allowed = model.tolerated(len(membership)) if model.trust == "may lie" else 0
-        self._all_answered = asyncio.Event()
-        self.is_sure = not self._silent
-        """True from when the office may speak."""
+        self._node = node
+        self._machine = machine
+        self._instances = instances
+        self._verify = verify
+        self._store = store
+        self._thread = thread
+        self._asked_place = 0
+        self._timers: asyncio.Queue[restart.SetTimer] = asyncio.Queue()
+        self._wanted: asyncio.Queue[tuple[OfficeId, bytes]] = asyncio.Queue(MOST_WAITING)
+        self._given: asyncio.Queue[bytes] = asyncio.Queue(MOST_WAITING)
+        self._was_heard = True
 
     async def run(self) -> None:
-        """Ask until everybody has answered."""
-        while self._silent:
-            for peer in sorted(self._silent - self._forgetful):
-                self._ask(peer)
-            with suppress(TimeoutError):
-                async with asyncio.timeout(ASKS_AGAIN_AFTER_S if self.is_sure else PATIENCE_S):
-                    await self._all_answered.wait()
-            if len(self._silent) <= self._silence_allowed:
-                self._be_sure()
+        """Run until cancelled. The node fails with StoreRolledBack, StoreRepaired or KeyElsewhere."""
+        self._carry_out(self._machine.start())
+        await run_until_one_ends(self._run_timers(), self._serve_records(), self._write_records())
 
-    def take(self, peer: OfficeId, message: Recall | Recalled) -> None:
-        """A colleague's question, or its answer. Raises SetBack and Surpassed."""
-        if isinstance(message, Recall):
-            if peer in self._silent:
-                self._ask(peer)  # it has just started, and may not have been there when it was asked
-            return
-        if message.life != self._life:
-            return  # meant for an earlier process: its colleagues knew less
-        word = header_in(message.shown, self._consortium, self._me)
-        if message.shown and word is None:
-            return  # no word of this office; who makes them up has not answered
-        if word is not None and word.life != self._life and word.records > counted(self._held):
-            raise StoreRolledBack(self._me, peer, word.records - 1, self._held)
-        if word is not None and word.life > self._life:
-            raise StaleLifeNumber(self._me, peer, word.life)
-        if self._unwitnessed is not None and (word is None or word.life == self._life or not word.records):
-            if peer not in self._forgetful:
-                self._forgetful.add(peer)
-                self._unwitnessed(peer)
-            return
-        self._silent.discard(peer)
-        if not self._silent:
-            self._all_answered.set()
-            self._be_sure()
+    def connected(self) -> None:
+        """The port has connected."""
+        self._carry_out(self._machine.connected())
 
-    def _be_sure(self) -> None:
-        if not self.is_sure:
-            self.is_sure = True
-            self._sure()
+    def receive(self, peer: OfficeId, message: Recall | Recalled | StartHints | RecordWanted | RecordGiven) -> None:
+        """Handle a peer's question or answer."""
+        with suppress(asyncio.QueueFull):
+            match message:
+                case Recall():
+                    self._carry_out(self._machine.peer_asked(peer))
+                case Recalled():
+                    self._on_answer(peer, message)
+                case StartHints(height, voter):
+                    self._machine.hints(peer, height, voter)
+                case RecordWanted(digest):
+                    self._wanted.put_nowait((peer, digest))
+                case RecordGiven(body):
+                    self._given.put_nowait(body)
+                case _:
+                    assert_never(message)
+
+    def _on_answer(self, peer: OfficeId, answer: Recalled) -> None:
+        if answer.life != self._instances.current:
+            return  # it answers another instance, and may be outdated
+        header = self._verify(answer.shown) if answer.shown else SignedHeader(0, 0)
+        if header is None:
+            return  # a forged proof is no answer
+        records = header.records - 1 if header.records else None
+        self._carry_out(self._machine.last_heard(peer, records, header.life))
+
+    def _carry_out(self, outputs: Sequence[restart.Output]) -> None:
+        node = self._node
+        for output in outputs:
+            match output:
+                case restart.AskLastHeard(peer):
+                    if node.port.is_connected:  # `connected` asks again
+                        node.port.send(peer, Recall())
+                case restart.AskRecord(peer, place, digest):
+                    self._asked_place = place
+                    node.port.send(peer, RecordWanted(digest))
+                case restart.SetTimer():
+                    self._timers.put_nowait(output)
+                case restart.Start():
+                    if self._machine.state is restart.State.VOTING:
+                        self._instances.store_location()
+                    node.pause_while_asking()
+                case restart.RaiseInstance(peer, above):
+                    node.note("surpassed", peer=peer)
+                    node.pause_while_asking()
+                    self._instances.raise_above(above)
+                    node.port.set_instance(self._instances.current)
+                    self._carry_out(self._machine.instance_raised(self._instances.latest))
+                case restart.Unconfirmed(peer):
+                    node.note("unconfirmed", peer=peer)
+                case restart.Reopen(rewrite_witness):
+                    if rewrite_witness:
+                        self._thread.submit(self._store.rewrite_witness).result()
+                    node.fail(StoreRepaired("peers have restored or confirmed the damaged data"))
+                case restart.Quarantine():
+                    node.fail(StoreRolledBack(node.me, output))
+                case restart.Exit():
+                    node.fail(KeyElsewhere(node.me))
+                case _:
+                    assert_never(output)
+        if self._was_heard != self._machine.is_heard:
+            self._was_heard = self._machine.is_heard
+            node.note("heard" if self._was_heard else "not-heard", unheard_by=", ".join(self._machine.unheard_by))
+
+    async def _run_timers(self) -> None:
+        while True:
+            await asyncio.sleep((await self._timers.get()).after_us / SECOND)
+            self._carry_out(self._machine.timeout())
+
+    async def _serve_records(self) -> None:
+        while True:
+            peer, digest = await self._wanted.get()
+            body = await self._in_thread(self._store.find, digest)
+            if body is not None:
+                self._node.port.send(peer, RecordGiven(body))
+            await asyncio.sleep(REST_S)
+
+    async def _write_records(self) -> None:
+        while True:
+            body, place = await self._given.get(), self._asked_place
+            if await self._in_thread(self._store.repair, place, body):  # it checks the hash
+                self._carry_out(self._machine.record_written(place))
+
+    def _in_thread(self, call: Callable[..., Result], *arguments: object) -> asyncio.Future[Result]:
+        return asyncio.get_running_loop().run_in_executor(self._thread, call, *arguments)

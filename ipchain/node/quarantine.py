@@ -4,7 +4,7 @@ Peers hold messages that its store has lost, so under its old key it must not vo
 entries. Four independent guards ensure this:
 
 - its core is a learner, which cannot vote (`Model.learner`);
-- its port sends only requests for decisions and answers to them;
+- its port sends only requests for decisions, answers to them, and entries that it signed earlier;
 - its writer writes nothing; only repairs change the store (`peer_recovery`);
 - its control server refuses requests (`Node.refuses_work`).
 
@@ -22,6 +22,7 @@ from ipchain.names import OfficeId
 from ipchain.node.host import Port
 from ipchain.node.record_writer import OnWritten
 from ipchain.node.wire.node_messages import ASIDES
+from ipchain.office.messages import Relay
 
 HARMLESS: Final[tuple[type[Message], ...]] = (
     *(said for model in MODELS.values() for said in model.learner_messages),
@@ -50,7 +51,9 @@ class LearnerPort:
             self._port.send(to, message)
 
     def broadcast(self, message: Message) -> None:
-        """Drop the message: no broadcast is harmless."""
+        """Pass on only entries that were signed and acknowledged before the quarantine, so that they are not lost."""
+        if isinstance(message, Relay):
+            self._port.broadcast(message)
 
     def next(self) -> tuple[OfficeId, Message] | None:
         """The oldest message that waits."""

@@ -61,6 +61,8 @@ class Opening(Struct, frozen=True, array_like=True, tag=231):
     records: tuple[bytes, ...]
     keys: bytes = b""
     executes_after_us: Micros = 0
+    first_number: int = 0
+    store_height: Height = 0
 
 
 class Step(Struct, frozen=True, array_like=True, tag=232):
@@ -130,6 +132,8 @@ def recorder_in(
     votes: bool = True,
     keys: bytes = b"",
     executes_after_us: Micros = 0,
+    first_number: int = 0,
+    store_height: Height = 0,
     ended: Callable[[str], None] | None = None,
 ) -> Recorder:
     """Begins a recording in this folder, which it makes. Raises ComputerError.
@@ -150,6 +154,8 @@ def recorder_in(
         records=records,
         keys=keys,
         executes_after_us=executes_after_us,
+        first_number=first_number,
+        store_height=store_height,
     )
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)

@@ -27,6 +27,7 @@ from ipchain.node.recording import Opening, Step, digests, question, read, unpac
 from ipchain.node.storage.record_codec import restored
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
+from ipchain.recovery.new_store import continuing
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored
 from ipchain.scenario_driver.office_setup import config_at_start, office_configs
@@ -114,6 +115,9 @@ def _office(opening: Opening, recorded_keys: "_RecordedSigner") -> Office:
             ring=KeyRing(recorded_keys, recorded_keys),
             consensus_ring=KeyRing(recorded_keys, recorded_keys),
         )
+    office_config = continuing(
+        office_config, MODELS[scenario.consensus.model], opening.first_number, opening.store_height
+    )
     if not opening.votes:
         office_config = replace(office_config, make_core=MODELS[scenario.consensus.model].learner)
     office_config = config_at_start(

@@ -10,60 +10,22 @@ Not here: the command line (`ipchain.cli.node_run`).
 
 import asyncio
 import sys
-import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from typing import Final
 
-from nacl.bindings import randombytes
-
-from ipchain.errors import ComputerError
 from ipchain.node.broker.errors import BrokerUnreachable
 from ipchain.node.broker.probe import SLOW_US, probe
 from ipchain.node.config import NodeConfig
+from ipchain.node.instances import Instances
 from ipchain.node.log import Log
-from ipchain.node.mending import RecordsRepaired
 from ipchain.node.node import Node
-from ipchain.node.peer_recovery import StaleLifeNumber, StoreRolledBack
-from ipchain.node.storage.atomic_files import put_file
-from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.node.peer_recovery import StoreRepaired, StoreRolledBack
 from ipchain.node.storage.errors import RecordDamaged, StorageStopped
-from ipchain.node.storage.folder import NodeFolder
 from ipchain.node.storage.opening import OpenedStore, create_store, open_store
-from ipchain.node.wire.sealing import next_instance
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.scenario_driver.gc_pause import gc_reduced
-
-NAME: Final = "life"
-
-_STEP_BYTES: Final = 4
-"""The size of the random step in microseconds: about an hour at most, so that numbers stay near the clock."""
-
-
-def next_life(folder: NodeFolder) -> int:
-    """Choose and store the instance number of this start. The folder must be locked. Raises ComputerError.
-
-    An unreadable file counts as absent: the wall clock suffices unless it was set back.
-    """
-    try:
-        last = _number(folder.read(NAME)) if NAME in folder.names() else 0
-        life = next_instance(last, time.time_ns() // 1000, 1 + int.from_bytes(randombytes(_STEP_BYTES)))
-        put_file(folder, NAME, f"{life}\n".encode())
-    except OSError as error:
-        raise ComputerError(f"cannot write down the number of this start: {error.strerror or error}") from error
-    return life
-
-
-def surpass(folder: NodeFolder, life: int) -> None:
-    """Make the next instance number larger than this one, which peers have seen. Raises OSError."""
-    put_file(folder, NAME, f"{life}\n".encode())
-
-
-def _number(text: bytes) -> int:
-    words = text.strip()
-    return int(words) if words.isdigit() and len(words) < 20 else 0
-
 
 TURN_S: Final = 0.0001
 """The thread switch interval. With the default of 5 ms, a write beside a busy office takes 50 ms instead of 15."""
@@ -87,10 +49,10 @@ async def run_node(
     """Run a node until it is stopped. With `is_new`, create its store first.
 
     `ready` receives the `Node` before it starts. The store is reopened, and `ready` called with a new `Node`, after a
-    rollback is detected, an instance number turns out stale, or a record is found damaged or repaired.
+    rollback is detected or a record is found damaged or repaired.
     """
     while True:
-        with suppress(StoreRolledBack, StaleLifeNumber, RecordsRepaired, RecordDamaged):
+        with suppress(StoreRolledBack, StoreRepaired, RecordDamaged):
             await _run_once(config, identity, log, ready, is_new=is_new)
             return
         is_new = False
@@ -101,27 +63,25 @@ async def _run_once(
 ) -> None:
     loop = asyncio.get_running_loop()
     thread = ThreadPoolExecutor(1, "store")
-    opened, life = await loop.run_in_executor(thread, _open, config, identity, is_new)
-    log.note("store-opened", found=opened.found.case.value, records=opened.sound, life=life)
+    opened, instances = await loop.run_in_executor(thread, _open, config, identity, is_new)
+    log.note("store-opened", found=opened.found.case.value, records=opened.sound, life=instances.current)
     is_sound = True
     try:
         await _probe_broker(config, log)
         if not opened.found.may_promise:
             log.note("quarantine", found=str(opened.found))
-        office = Node(config, opened, life, thread, log)
+        office = Node(config, opened, instances, thread, log)
         ready(office)
         await office.run()
     except StoreRolledBack as error:
-        log.note("set-back", peer=error.peer, heard=error.heard, held=error.held)
+        log.note(
+            "set-back", peer=error.proof.peer, heard=error.proof.heard, held=opened.store.last, why=error.proof.why
+        )
         is_sound = False  # a store that cannot be marked has failed
         await loop.run_in_executor(thread, opened.store.condemn, str(error))
         is_sound = True
         raise
-    except StaleLifeNumber as error:
-        log.note("surpassed", peer=error.peer)
-        await loop.run_in_executor(thread, surpass, FolderOnDisk(config.folder), error.life)
-        raise
-    except RecordsRepaired:
+    except StoreRepaired:
         log.note("mended")
         raise
     except RecordDamaged as error:
@@ -138,7 +98,7 @@ async def _run_once(
     log.note("stopped")
 
 
-def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[OpenedStore, int]:  # noqa: FBT001 - by place, for an executor
+def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[OpenedStore, Instances]:  # noqa: FBT001 - by place, for an executor
     def reach(place: str) -> None:
         if config.failpoint is not None:
             config.failpoint.reach(place)
@@ -149,9 +109,9 @@ def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[Op
     opened = open_store(config.folder, identity, with_records=config.recordings is not None)
     reach("after-open-store")
     reach("before-count-life")
-    life = next_life(FolderOnDisk(config.folder))
+    instances = Instances(config.folder)
     reach("after-count-life")
-    return opened, life
+    return opened, instances
 
 
 async def _probe_broker(config: NodeConfig, log: Log) -> None:

@@ -15,7 +15,7 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.node.broker.expiry import RENEW, Expiry
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.mqtt.port import MqttPort
-from ipchain.node.peer_recovery import ASKING
+from ipchain.recovery.restart import State
 
 Labels = Mapping[str, str]
 
@@ -30,8 +30,8 @@ class Figure(NamedTuple):
 
 
 _KEYLESS: Final[Mapping[str, str]] = {
-    KeyRole.CONSENSUS.value: "its consensus key was revoked: it hears, and nobody hears its votes until it has another",
-    KeyRole.EVENT.value: "its event key was revoked: nothing that it enters counts until it has another",
+    KeyRole.CONSENSUS.value: "its consensus key was revoked: its votes do not count until it has a new one",
+    KeyRole.EVENT.value: "its event key was revoked: its entries do not count until it has a new one",
 }
 """By the role of a key that was revoked and not replaced."""
 
@@ -54,17 +54,18 @@ def figures_of(standing: NodeStatus, port: MqttPort, events: Counter[str], *, ha
         Figure("round", "gauge", "Term or view of its core.", one(standing.round)),
         Figure("waiting_entries", "gauge", "Entries that are not on the ledger.", one(standing.waiting)),
         Figure("may_vote", "gauge", "0 in quarantine.", one(standing.may_vote)),
-        Figure("connected", "gauge", "1 while the broker lets it in.", one(port.is_connected)),
+        Figure("connected", "gauge", "1 while connected to the broker.", one(port.is_connected)),
+        Figure("heard", "gauge", "1 while enough peers accept its messages.", one(standing.is_heard)),
         Figure("certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", one(standing.certificate_expires_s)),
         Figure("has_room", "gauge", "0 when the disk has little room left.", one(has_room)),
-        Figure("keeps_up", "gauge", "0 while more comes in than it can deal with.", one(port.keeps_up)),
-        Figure("echo_us", "gauge", "Microseconds until its own word came back.", one(port.round_us)),
+        Figure("keeps_up", "gauge", "0 while overloaded.", one(port.keeps_up)),
+        Figure("echo_us", "gauge", "Round trip to the broker in microseconds.", one(port.round_us)),
         Figure("waiting_messages", "gauge", "Messages that wait to be dealt with.", one(port.waiting)),
         Figure("connections_total", "counter", "How often it connected.", one(port.connections)),
         Figure("events_total", "counter", "What happened, by kind of event.", happened),
-        Figure("refused_frames_total", "counter", "Frames not believed, by reason and speaker.", refused),
-        Figure("dropped_messages_total", "counter", "Messages lost because too much waited.", dropped),
-        Figure("unsaid_frames_total", "counter", "Frames lost before they left.", one(port.unsaid)),
+        Figure("refused_frames_total", "counter", "Rejected frames, by reason and sender.", refused),
+        Figure("dropped_messages_total", "counter", "Messages dropped from a full inbox.", dropped),
+        Figure("unsaid_frames_total", "counter", "Frames dropped from a full outbox.", one(port.unsaid)),
         Figure("unsendable_messages_total", "counter", "Messages beyond the limits of the wire.", unsendable),
     )
 
@@ -82,12 +83,17 @@ def ailment(standing: NodeStatus) -> str:
         return "its disk is nearly full, so it refuses requests; free some space"
     if not standing.role:
         return "it waits to begin"
-    if standing.role == ASKING:
-        return "it says nothing until enough colleagues have told what they heard from it"
+    if standing.hears and not standing.is_heard and not standing.keyless:
+        peers = ", ".join(standing.unheard_by)
+        return f"it is connected, but not heard by {peers}: they are down or cut off, or reject its messages"
+    if standing.role == State.ASKING:
+        return "it waits for its peers to confirm that its store is up to date"
     if not standing.may_vote:
         return f"it is in quarantine: its store was found {standing.found}"
     if not standing.hears:
         return "it is not connected to its broker"
+    if standing.height < standing.needed_height:
+        return f"it is catching up, and requests wait until it has block {standing.needed_height}"
     if standing.leader is None:
         return "it knows of no leader"
     if standing.keyless:

@@ -167,7 +167,7 @@ class Restart:
         self._quorum = model.restart_quorum(len(peers) + 1)
         self._liars = model.tolerated(len(peers) + 1) if model.trust == "may lie" else 0
         self._missing = {fault.place: fault.digest for fault in found.facts.faults if fault.digest is not None}
-        self._instances = list(deployment.instances) if deployment else []
+        self._instances = deployment.instances if deployment else ()
         self._first_instance = self._instances[-1] if deployment else None
         self._may_be_copy = deployment is not None and deployment.may_be_copy
         self._has_voted = False
@@ -230,6 +230,8 @@ class Restart:
 
     def connected(self) -> list[Output]:
         """The connection is back. A second process with the same certificate may have broken it."""
+        if self.state is State.ASKING:
+            self._await_all()
         return self._ask_all()
 
     def peer_asked(self, peer: OfficeId) -> list[Output]:
@@ -239,8 +241,14 @@ class Restart:
         self._asked_early.add(peer)
         return [AskLastHeard(peer)]
 
-    def last_heard(self, peer: OfficeId, records: int | None, instance: int = 0, height: Height = 0) -> list[Output]:
-        """A peer with `height` blocks has a message that `instance` of this office sent when it held `records`.
+    def hints(self, peer: OfficeId, height: Height, voter: int) -> None:
+        """A peer claims to have `height` blocks, and to have last seen the instance `voter` of this office voting."""
+        if peer not in self._heights and not self._has_voted and self._is_from_another_folder(voter):
+            self._may_be_copy = True  # that process may still run
+        self._heights[peer] = height
+
+    def last_heard(self, peer: OfficeId, records: int | None, instance: int = 0) -> list[Output]:
+        """A peer has a message that `instance` of this office sent when it held `records`.
 
         `records` is None if the peer has no message, or only one from a process that was not voting.
         """
@@ -253,7 +261,7 @@ class Restart:
             return []
         if self._is_this_process(instance):
             records = None
-        if why := self._loss(records, instance, height):
+        if why := self._loss(records, instance, self._heights.get(peer, 0)):
             return self._stop(Quarantine(peer, f"{peer} {why}", records or 0))
         if peer not in self._awaited:
             return []
@@ -262,14 +270,13 @@ class Restart:
             self._forgetful.add(peer)
             return [Unconfirmed(peer)] if is_new else []
         self._awaited.remove(peer)
-        self._heights[peer] = height
         if self._awaited or self.state is State.VOTING or self._waits_for_original():
             return []
         return self._confirmed()
 
-    def instance_raised(self, instance: int) -> list[Output]:
-        """Messages carry this instance number from now on."""
-        self._instances.append(instance)
+    def instance_raised(self, instances: tuple[int, ...]) -> list[Output]:
+        """`Deployment.instances` has changed: messages carry the last of these numbers from now on."""
+        self._instances = instances
         return self._ask_all()
 
     def record_written(self, place: int) -> list[Output]:

@@ -100,7 +100,8 @@ class Room:
         made = NodeConfig(
             self.consortium.wire(), self.consortium.scenario, hand, self.consortium.verifier(), self.data(office),
             BrokerLogin(self.broker.address, self.broker.tls_for(office)),
-            open_cipher(self.folder / "keys" / office, self.consortium, office, None, test_keys=True), **config,
+            open_cipher(self.folder / "keys" / office, self.consortium, office, None, test_keys=True),
+            store_height=self.consortium.store_height(office), **config,
         )  # fmt: skip
         identity = StoreIdentity(NETWORK, office, self.consortium.store_key(office))
         lines = self.lines.setdefault(office, [])

@@ -51,7 +51,10 @@ class Notes:
         return 0
 
     def records(self):
-        return 0
+        return 1
+
+    def connected(self):
+        pass
 
     def aside(self, peer, message):
         self.notes["aside"] += 1
@@ -156,7 +159,7 @@ def test_a_lost_broker_is_found_again_and_what_waited_is_said(broker):
 def test_the_older_of_two_processes_with_one_key_stops(broker):
     async def play():
         async with line(broker, "AU", instance=1) as older, line(broker, "AU", instance=2) as newer:
-            with pytest.raises(KeyElsewhere, match="started later"):
+            with pytest.raises(KeyElsewhere, match="another process runs as AU"):
                 await asyncio.wait_for(asyncio.shield(older.life), PATIENCE_S)
             assert not newer.life.done()
 

@@ -10,8 +10,7 @@ from ipchain.cli.app import main
 from ipchain.cli.node_run import FAILPOINT
 from ipchain.node.failpoints import PLACES, Failpoint
 from ipchain.node.first_store import give_store
-from ipchain.node.start import NAME, next_life
-from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.node.instances import Instances
 from ipchain.node.storage.quarantine_marks import DATABASE
 from ipchain.recovery.record_chain import StoreIdentity
 
@@ -138,11 +137,13 @@ def test_a_place_is_passed_as_often_as_told(monkeypatch):
 
 
 def test_every_life_has_a_higher_number_also_when_the_clock_was_set_back(tmp_path, monkeypatch):
-    folder = FolderOnDisk(tmp_path)
-    first = next_life(folder)
-    monkeypatch.setattr("ipchain.node.start.time.time_ns", lambda: 0)
-    second = next_life(folder)
+    first = Instances(tmp_path).current
+    monkeypatch.setattr("ipchain.node.instances.time.time_ns", lambda: 0)
+    second = Instances(tmp_path).current
 
     assert second > first
-    (tmp_path / NAME).write_text("rubbish")
-    assert 0 < next_life(folder) < first
+    (tmp_path / "life").write_text("rubbish")
+    assert Instances(tmp_path).current > second
+    for name in ("life", "instances"):
+        (tmp_path / name).write_text("rubbish")
+    assert 0 < Instances(tmp_path).current < first

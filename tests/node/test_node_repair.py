@@ -3,18 +3,13 @@
 import asyncio
 import json
 import sqlite3
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack, closing
 from datetime import date
 
 import pytest
 from nodes_room import mark, room, until
 
-from ipchain.node import mending as mending_module
 from ipchain.node.control_client import OfficeGone
-from ipchain.node.mending import PeerRecovery, RecordsRepaired
-from ipchain.node.storage.store import Missing
-from ipchain.node.wire.node_messages import RecordGiven, RecordWanted
 from ipchain.office import history as catchup
 from ipchain.office.queries import CertificateQuery, RightQuery
 from ipchain.recovery.record_chain import KIND_CODES
@@ -99,50 +94,6 @@ def rot(database):
     """One bit of the first blocks is another."""
     for place, body in database.run("SELECT place, body FROM records WHERE kind = ?", (KIND_CODES["log"],))[:3]:
         database.run("UPDATE records SET body = ? WHERE place = ?", (body[:-1] + bytes([body[-1] ^ 1]), place))
-
-
-class Shelf:
-    """A store that misses one record, and notes what it was offered."""
-
-    def __init__(self, digest):
-        self.digest = digest
-        self.offered = []
-
-    def missing(self):
-        return () if b"right" in self.offered else (Missing(3, self.digest),)
-
-    def repair(self, place, body):
-        assert place == 3
-        self.offered.append(body)
-        return body == b"right"
-
-
-def mending(shelf, say):
-    with ThreadPoolExecutor(1) as thread:
-        asyncio.run(PeerRecovery(shelf, thread, ("EM", "RU"), say).mend())
-
-
-def test_who_gives_wrong_bytes_is_passed_over_and_the_next_one_asked(monkeypatch):
-    monkeypatch.setattr(mending_module, "PATIENCE_S", 0.2)
-    shelf, asked = Shelf(b"d" * 16), []
-
-    async def play(thread):
-        def say(peer, message):
-            assert message == RecordWanted(b"d" * 16)
-            asked.append(peer)
-            mine.take(peer, RecordGiven(b"wrong" if peer == "EM" else b"right"))
-
-        mine = PeerRecovery(shelf, thread, ("EM", "RU"), say)
-        await mine.mend()
-
-    with ThreadPoolExecutor(1) as thread, pytest.raises(RecordsRepaired):
-        asyncio.run(play(thread))
-    assert asked[:2] == ["EM", "RU"]
-    assert shelf.offered[0] == b"wrong"
-
-
-def test_nobody_is_asked_for_a_record_whose_hash_is_lost():
-    mending(Shelf(None), lambda *_: pytest.fail("nobody could prove the answer"))
 
 
 def damage_a_block(folder):

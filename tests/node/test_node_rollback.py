@@ -9,11 +9,10 @@ from datetime import date
 import pytest
 from nodes_room import PATIENCE_S, mark, room, until
 
-from ipchain.node import peer_recovery as recollection
-from ipchain.node import start as life_number
-from ipchain.node.peer_recovery import ASKING
+from ipchain.node import instances
 from ipchain.node.wire.sealing import next_instance
 from ipchain.office.queries import RightQuery
+from ipchain.recovery import restart
 
 DAY = date(2026, 3, 2)
 
@@ -21,7 +20,7 @@ DAY = date(2026, 3, 2)
 @pytest.fixture(autouse=True)
 def nobody_is_given_up_early(monkeypatch):
     """On a slow machine a colleague may take long to answer."""
-    monkeypatch.setattr(recollection, "PATIENCE_S", PATIENCE_S)
+    monkeypatch.setattr(restart, "GRACE_TICKS", PATIENCE_S)
 
 
 def reasons(network, office):
@@ -95,7 +94,7 @@ def test_a_clock_that_was_ahead_once_hides_no_folder_that_was_set_back(lost, res
     """Lives then count on from the number in the folder, and the copy of the folder counts on from the same one."""
     steps = clock_ahead(monkeypatch, lost, restored)
     if not is_found:
-        monkeypatch.setattr(recollection, "PATIENCE_S", 1)
+        monkeypatch.setattr(restart, "GRACE_TICKS", 1)
 
     async def play(network):
         async with AsyncExitStack() as lives:
@@ -118,7 +117,7 @@ def test_a_clock_that_was_ahead_once_hides_no_folder_that_was_set_back(lost, res
 
     async def is_settled(network):
         said = await standing(network, "EM")
-        return said.role != ASKING
+        return said.role != restart.State.ASKING
 
     with room(tmp_path, ("AU", "EM", "RU")) as network:
         assert asyncio.run(play(network)) is not is_found
@@ -137,6 +136,7 @@ def test_an_office_whose_number_is_too_low_begins_again_above_it(tmp_path, monke
                 await until(lambda: has(network, 1, "AU", "EM", "RU"))
             steps.ahead_us = 0
             (network.data("EM") / "life").unlink()
+            (network.data("EM") / "instances").unlink()
             async with network.living("EM"):
                 await until(lambda: speaks(network))
                 await enter(network, 2, "EM")
@@ -144,7 +144,7 @@ def test_an_office_whose_number_is_too_low_begins_again_above_it(tmp_path, monke
 
     async def speaks(network):
         said = await standing(network, "EM")
-        return said.may_vote and said.role != ASKING
+        return said.may_vote and said.role != restart.State.ASKING
 
     with room(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
@@ -169,7 +169,7 @@ class Steps:
 
 def clock_ahead(monkeypatch, *steps):
     counting = Steps(*steps)
-    monkeypatch.setattr(life_number, "next_instance", counting)
+    monkeypatch.setattr(instances, "next_instance", counting)
     return counting
 
 
@@ -187,10 +187,10 @@ def test_a_whole_network_starts_and_starts_again_and_everybody_votes(model, tmp_
                 await until(lambda number=number: has(network, number, *network.offices))
                 for office in network.offices:
                     assert (await standing(network, office)).may_vote
-                    assert (await standing(network, office)).role != ASKING
+                    assert (await standing(network, office)).role != restart.State.ASKING
 
     async def is_asking(network, office):
-        return (await standing(network, office)).role == ASKING
+        return (await standing(network, office)).role == restart.State.ASKING
 
     offices = ("AU", "EM", "JP", "RU") if model == "pbft" else ("AU", "EM", "RU")
     with room(tmp_path, offices, model) as network:

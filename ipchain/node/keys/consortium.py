@@ -25,7 +25,7 @@ from ipchain.encoding import encode
 from ipchain.errors import UsageError, invariant
 from ipchain.identity.did import NETWORK_NAME, did_of
 from ipchain.identity.key_changes import SignedChange
-from ipchain.identity.key_history import REASONS, KeyHistory, Renewal, changed, first_keys
+from ipchain.identity.key_history import REASONS, KeyHistory, Renewal, Tenure, changed, first_keys
 from ipchain.identity.keys import Verifier
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
@@ -91,9 +91,14 @@ class ConsortiumFile:
 
         A key set by the recovery key needs a new store, because an office that lost a key may have lost votes too.
         """
-        tenures = self.history.tenures[office, KeyRole.CONSENSUS]
-        begun = max(place for place, one in enumerate(tenures) if not one.succeeds)
-        return tenures[begun].key
+        return self._store_tenure(office).key
+
+    def store_height(self, office: OfficeId) -> Height:
+        """The last block before `store_key` became valid; 0 for an office's first store."""
+        return max(0, self._store_tenure(office).from_height - 1)
+
+    def _store_tenure(self, office: OfficeId) -> Tenure:
+        return next(one for one in reversed(self.history.tenures[office, KeyRole.CONSENSUS]) if not one.succeeds)
 
     @property
     def fingerprint(self) -> str:

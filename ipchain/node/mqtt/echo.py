@@ -40,6 +40,14 @@ class PortOwner(Protocol):
         """The number of durable records, as `wire.last_heard.counted` gives it; 0 in quarantine."""
         ...
 
+    def height(self) -> int:
+        """The height of the office's ledger."""
+        ...
+
+    def connected(self) -> None:
+        """The port has connected."""
+        ...
+
     def spoke(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
         """A message was signed and queued."""
         ...

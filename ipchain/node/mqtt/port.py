@@ -46,7 +46,7 @@ from ipchain.node.wire.kinds import Kind, Traffic, newest
 from ipchain.node.wire.last_heard import Recall, Recalled
 from ipchain.node.wire.limits import MOST_ENTRIES
 from ipchain.node.wire.members import Consortium
-from ipchain.node.wire.node_messages import ASIDES, Aside, Gone
+from ipchain.node.wire.node_messages import ASIDES, Aside, Gone, StartHints
 from ipchain.node.wire.opener import Opener
 from ipchain.node.wire.reasons import Reason, WireError
 from ipchain.node.wire.sealing import Sealer, Unsendable
@@ -96,6 +96,9 @@ SHORTEST_WAIT_S: Final = 0.2
 LONGEST_WAIT_S: Final = 5.0
 """Bounds of the random, growing delay before reconnecting."""
 
+YIELD_S: Final = 3
+"""A process that is not voting waits longer: if a voting one has the same certificate, that one needs the line."""
+
 ASKS_AFTER: Final = 8
 """The second of every so many failed attempts is followed by a probe for the cause."""
 
@@ -108,12 +111,12 @@ DROPS_WITHIN_S: Final = 60
 
 
 class KeyElsewhere(ComputerError):
-    """A process that started later signs with this office's key."""
+    """Another process signs with this office's key, and has a higher instance number."""
 
     def __init__(self, office: OfficeId) -> None:
         super().__init__(
-            f"another process runs as {office} and started later, so this one stops; "
-            "find out which one is right, and remove the keys from the other"
+            f"another process runs as {office} with the same key, so this one stops. "
+            "Find out which copy of the office's folder is the right one, and start only that one"
         )
 
 
@@ -252,6 +255,11 @@ class MqttPort:
 
     # ---- connection ------------------------------------------------------------------------------
 
+    def set_instance(self, instance: int) -> None:
+        """Use a higher instance number from now on."""
+        self._sealer.instance = instance
+        self._opener.set_instance(instance)
+
     async def run(self) -> None:
         """Stay connected until cancelled. Raises KeyElsewhere, NotAuthorised."""
         jitter = Random()  # noqa: S311 - spreads out offices that lost the same broker
@@ -277,6 +285,8 @@ class MqttPort:
                 lost_at.append(time.monotonic())
                 if len(lost_at) == DROPS and lost_at[-1] - lost_at[0] < DROPS_WITHIN_S:
                     self._owner.note("connection-contested", lost=DROPS, within_s=DROPS_WITHIN_S)
+                if not self._owner.records():
+                    await asyncio.sleep(YIELD_S)
             longest = min(LONGEST_WAIT_S, SHORTEST_WAIT_S * 2 ** min(tries, ASKS_AFTER))
             await asyncio.sleep(jitter.uniform(SHORTEST_WAIT_S, longest))
 
@@ -297,6 +307,7 @@ class MqttPort:
             self.is_connected = True
             self.connections += 1
             self._owner.note("connected", broker=str(self._login.address))
+            self._owner.connected()
             try:
                 await run_until_one_ends(until_lost(client), self._publish(client), self._until_over())
             finally:
@@ -409,14 +420,15 @@ class MqttPort:
                 continue
             opened = self._opener.open(sender, frame, now_us)
             if isinstance(opened, WireError):
-                if opened.reason is Reason.OWN_KEY_ELSEWHERE:
+                if opened.reason is Reason.OWN_KEY_ELSEWHERE and unpack(frame).records:
+                    # A process that is not voting gives way itself (`recovery.restart`).
                     self._end(KeyElsewhere(self._me))
                 elif opened.reason is Reason.OLD_SESSION and sender != self._me:
                     self._answer_stale_instance(sender, unpack(frame))
                 continue
             if isinstance(opened.message, ASIDES):
                 self._owner.heard(opened)
-                self._handle_node_message(opened.sender, opened.instance, opened.message)
+                self._handle_node_message(opened.sender, unpack(frame), opened.message)
                 continue
             if opened.traffic is Traffic.CLIENT and not self.keeps_up:
                 self._inbox.dropped[opened.sender, opened.traffic] += 1
@@ -436,10 +448,12 @@ class MqttPort:
             if proof:
                 self._send(Recalled(header.instance, proof), peer)
 
-    def _handle_node_message(self, peer: OfficeId, life: int, message: Aside) -> None:
+    def _handle_node_message(self, peer: OfficeId, header: Header, message: Aside) -> None:
         """The port answers `Recall` itself, so that waiting and quarantined offices answer too."""
         if isinstance(message, Gone):
             self._pacer.drop_queued(peer)
         if isinstance(message, Recall):
-            self._send(Recalled(life, self._opener.latest_of(peer)), peer)
+            if not header.records:
+                self._send(StartHints(self._owner.height(), self._opener.voter_of(peer)), peer)
+            self._send(Recalled(header.instance, self._opener.latest_of(peer)), peer)
         self._owner.aside(peer, message)

@@ -78,7 +78,7 @@ class SignatureFailures:
 class Peer:
     """The receiver's state for one peer."""
 
-    __slots__ = ("buckets", "failures", "latest", "longest", "newest", "repeats")
+    __slots__ = ("buckets", "failures", "latest", "longest", "newest", "repeats", "voter")
 
     def __init__(self, budgets: Budgets) -> None:
         self.buckets = PeerBuckets(budgets)
@@ -88,15 +88,18 @@ class Peer:
         """The latest epoch of its frames, and their highest record count in it."""
         self.latest = b""
         """The first frame with those values."""
-        self.newest = (-1, b"")
-        """Its highest instance number, and the first frame with it."""
+        self.newest = ((-1, False), b"")
+        """Its highest instance number, whether that instance was seen voting, and the first frame that shows both."""
+        self.voter = 0
+        """Its highest instance that was seen voting."""
 
     def keep(self, header: Header, frame: bytes) -> None:
-        """Keep a valid frame if it has a higher record count or instance number than all before."""
+        """Keep a validly signed frame if it has a higher record count or instance number than all before."""
         if (header.epoch, header.records) > self.longest:
             self.longest, self.latest = (header.epoch, header.records), frame
-        if header.instance > self.newest[0]:
-            self.newest = header.instance, frame
+        if (rank := (header.instance, header.records > 0)) > self.newest[0]:
+            self.newest = rank, frame
+            self.voter = header.instance if header.records else self.voter
 
 
 class Receiver:
@@ -219,6 +222,9 @@ def signature(receiver: Receiver, frame: Incoming) -> Reason | None:
     if not frame.epoch_members.verifier.verify(frame.sender, PURPOSE, said, data[-SIGNATURE_BYTES:]):
         frame.peer.failures.bad_signature(frame.now_us)
         return Reason.SIGNATURE
+    if frame.header.epoch != receiver.consortium.epoch:
+        return None  # `epoch` rejects it; a replaced key must not shut out its successor with a high instance number
+    frame.peer.keep(frame.header, data)
     # Only after the signature check: otherwise forgeries could use up the numbers of honest frames.
     frame.peer.repeats.use_up(frame.header, is_will=frame.kind.message is Gone)
     return _of_another(receiver, frame)

@@ -41,9 +41,9 @@ class SignedHeader(NamedTuple):
 
 
 def counted(held: int) -> int:
-    """The `records` field for a store of this size: one more, because 0 means quarantine.
+    """The `records` field for a store of this size: one more, because 0 means that the sender is not voting.
 
-    A frame from quarantine depends on no record and must not replace one that does.
+    Such a frame depends on no record and must not replace one that does.
     """
     return held + 1
 

@@ -33,6 +33,16 @@ class Gone(Struct, frozen=True, array_like=True, tag=245):
     """
 
 
-Aside = Recall | Recalled | RecordWanted | RecordGiven | Gone
-ASIDES: Final = (Recall, Recalled, RecordWanted, RecordGiven, Gone)
+class StartHints(Struct, frozen=True, array_like=True, tag=246):
+    """Precedes the `Recalled` for a process that does not vote yet. Its contents are unproven.
+
+    `height` is that of the sender's ledger, `voter` the highest instance of the receiver that it saw voting.
+    """
+
+    height: int
+    voter: int
+
+
+Aside = StartHints | Recall | Recalled | RecordWanted | RecordGiven | Gone
+ASIDES: Final = (StartHints, Recall, Recalled, RecordWanted, RecordGiven, Gone)
 """All of them."""

@@ -43,7 +43,6 @@ class Opener:
             if reason is not None:
                 return self._refuse(reason, topic_sender)
         header, kind = frame.header, frame.kind
-        frame.peer.keep(header, data)
         return Envelope(
             sender=frame.sender,
             to_everyone=header.recipient == EVERYONE,
@@ -71,6 +70,10 @@ class Opener:
     def current_view(self, view: int) -> None:
         self._receiver.current_view = view
 
+    def set_instance(self, instance: int) -> None:
+        """This process has raised its instance number."""
+        self._receiver.instance = instance
+
     def move_to(self, consortium: Consortium) -> None:
         """Switch to another epoch. The state of remaining members is kept."""
         receiver = self._receiver
@@ -91,6 +94,10 @@ class Opener:
         """The proof of this peer's frame with the highest record count; empty if none was received."""
         latest = self._peers[peer].latest
         return shown(latest) if latest else b""
+
+    def voter_of(self, peer: OfficeId) -> int:
+        """The highest instance of this peer that was seen voting; 0 for none."""
+        return self._peers[peer].voter
 
     def later_than(self, peer: OfficeId, life: int) -> bytes:
         """The proof of a frame from a higher instance of this peer, preferably that of `latest_of`; empty if none."""

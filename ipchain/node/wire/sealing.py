@@ -53,14 +53,14 @@ class Sealer:
     size of the store, which every frame states (`last_heard`).
     """
 
-    __slots__ = ("_consortium", "_instance", "_kinds", "_records", "_sequence", "_signer", "_tag")
+    __slots__ = ("_consortium", "_kinds", "_records", "_sequence", "_signer", "_tag", "instance")
 
     def __init__(
         self, consortium: Consortium, signer: Signer, instance: int, records: Callable[[], int] = lambda: 0
     ) -> None:
         self._signer = signer
         self._records = records
-        self._instance = instance
+        self.instance = instance
         self._sequence = 0
         self.move_to(consortium)
 
@@ -105,7 +105,7 @@ class Sealer:
             epoch=self._consortium.epoch,
             sender=self._consortium.current.membership.seat_of[self._signer.office],
             recipient=recipient,
-            instance=self._instance,
+            instance=self.instance,
             sequence=self._sequence,
             records=self._records(),
             payload_bytes=len(payload),
