@@ -34,9 +34,9 @@ DIFFERENCES: Final = {
     "ipchain": "the version of ipchain",
     "code": "the code of ipchain",
     "ended": "how the run ended",
-    "trace": "the trace, although everything else is the same: a fault in ipchain",
-    "live": "its moments: a live run is never the same twice",
-    "unreadable": "everything: that folder is no run this version can read",
+    "trace": "the trace, although everything else is the same: a bug in ipchain",
+    "live": "its timing: a live run is never the same twice",
+    "unreadable": "everything: this version cannot read that folder",
 }
 """What may differ from an earlier run of the same name and seed, in words."""
 
@@ -89,7 +89,7 @@ def _count(summary: Summary) -> str:
         # Only optional checks can fail in a run that holds. Say so, or the count looks wrong.
         if not others or summary.verdict != "holds":
             return said
-        return f"{said}; the other is a wish (should)" if others == 1 else f"{said}; the others are wishes (should)"
+        return f"{said}; the other is optional (should)" if others == 1 else f"{said}; the others are optional (should)"
     holding = sum(check.verdict == "holds" for check in summary.checks)
     put_to_test = sum(not check.is_idle for check in summary.checks)
     return f"{holding} of {put_to_test} built-in guarantees hold"
@@ -124,9 +124,9 @@ def _lines(summary: Summary, file: str) -> Iterator[str]:
     yield from _story(summary.steps)
     yield from _faults(summary.faults)
     yield from _checks("Expectations", [check for check in summary.checks if not check.built_in])
-    yield from _checks("Checked without being asked", [check for check in summary.checks if check.built_in])
+    yield from _checks("Built-in guarantees", [check for check in summary.checks if check.built_in])
     yield from _metrics(summary.metrics)
-    yield "## How to make this run again"
+    yield "## How to reproduce this run"
     yield ""
     yield "```console"
     yield visible_text(f"$ {reproduce_run(summary, file)}")
@@ -159,7 +159,7 @@ def _faults(faults: Sequence[FaultStruck]) -> Iterator[str]:
     """The table of faults."""
     if not faults:
         return
-    yield "## What went wrong on purpose"
+    yield "## Planned faults"
     yield ""
     yield "| Fault | What it was | Offices | From | Until |"
     yield "|---|---|---|---|---|"

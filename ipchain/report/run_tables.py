@@ -125,7 +125,7 @@ _REQUEST = (
     Column("verb", "text", "register, assign, propose, ..."),
     Column("right", "text", "the right or motion it is about"),
     Column("at_office", "text", "the office it was due at"),
-    Column("due_us", "whole", "when it should have been handed in; times count from here"),
+    Column("due_us", "whole", "when it should have been submitted; times count from here"),
     Column("submitted_us", "whole", "when it was"),
     Column("final_us", "whole", "when its own office had executed it; missing: open at the end"),
     Column("final_everywhere_us", "whole", "when every office had; missing: some never did"),
@@ -154,8 +154,8 @@ _CHECK = (
     Column("checks", "whole", "how often the statement was evaluated"),
     Column("first_bad_us", "whole", "moment of the first break"),
     Column("offices", "text", "the offices the finding is about; empty: all"),
-    Column("built_in", "yes-no", "a guarantee nobody wrote down"),
-    Column("line", "whole", "line of the check in the scenario file; 0: nobody wrote it down"),
+    Column("built_in", "yes-no", "a built-in guarantee"),
+    Column("line", "whole", "line of the check in the scenario file; 0: built in"),
 )
 
 
@@ -208,7 +208,7 @@ def runs_table(told: RunTold) -> Table:
 
 
 def requests_table(records: Records) -> Table:
-    """One row for each request of a step or of background load, in the order in which they were handed in."""
+    """One row for each request of a step or of background load, in the order in which they were submitted."""
     requests = Requests()
     submitted: dict[tuple[OfficeId, str], tuple[Micros, Requested]] = {}
     decided: dict[tuple[OfficeId, str], tuple[str, str]] = {}

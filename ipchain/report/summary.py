@@ -99,7 +99,7 @@ class Judged(Struct, frozen=True, kw_only=True):
     checks: Annotated[int, Meta(description="how often the statement was evaluated")]
     first_bad_us: Annotated[int | None, Meta(description="moment of the first break, microseconds of the run")]
     offices: Annotated[tuple[str, ...], Meta(description="ST.3 codes the finding is about; empty: all")]
-    line: Annotated[int, Meta(description="line in the scenario file; 0: nobody wrote it down")]
+    line: Annotated[int, Meta(description="line in the scenario file; 0: built in")]
     built_in: bool
     why: str
     workstream: str
@@ -176,7 +176,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     schema: Literal["ipchain.summary/1"]
     note: str
     title: str
-    description: Annotated[str, Meta(description="of the scenario, by its writer; may be empty")]
+    description: Annotated[str, Meta(description="of the scenario, by its author; may be empty")]
     made_from: MadeFrom
     verdict: VerdictWord
     strict: Annotated[bool, Meta(description="true when every 'should' was judged as a 'must'")]

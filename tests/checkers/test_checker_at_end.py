@@ -1,5 +1,6 @@
 import pytest
 from made_events import AURORA, BOREALIS, HALVES, OFFICES, ended, shown, watch
+from wording import wording
 
 from ipchain.checkers.at_end import AtEndChecker
 from ipchain.checkers.verdict import Finding
@@ -48,7 +49,9 @@ def test_an_owner_is_one_who_owns_all_of_it(owners):
 
 def test_a_failed_check_names_people_as_the_requirement_does_and_shares_only_where_they_are_parts():
     found = judged([register("EM", HALVES, ("daintree",))], AtEnd(("EM",), "mark", owner="aurora", licensees=()))
-    assert found.observed == "EM shows owner Aurora Foods 1/2, Borealis Trading 1/2, licensees Daintree"
+    owners = wording("observed.at_end.owner", owners="Aurora Foods 1/2, Borealis Trading 1/2")
+    licensees = wording("observed.at_end.licensees", licensees="Daintree")
+    assert found.observed == wording("observed.observed:at_end.office", office="EM", what=f"{owners}, {licensees}")
 
 
 @pytest.mark.parametrize("licensees", [(), ("daintree",), ("daintree", "carpathia", "borealis")])
@@ -73,7 +76,10 @@ def test_the_status_is_that_of_the_offices_own_register_or_of_all_where_it_has_n
 
 def test_an_office_that_knows_no_such_right_is_flagged():
     found = judged([register("EM", right="other")], AtEnd(("EM",), "mark", owner="aurora"))
-    assert (found.finding, found.observed) == (BROKEN, "EM shows no entry of mark")
+    assert (found.finding, found.observed) == (
+        BROKEN,
+        wording("observed.observed:at_end.office", office="EM", what=wording("observed.at_end.no-entry", right="mark")),
+    )
 
 
 def test_a_stopped_office_shows_nothing_so_the_check_is_no_test_unless_another_differs():

@@ -3,6 +3,7 @@
 import pytest
 from made_events import OFFICES
 from test_checker_law import BROKEN, END, HOLDS, UNTESTED, expectation, judged
+from wording import wording
 
 from ipchain.checkers.law_expectations import ConfidentialChecker
 from ipchain.scenario.law_expectations import ReadBy
@@ -22,17 +23,23 @@ AS_IT_SHOULD = (tried("AU"), tried("EM", "read"), tried("RU"))
 
 
 def test_it_holds_where_only_the_named_ones_read():
-    assert found(AS_IT_SHOULD) == (HOLDS, "EM read it; AU, RU tried and could not")
+    assert found(AS_IT_SHOULD) == (HOLDS, wording("observed.observed:confidential", readers="EM", others="AU, RU"))
 
 
 @pytest.mark.parametrize(
     ("records", "said"),
     [
         ((tried("AU", "read"), tried("EM", "read"), tried("RU")), "AU reads it too"),
-        ((tried("AU"), tried("EM"), tried("RU")), "EM is not among those it was sealed for"),
-        ((tried("AU"), tried("EM", "unreadable"), tried("RU")), "EM has no key that opens it"),
-        ((tried("AU"), tried("EM", "not-as-committed"), tried("RU")), "EM finds another text than was committed to"),
-        ((tried("AU"), tried("RU")), "EM has no such text on its ledger"),
+        ((tried("AU"), tried("EM"), tried("RU")), wording("observed.confidential.not-named", office="EM")),
+        (
+            (tried("AU"), tried("EM", "unreadable"), tried("RU")),
+            wording("observed.confidential.unreadable", office="EM"),
+        ),
+        (
+            (tried("AU"), tried("EM", "not-as-committed"), tried("RU")),
+            wording("observed.confidential.not-as-committed", office="EM"),
+        ),
+        ((tried("AU"), tried("RU")), wording("observed.confidential.has-nothing", office="EM")),
     ],
 )
 def test_a_leak_and_a_text_that_does_not_arrive_are_caught(records, said):

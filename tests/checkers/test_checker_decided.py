@@ -2,6 +2,7 @@
 
 import pytest
 from made_events import asked, ended, fault, watch
+from wording import wording
 
 from ipchain.checkers.decision import DecisionChecker
 from ipchain.checkers.verdict import Finding
@@ -46,9 +47,21 @@ def test_it_holds_exactly_when_the_motion_ended_so(outcome):
 
 
 def test_the_sentence_says_how_it_ended_and_how_long_it_took():
-    assert verdict(proposed(), decided(20)).observed == "adopted by its ballots, 10 s after it was due"
+    assert verdict(proposed(), decided(20)).observed == wording(
+        "observed.observed:decision",
+        word="adopted",
+        ended=wording("observed.observed:decision.by.ballots"),
+        took="10 s",
+        allowed="",
+    )
     by_time = verdict(proposed(), decided(130, "lapsed", by="time"))
-    assert by_time.observed == "lapsed at the end of the vote, 2 min after it was due"
+    assert by_time.observed == wording(
+        "observed.observed:decision",
+        word="lapsed",
+        ended=wording("observed.observed:decision.by.time"),
+        took="2 min",
+        allowed="",
+    )
     assert (by_time.finding, by_time.first_bad_at) == (BROKEN, 130 * SECOND)
 
 
@@ -76,12 +89,19 @@ def test_during_and_outside_faults_place_the_decision():
 
 def test_a_refused_motion_has_no_result():
     found = verdict(proposed(), step_decided(12, "refused", "office-unknown"))
-    assert (found.finding, found.observed) == (BROKEN, "the motion was refused at 12 s: office-unknown")
+    assert (found.finding, found.observed) == (
+        BROKEN,
+        wording("observed.observed:decision.refused", at="12 s", reason="office-unknown"),
+    )
 
 
 def test_a_motion_without_a_result_does_not_hold_once_the_time_is_over():
     found = verdict(proposed(), step_decided(12))
-    assert (found.finding, found.first_bad_at, found.observed) == (BROKEN, END, "no result by 10 min")
+    assert (found.finding, found.first_bad_at, found.observed) == (
+        BROKEN,
+        END,
+        wording("observed.observed:decision.none", at="10 min"),
+    )
     assert verdict(proposed(), expectation=wanted(within_us=30 * SECOND)).first_bad_at == 40 * SECOND
     assert verdict(proposed(), expectation=wanted(within_us=30 * SECOND), end=35 * SECOND).finding is UNTESTED
 
@@ -94,7 +114,7 @@ def test_a_vote_that_the_run_does_not_see_the_end_of_is_not_tested():
     )
     found = verdict(proposed(), opened)
     assert (found.finding, found.checks) == (UNTESTED, 0)
-    assert found.observed == "the vote was still open when the run ended at 10 min; it ends at 10 min"
+    assert found.observed == wording("observed.observed:decision.open", end="10 min", closes_at="10 min")
     over = (12 * SECOND, MotionOpened("EM", 3, "out", "suspend-office", "EM", "AU", 11 * SECOND, END - 1, (("EM", 1),)))
     assert verdict(proposed(), over).finding is BROKEN
     assert verdict(proposed(), opened, expectation=wanted(within_us=30 * SECOND)).finding is BROKEN

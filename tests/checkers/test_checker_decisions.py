@@ -7,6 +7,7 @@ from itertools import product
 
 import pytest
 from msgspec.structs import replace as changed
+from wording import wording
 
 from ipchain.checkers.ballot_recount import DecisionsFollowFromBallots, result, settled
 from ipchain.checkers.verdict import Finding
@@ -272,7 +273,7 @@ def test_an_office_whose_registers_do_not_hear_of_a_suspension_is_caught(monkeyp
     def deaf(self, height, batch, decisions):
         made = apply(self, height, batch, decisions)
         if self in odd:
-            self.registers._barred = ()
+            self.registers._suspended = ()
         return made
 
     odd = []
@@ -347,7 +348,7 @@ def test_a_refused_ballot_that_counts_is_caught():
     )
     breach = judged(records, played).breach
 
-    assert "refused as too-late, and it counts" in breach.observed
+    assert wording("observed.ballot.refused", reason="too-late") in breach.observed
 
 
 def test_the_untouched_trace_is_judged_the_same_as_the_run():

@@ -1,4 +1,5 @@
 from made_events import AURORA, OFFICES, block, ended, executed, fault, filing, started, step, watch
+from wording import wording
 
 from ipchain.checkers.eventually import EventuallyChecker
 from ipchain.checkers.verdict import Finding
@@ -28,12 +29,16 @@ class TestSameLedger:
     def test_offices_that_agree_in_time_hold_with_the_time_it_took(self):
         found = judged([*CUT, *blocks((220, "AU", 2))], "same_ledger", after="cut", within_us=30 * SECOND)
         assert found.finding is HOLDS
-        assert found.observed == "agreed after 20 s, 30 s allowed"
+        assert found.observed == wording(
+            "observed.observed:eventually.same_ledger", took="20 s", allowed=wording("observed.allowed", within="30 s")
+        )
 
     def test_too_late_is_flagged_at_the_bound_with_the_office_that_was_last(self):
         found = judged([*CUT, *blocks((241, "AU", 2))], "same_ledger", after="cut", within_us=30 * SECOND)
         assert (found.finding, found.first_bad_at, found.offices) == (BROKEN, 230 * SECOND, ("AU",))
-        assert found.observed == "agreed after 41 s, 30 s allowed"
+        assert found.observed == wording(
+            "observed.observed:eventually.same_ledger", took="41 s", allowed=wording("observed.allowed", within="30 s")
+        )
 
     def test_an_office_that_never_agrees_is_flagged_and_not_tested_while_there_is_time(self):
         assert judged(CUT, "same_ledger", after="cut").offices == ("AU",)
@@ -73,7 +78,12 @@ class TestEntry:
     def test_it_holds_when_the_last_office_has_it(self):
         records = [*self.entry(150), *blocks((170, "AU", 2))]
         found = judged(records, "entry", entry="sale", within_us=30 * SECOND)
-        assert (found.finding, found.observed) == (HOLDS, "final at all of them after 30 s, 30 s allowed")
+        assert (found.finding, found.observed) == (
+            HOLDS,
+            wording(
+                "observed.observed:eventually.entry", took="30 s", allowed=wording("observed.allowed", within="30 s")
+            ),
+        )
         assert judged(records, "entry", entry="sale", within_us=29 * SECOND).first_bad_at == 169 * SECOND
 
     def test_an_office_without_it_is_flagged(self):
@@ -95,15 +105,18 @@ class TestLeader:
 
     def test_a_leader_that_leads_on_holds_at_once(self):
         found = judged([*self.CHOSEN, *fault("cut", 10, 20)], "leader", after="cut")
-        assert (found.finding, found.observed) == (HOLDS, "one leads after 0 s")
+        assert (found.finding, found.observed) == (
+            HOLDS,
+            wording("observed.observed:eventually.leader", took="0 s", allowed=""),
+        )
 
     def test_after_a_leader_was_hit_another_must_come(self):
         crash = fault("crash", 10, 60, "crash", ("EM",))
         gone = (10 * SECOND, OfficeStopped("EM", 0))
         when = {"after": "crash", "after_edge": "starts", "within_us": 5 * SECOND}
         new = (13 * SECOND, LeaderChosen("RU", 2))
-        assert (
-            judged([*self.CHOSEN, *crash, gone, new], "leader", **when).observed == "one leads after 3 s, 5 s allowed"
+        assert judged([*self.CHOSEN, *crash, gone, new], "leader", **when).observed == wording(
+            "observed.observed:eventually.leader", took="3 s", allowed=wording("observed.allowed", within="5 s")
         )
         assert judged([*self.CHOSEN, *crash, gone], "leader", **when).first_bad_at == 15 * SECOND
         assert judged([*self.CHOSEN, *crash], "leader", **when).finding is BROKEN
@@ -113,9 +126,14 @@ class TestLeader:
         when = {"after": "crash", "after_edge": "starts", "within_us": 5 * SECOND}
         alone, turn = ((11 * SECOND, SteppedDown("EM", 1, why)) for why in ("no-quorum", "turn over"))
         found = judged([*self.CHOSEN, *crash, alone], "leader", **when)
-        assert (found.finding, found.observed) == (BROKEN, "not by 10 min; nobody leads")
+        assert (found.finding, found.observed) == (
+            BROKEN,
+            wording("observed.observed:eventually.nobody-leads", end="10 min"),
+        )
         new = (14 * SECOND, LeaderChosen("AU", 2))
-        assert judged([*self.CHOSEN, *crash, alone, new], "leader", **when).observed.startswith("one leads after 4 s")
+        assert judged([*self.CHOSEN, *crash, alone, new], "leader", **when).observed.startswith(
+            wording("observed.observed:eventually.leader", took="4 s", allowed="")
+        )
         assert judged([*self.CHOSEN, *crash, turn], "leader", **when).finding is HOLDS
         late = (16 * SECOND, SteppedDown("EM", 1, "no-quorum"))
         assert judged([*self.CHOSEN, *crash, late], "leader", **when).finding is HOLDS
@@ -131,7 +149,9 @@ class TestLeader:
         assert judged([*self.CHOSEN, down, *cut], "leader", after="cut").finding is BROKEN
         frozen, goes_on = (5 * SECOND, OfficePaused("EM")), (25 * SECOND, OfficeResumed("EM", 0))
         assert judged([*self.CHOSEN, frozen, *cut], "leader", after="cut").finding is BROKEN
-        assert judged([*self.CHOSEN, frozen, *cut, goes_on], "leader", after="cut").observed == "one leads after 5 s"
+        assert judged([*self.CHOSEN, frozen, *cut, goes_on], "leader", after="cut").observed == wording(
+            "observed.observed:eventually.leader", took="5 s", allowed=""
+        )
 
     def test_a_choice_for_an_older_round_is_no_choice(self):
         records = [*self.CHOSEN, (3 * SECOND, LeaderChosen("RU", 0))]

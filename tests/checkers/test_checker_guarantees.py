@@ -1,4 +1,5 @@
 from made_events import block, ended, fault, step, watch
+from wording import wording
 
 from ipchain.checkers.guarantees import GuaranteeChecker
 from ipchain.checkers.ledgers import SameLedger
@@ -32,7 +33,7 @@ def test_a_built_in_guarantee_says_that_nobody_wrote_it_down():
     found = verdict(HELD)
     assert found.finding is Finding.HOLDS
     assert (found.id, found.severity, found.built_in, found.line, found.checks) == ("same-ledger", "must", True, 0, 2)
-    assert found.observed == "at every moment (2 checks)"
+    assert found.observed == wording("observed.held", checks="2 checks")
 
 
 def test_a_written_one_keeps_the_writers_words():

@@ -4,6 +4,7 @@ from fractions import Fraction
 
 import pytest
 from made_events import OFFICES, ended, shown, step, watch
+from wording import wording
 
 from ipchain.checkers.law_expectations import DealChecker, LegalEffectChecker, SettlesChecker
 from ipchain.checkers.verdict import Finding
@@ -66,9 +67,13 @@ class TestLegalEffect:
             THREE, has=("EM",), has_not=("RU",), unknown=("AU",), coverage=Fraction(1, 3), gap_days=(("EM", 28),)
         )
         assert (found.finding, found.checks) == (HOLDS, 3)
-        assert (
-            found.observed == "addressed 3: effect at EM; none at RU; unknown at AU; 28 days after the contract at EM"
-        )
+        assert (found.observed.key, found.observed.facts["of"]) == ("observed:legal_effect", 3)
+        assert [(part.key, part.facts) for part in found.observed.facts["what"]] == [
+            ("legal_effect.has", {"offices": ("EM",)}),
+            ("legal_effect.has-not", {"offices": ("RU",)}),
+            ("legal_effect.unknown", {"offices": ("AU",)}),
+            ("legal_effect.gap", {"days": 28, "office": "EM"}),
+        ]
 
     @pytest.mark.parametrize(
         ("check", "office"),
@@ -91,11 +96,14 @@ class TestLegalEffect:
     def test_the_coverage_is_exact_and_counts_the_unknown_as_addressed(self):
         assert of_effect(THREE, coverage=Fraction(1, 3)).finding is HOLDS
         found = of_effect(THREE, coverage=Fraction(1, 2))
-        assert (found.finding, found.observed) == (BROKEN, "it has effect at 1 of 3 offices addressed (1/3)")
+        assert (found.finding, found.observed) == (
+            BROKEN,
+            wording("observed.legal_effect.coverage", has=1, of=3, share="1/3"),
+        )
 
     def test_an_office_that_the_act_does_not_concern_is_flagged(self):
         found = of_effect(THREE[:1], has=("EM", "RU"))
-        assert (found.finding, found.observed) == (BROKEN, "the act does not concern RU")
+        assert (found.finding, found.observed) == (BROKEN, wording("observed.legal_effect.not-addressed", office="RU"))
 
     def test_a_stopped_office_says_nothing_so_the_check_is_no_test_unless_another_breaks_it(self):
         assert of_effect(THREE[:2], has=("EM",), unknown=("AU",), up=("EM", "RU")).finding is UNTESTED
@@ -136,7 +144,7 @@ class TestDeal:
 
     def test_a_deal_with_an_open_step_has_not_ended(self):
         found = of_deal("completed", "final", "")
-        assert (found.finding, found.observed) == (BROKEN, "not decided when the run ended: step-1")
+        assert (found.finding, found.observed) == (BROKEN, wording("observed.observed:deal.open", steps="step-1"))
         assert of_deal("completed", "final", "", why="interrupted").finding is UNTESTED
 
     def test_a_deal_that_nobody_announced_is_no_test(self):
@@ -158,11 +166,11 @@ class TestSettles:
     @pytest.mark.parametrize(
         ("check", "said"),
         [
-            ({"days": (("EM", 99),)}, "at EM it is settled after 100 days"),
-            ({"days": (("RU", 99),)}, "at RU it is open still"),
-            ({"open_at": ("EM",)}, "at EM it is settled after 100 days"),
-            ({"days": (("AU", 0),)}, "AU has no entry of it"),
-            ({"open_at": ("AU",)}, "AU has no entry of it"),
+            ({"days": (("EM", 99),)}, wording("observed.settles.after", office="EM", days=100)),
+            ({"days": (("RU", 99),)}, wording("observed.settles.open", office="RU")),
+            ({"open_at": ("EM",)}, wording("observed.settles.after", office="EM", days=100)),
+            ({"days": (("AU", 0),)}, wording("observed.settles.no-part", office="AU")),
+            ({"open_at": ("AU",)}, wording("observed.settles.no-part", office="AU")),
         ],
     )
     def test_anything_else_is_caught_with_its_office(self, check, said):

@@ -4,6 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from made_events import ended, fault, step, watch
+from wording import wording
 
 from ipchain.checkers.limit import LimitChecker, is_within
 from ipchain.checkers.verdict import Finding
@@ -51,7 +52,7 @@ def below(high, **fields):
 def test_a_figure_within_its_bounds_holds_and_tells_figure_bound_and_samples():
     found = judged([seen(5, 1_200 * MS)], below(3 * SECOND))
     assert (found.finding, found.checks) == (HOLDS, 1)
-    assert found.observed == "1.2 s, below 3 s required (samples: 1)"
+    assert found.observed == wording("observed.observed:limit", value="1.2 s", bound="below 3 s", samples=1)
 
 
 def test_a_figure_outside_is_flagged_with_its_office():
@@ -73,7 +74,7 @@ def test_a_figure_refused_for_too_few_samples_says_so():
             return None, 12
 
     found = judged([], Limit("time_to_final", "p99", high=Fraction(1)), gauge=TooFew())
-    assert (found.finding, found.observed) == (UNTESTED, "only 12 samples, too few for p99")
+    assert (found.finding, found.observed) == (UNTESTED, wording("observed.limit.too-few", samples=12, stat="p99"))
 
 
 def test_zero_is_a_figure():
@@ -117,7 +118,7 @@ def test_a_bound_of_before_compares_with_the_time_before():
     assert judged([seen(5, 10), seen(15, 6), *cut], limit, during="cut").finding is HOLDS
     assert judged([seen(5, 10), seen(15, 5), *cut], limit, during="cut").finding is BROKEN
     nothing_before = judged([seen(15, 5), *cut], limit, during="cut")
-    assert nothing_before.observed == "no sample was seen before 'cut'"
+    assert nothing_before.observed == wording("observed.limit.no-before", name="cut")
 
 
 def test_a_step_can_be_the_window():

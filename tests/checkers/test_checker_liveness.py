@@ -3,6 +3,7 @@ from fractions import Fraction
 import pytest
 from made_events import AURORA, asked, block, executed, fault, filing, started, watch
 from msgspec import structs
+from wording import pattern, wording
 
 from ipchain.checkers.liveness import RegistersAgreeAfterFaults
 from ipchain.names import SECOND
@@ -127,8 +128,10 @@ def test_a_run_in_which_nothing_happened_is_no_test():
 
 
 def test_a_run_without_a_fault_speaks_of_none():
-    assert judged().held == "there was no fault; what was asked was decided within 1 min (3 checks)"
-    assert judged(*cut(), (259, block("AU", 2))).held == "within 1 min after the last fault (3 checks)"
+    assert judged().held == wording("observed.agree.without-fault", bound="1 min", checks="3 checks")
+    assert judged(*cut(), (259, block("AU", 2))).held == wording(
+        "observed.agree.held", bound="1 min", checks="3 checks"
+    )
 
 
 def test_who_writes_it_down_may_ask_for_more_speed():
@@ -157,7 +160,9 @@ def test_a_queue_that_stands_still_is_seen_with_small_blocks_too():
     stalled = queue(0).breach
     assert stalled.at == 260 * SECOND
     assert "has not decided r0" in stalled.observed
-    assert "1 min 18 s after 3 min 20 s, AU has not decided r10" in queue(10).breach.observed
+    assert pattern(
+        "observed.agree.undecided", bound="1 min 18 s", since="3 min 20 s", office="AU", request="r10"
+    ).fullmatch(queue(10).breach.observed)
 
 
 def test_a_request_whose_time_is_not_over_is_not_judged():

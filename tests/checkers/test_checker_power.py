@@ -7,6 +7,7 @@ from fractions import Fraction
 
 import pytest
 from made_events import ended, watch
+from wording import pattern, wording
 
 from ipchain.checkers.power import PowerChecker
 from ipchain.checkers.verdict import Finding
@@ -70,8 +71,7 @@ def test_what_a_constitution_allows_is_told_from_what_it_does_not(governance, ch
 def test_the_facts_are_told_with_those_who_hold_the_most():
     found = judged(scenario(WEIGHTED), Power(veto_players=("QM",)))
     assert found.observed == (
-        "QM can block alone; it takes 1 or more to block and 4 or more to decide; "
-        "the largest share of power is 41.19 % (QM)"
+        wording("observed.power.facts", who="QM", block=1, decide=4, share="41.19 %", strongest="QM")
     )
 
 
@@ -79,7 +79,9 @@ def test_every_rule_must_be_so_and_the_one_that_is_not_is_named():
     read = scenario("{quota: 2/3, decisions: {change-rules: {veto: [QX]}}}")
     found = judged(read, Power(veto_players=()))
     assert (found.finding, found.checks) == (BROKEN, 2)
-    assert found.observed.startswith("for change-rules: QX can block alone; it takes 1 or more to block")
+    first = found.observed.facts["facts"][0]
+    assert (first.key, first.facts["kinds"]) == ("power.for", ("change-rules",))
+    assert pattern("observed.power.facts", who="QX", block=1).fullmatch(first.facts["facts"])
     assert judged(read, Power(veto_players=(), decision="suspend-office")).finding is HOLDS
     assert judged(read, Power(veto_players=("QX",), decision="change-rules")).finding is HOLDS
 

@@ -3,6 +3,7 @@ from fractions import Fraction
 from pathlib import Path
 
 import pytest
+from wording import wording
 
 import ipchain.checkers
 from ipchain.checkers.judge import GUARANTEES
@@ -41,15 +42,15 @@ def test_shares_and_numbers_are_cut_off_and_never_rounded_up():
 
 def test_owners_and_lists_are_worded():
     told = say("one-owner.shares", at=1, right="mark", office="EM", owners=(("aurora", 1, 2),))
-    assert told == "At 1 us, the shares in mark at EM do not make one whole: aurora 1/2"
+    assert told == wording("observed.one-owner.shares", at="1 us", right="mark", office="EM", owners="aurora 1/2")
     assert say("quorum.not-one", at=1, office="EM", height=2, counted=(), needed=3).startswith(
         "At 1 us, EM took nobody"
     )
 
 
 def test_one_check_is_one_check():
-    assert say("held", checks=1) == "at every moment (1 check)"
-    assert say("held", checks=2) == "at every moment (2 checks)"
+    assert say("held", checks=1) == wording("observed.held", checks="1 check")
+    assert say("held", checks=2) == wording("observed.held", checks="2 checks")
 
 
 def test_every_guarantee_has_its_sentence():

@@ -9,6 +9,7 @@ import msgspec
 import pytest
 from charted import charts_of, result
 from drawings import elements, places
+from wording import wording
 
 from ipchain.report.charts.lag import blamed, lag_in_entries
 from ipchain.report.charts.space_time import sent_inside, space_time
@@ -103,7 +104,7 @@ def test_the_finding_about_lag_names_the_office_the_fault_and_the_time_to_catch_
     assert after > 0
     later = Words("en").length(after)
     assert lag_in_entries(lag, Words("en")).finding == (
-        f"AU fell {worst.most} entries behind while cut lasted and caught up {later} after it ended."
+        wording("charts.lag_caught_up", office="AU", behind=f"{worst.most} entries", fault="cut", after=later)
     )
 
 

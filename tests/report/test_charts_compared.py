@@ -4,6 +4,7 @@ from fractions import Fraction
 
 import pytest
 from drawings import elements, outside, places, touching
+from wording import pattern, wording
 
 from ipchain.errors import InvariantViolation
 from ipchain.report.charts.forest import Difference, forest
@@ -84,8 +85,8 @@ def test_bars_are_as_long_as_the_shares():
     figure = power_bars("p", "Power", COMMUNITY, Words("en"))
     bars = [float(one.get("width")) for one in elements(figure, "rect", "fill s0")[:6]]
     assert [round(bar / bars[0] * 5, 2) for bar in bars] == [5, 5, 5, 3, 3, pytest.approx(0, abs=0.01)]
-    assert figure.finding.startswith("LU has less power than votes: 5.9")
-    assert figure.finding.endswith("With votes and without power: LU.")
+    assert pattern("charts.power_less", office="LU", share="5.9\xa0%").match(figure.finding)
+    assert figure.finding.endswith(wording("charts.power_dummies", offices="LU"))
 
 
 @pytest.mark.parametrize("names", [("EM", "RU", "AU"), ("EUIPO", "Rospatent", "IP Australia"), ("EM", "RU", "W" * 60)])
@@ -104,7 +105,7 @@ def test_names_of_offices_stand_beside_their_bars_or_above_them(names):
 
 def test_power_equal_to_votes_is_said():
     even = [OfficePower(office, *(Fraction(1, 3),) * 3) for office in ("EM", "RU", "AU")]
-    assert power_bars("p", "Power", even, Words("en")).finding == "Every office has as much power as votes."
+    assert power_bars("p", "Power", even, Words("en")).finding == wording("charts.power_as_votes")
 
 
 def test_shares_fill_the_bar_and_half_is_counted():
@@ -113,9 +114,7 @@ def test_shares_fill_the_bar_and_half_is_counted():
     )
     wide = [float(one.get("width")) for one in elements(figure, "rect")][:3]
     assert wide == [256, 256, 128]
-    assert (
-        figure.finding == "b, c have the greatest shares, 40.0\xa0% each; fewest that have more than half together: 2."
-    )
+    assert figure.finding == wording("charts.shares_several", names="b, c", share="40.0\xa0%", count=2)
 
 
 @pytest.mark.parametrize(
@@ -146,9 +145,9 @@ def test_the_names_of_seven_metrics_have_room_in_bold_letters_on_a_phone():
 @pytest.mark.parametrize(
     ("amounts", "said"),
     [
-        ((1, 1, 1), "All have the same share, 33.3\xa0%; fewest that have more than half together: 2."),
-        ((1, 3, 0), "b has the greatest share, 75.0\xa0%; fewest that have more than half together: 1."),
-        ((4,), "a has the greatest share, 100.0\xa0%; fewest that have more than half together: 1."),
+        ((1, 1, 1), wording("charts.shares_even", share="33.3\xa0%", count=2)),
+        ((1, 3, 0), wording("charts.shares_finding", name="b", share="75.0\xa0%", count=1)),
+        ((4,), wording("charts.shares_finding", name="a", share="100.0\xa0%", count=1)),
     ],
 )
 def test_nobody_has_the_greatest_share_where_all_are_equal(amounts, said):
@@ -160,7 +159,7 @@ def test_an_interval_that_holds_zero_is_hollow_and_not_counted_as_clear():
     figure = forest("f", "Forest", ROWS, "us", Words("en"))
     assert [row.is_clear for row in ROWS] == [True, False, False]
     assert len(elements(figure, "path", "filled s0")) == 1
-    assert figure.finding.startswith("1 of 3 differences are clear of zero; the greatest is pbft")
+    assert pattern("charts.forest_finding", clear=1, of=3, name="pbft").match(figure.finding)
     touching_zero = Difference("edge", Fraction(1), Fraction(0), Fraction(2), 9)
     assert not touching_zero.is_clear
     assert "None of 1" in forest("f", "Forest", [touching_zero], "entries", Words("en")).finding
@@ -185,7 +184,7 @@ def test_one_broken_run_breaks_the_cell_and_is_named():
     assert Outcome(29, 1, 0).look[0] == "cross"
     assert Outcome(0, 0, 3).look[0] == "ring"
     assert Outcome(1, 0, 29).look[0] == "square"
-    assert figure.finding.startswith("1 of 6 did not hold in every run, the first of them registers-agree-again")
+    assert pattern("charts.matrix_broken", count=1, of=6, name="registers-agree-again").match(figure.finding)
     assert "28 of 30" in figure.table.rows[1][2]
 
 
@@ -197,4 +196,6 @@ def test_a_matrix_with_a_hole_is_refused():
 def test_a_line_breaks_where_a_value_is_missing():
     figure = parallel("c", "Parallel", AXES, LINES, Words("en"))
     assert len(elements(figure, "path", "line s1")) == 3
-    assert figure.finding.startswith("The cells differ most in messages per final: from 21 messages with raft")
+    assert pattern(
+        "charts.parallel_finding", metric="messages per final", least="21 messages", least_cell="raft"
+    ).match(figure.finding)

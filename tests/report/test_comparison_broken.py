@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from comparison_story import comparison, html, shown
+from wording import wording
 
 from ipchain.report.comparison.markdown import comparison_sheet
 from ipchain.report.comparison.terminal import comparison_lines, conclusion
@@ -55,7 +56,7 @@ def test_the_sheet_and_the_page_say_so_too():
     assert "**HOLDS**: 2 of 2 cells hold; a guarantee broke in trusting." in sheet
     assert "| trusting | HOLDS; a guarantee broke: same-ledger" in sheet
     page = unescape(html(text=LIED_TO).decode())
-    assert page.count("Holds, but a guarantee broke") == 2  # over all, and in the one cell
+    assert page.count(wording("verdict.holds-but")) == 2  # over all, and in the one cell
     assert "In trusting a guarantee broke" in page
 
 

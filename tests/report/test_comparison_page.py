@@ -7,6 +7,7 @@ from html import unescape
 import msgspec
 import pytest
 from comparison_story import COMPARED, HOLDING, comparison, html, shown
+from wording import wording
 
 from ipchain.errors import UsageError
 from ipchain.report.checksums import Damaged
@@ -54,29 +55,37 @@ def elements(page):
 def test_the_page_says_the_verdict_and_every_cell():
     text = text_of(html())
     assert "Does not hold" in text
-    assert "0 of 4 cells hold." in text
+    assert wording("comparison.cells-hold", count=0, total=4) in text
     for cell in ("qqraft+near", "qqraft+far", "qqpbft+near", "qqpbft+far"):
         assert cell in text
     assert "Simulated. No legal effect." in text
-    assert "qqraftonly, in qqraft+near: Broke in 4 of 4 runs." in text
+    assert (
+        wording(
+            "comparison.in-cell",
+            check="qqraftonly",
+            cell="qqraft+near",
+            observed=wording("comparison.broke", count=4, total=4),
+        )
+        in text
+    )
 
 
 def test_counts_have_their_exact_bounds():
     text = text_of(html())
     assert "at most 52.7 %" in text, "0 of 4"
-    assert "Where nothing broke in 4 runs, at most 52.7 % of all runs would break (95 % confidence)" in text
+    assert wording("comparison.room", runs=4, bound=wording("comparison.at-most", share="52.7 %")) in text
 
 
 def test_where_all_holds_it_says_how_sure_that_is():
     text = text_of(html(text=HOLDING))
-    assert "4 of 4 cells hold." in text
-    assert "Nothing that must hold broke or stayed untested in any run that was made." in text
+    assert wording("comparison.cells-hold", count=4, total=4) in text
+    assert wording("comparison.nothing-wrong") in text
     assert "Runs that broke" not in text
 
 
 def test_differences_have_intervals_and_p_values_and_nothing_is_ranked():
     text = text_of(html())
-    assert "each cell less qqraft+near, seed by seed" in text
+    assert wording("comparison.differences-caption", figure="", baseline="qqraft+near") in text
     assert "p, adjusted" in text
     assert "qqpbft+far less qqraft+near" in text
     assert "Nothing is ranked" in text
@@ -102,7 +111,7 @@ def test_it_says_what_it_rests_on():
     text = text_of(html())
     for said in ("The unit is the run", "BCa bootstrap", "sign-flip", "Clopper and Pearson", "Not modelled"):
         assert said in text
-    assert "Steady state not reached in 16 of 16 runs" in text
+    assert wording("comparison.warm-up-unsettled", count=16, total=16) in text
 
 
 def test_left_over_runs_are_said():
@@ -111,8 +120,8 @@ def test_left_over_runs_are_said():
         found, msgspec.structs.replace(comparison_summary(found), left_over=3, ended="budget"), "x"
     )
     text = text_of(comparison_page(partly, "en"))
-    assert "3 of 19 runs were never made. They count as not tested." in text
-    assert "The time was over before every run was made" in text
+    assert wording("comparison.left-over", count=3, total=19) in text
+    assert wording("comparison.budget") in text
 
 
 def test_an_unfinished_comparison_names_only_what_broke():
@@ -147,7 +156,7 @@ def test_the_chinese_page_has_every_sentence_in_chinese():
     text = re.sub(r"<[^>]*>", "\n", page)
     assert re.findall(r"[A-Za-z]{2,}[,;:]? +[A-Za-z]{2,}[,;:]? +[A-Za-z]{2,}", text) == []
     assert 'lang="en"' not in page
-    assert "4 个组合中有 0 个成立。" in text
+    assert wording("comparison.cells-hold", "zh", count=0, total=4) in text
 
 
 def test_what_was_seen_in_a_run_is_kept_so_that_any_language_can_tell_it():

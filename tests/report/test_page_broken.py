@@ -4,6 +4,7 @@ from functools import cache
 
 import pytest
 from page_reader import scenario_of
+from wording import wording
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
@@ -54,7 +55,7 @@ def test_a_split_register_is_the_first_answer_although_nothing_promised_broke(mo
     english, chinese = told["en"], told["zh"]
 
     assert english.tone == chinese.tone == "not-tested"
-    assert english.word == "Holds, but a guarantee broke"
+    assert english.word == wording("verdict.holds-but")
     said = " ".join(english.remarks)
     assert f"At 0:10.659 of the run, at Pacifica, Rivana: {split}" in said
     assert "does not protect against lies" in said

@@ -5,6 +5,7 @@ from fractions import Fraction
 
 import msgspec
 import pytest
+from wording import pattern, wording
 
 from ipchain.experiment.runner import run
 from ipchain.interop.layers import LAYER_OF, Family, Layer
@@ -62,10 +63,7 @@ def grid(dossier, name, language="en", **changes):
 
 
 def test_the_finding_names_the_weakest_layer(dossier):
-    assert told(dossier).finding == (
-        "6 of 8 things handed over got through all four layers. "
-        "The weakest is the legal layer, which let 85.7\N{NO-BREAK SPACE}% through."
-    )
+    assert told(dossier).finding == (wording("interop.finding", through=6, all=8, layer="legal", share="85.7\xa0%"))
 
 
 def test_the_layers_stand_from_below_with_their_counts(dossier):
@@ -86,7 +84,7 @@ def test_both_scores_are_told(dossier):
 
 def test_a_layer_that_saw_nothing_leaves_no_score(dossier):
     unseen = {"strict": None, "weakest": None, "link": ""}
-    assert grid(dossier, "layers", **unseen).finding == "No interoperability score: a layer saw nothing."
+    assert grid(dossier, "layers", **unseen).finding == wording("interop.no-score")
     assert "there is no score" in told(dossier, **unseen).finding
 
 
@@ -96,7 +94,7 @@ def test_a_run_that_hands_nothing_over_is_not_measured(dossier):
 
 def test_what_was_stopped_is_told_with_its_reason(dossier):
     assert {row[:2] for row in grid(dossier, "stops").rows} == {
-        ("semantic", "The office reads the same status as another word."),
+        ("semantic", wording("interop.read-otherwise")),
         ("legal", REASONS["own-right"]),
     }
     chinese = {row[1] for row in grid(dossier, "stops", "zh").rows}
@@ -107,7 +105,7 @@ def test_the_pairs_of_the_runs_offices_are_there_and_no_others(dossier):
     read = grid(dossier, "kappa-read")
     assert read.head == ("From \\ to", "EM", "GB", "RU")
     assert read.rows[0] == ("EM", "\N{EN DASH}", "-0.29 (3)", "n. m.")
-    assert read.finding == "Cohen's kappa is known for 2 of 6 ordered pairs."
+    assert read.finding == wording("interop.kappa-known", count=2, all=6)
     assert grid(dossier, "coverage").rows[0][2] == "3/9; 9/9"
 
 
@@ -130,8 +128,8 @@ def test_every_contradiction_is_there_with_its_source_and_those_of_the_run_are_m
 def test_the_records_of_the_run_lose_what_the_other_cannot_hold(dossier):
     rows = {row[0]: row for row in grid(dossier, "records").rows}
     assert len(rows) == 6
-    assert "end of the opposition period" in rows["EM, by way of RU"][4]
-    assert rows["RU, by way of EM"][4] == "nothing"
+    assert "end of the opposition period" in rows[wording("interop.route", sender="EM", receiver="RU")][4]
+    assert rows[wording("interop.route", sender="RU", receiver="EM")][4] == "nothing"
 
 
 def test_claims_that_survive_are_counted(dossier):
@@ -142,7 +140,7 @@ def test_claims_that_survive_are_counted(dossier):
 
 
 def test_copies_that_differ_are_told_with_the_offices_behind(dossier):
-    assert grid(dossier, "copies").finding.startswith("The copies of two offices never said different things")
+    assert pattern("interop.agreed").match(grid(dossier, "copies").finding)
     apart = grid(dossier, "copies", diverged=1, behind=("RU",))
     assert apart.finding.startswith("On 1 of 1 rights (100.0")
     assert "Behind: Rospatent." in apart.finding

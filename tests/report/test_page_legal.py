@@ -8,6 +8,7 @@ from html import unescape
 import pytest
 from msgspec import json
 from msgspec.structs import replace
+from wording import pattern, wording
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.legal import EffectRow, GroundShown
@@ -21,6 +22,7 @@ from ipchain.report.page.render import page
 from ipchain.report.page.words import Words
 from ipchain.rights.legal_effect import EFFECT_REASONS, Dealing, Route, effect_of
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, OppositionMode, OptOut
+from ipchain.rights.reasons import REASONS
 from ipchain.scenario.loader import load
 from ipchain.scenario.offices import known_codes, load_profile
 from ipchain.sentences.catalogue import catalogue
@@ -72,9 +74,9 @@ class TestTheMatrix:
         assert [office for office, why in reasons.items() if why == "law"] == ["AU"]
         assert sum(why == "declaration" for why in reasons.values()) == 7
 
-    @pytest.mark.parametrize(("language", "said"), [("en", "3 of 11 offices"), ("zh", "11 个局中的 3 个")])
-    def test_the_finding_is_the_first_thing_said(self, language, said):
-        assert said in told("licence-record-matrix", language).finding
+    @pytest.mark.parametrize("language", BOTH)
+    def test_the_finding_is_the_first_thing_said(self, language):
+        assert pattern("legal.least", language, has=3, of=11).match(told("licence-record-matrix", language).finding)
         assert said in unescape(section("licence-record-matrix", language))[:600]
 
     def test_sales_and_licences_come_before_extensions(self):
@@ -84,10 +86,10 @@ class TestTheMatrix:
 class TestTheOtherTables:
     def test_deals_are_told_with_each_step_and_why_it_was_refused(self):
         found = told("cross-office-transfer", "en")
-        assert found.deals_finding == "2 of 3 deals ended as a whole, completed or failed (66.7\N{NO-BREAK SPACE}%)."
+        assert found.deals_finding == wording("legal.whole-deals", whole=2, of=3, share="66.7\xa0%")
         portfolio = found.deals[0]
         assert (portfolio.ending, len(portfolio.steps)) == ("half-done", 5)
-        assert "sale-at-ru: refused. Dealings with the right are stopped by an order." in portfolio.steps
+        assert f"sale-at-ru: refused. {REASONS['frozen']}" in portfolio.steps
 
     def test_claims_of_priority_have_their_margin_in_days(self):
         shown = dossier("priority-race").legal
@@ -103,12 +105,14 @@ class TestTheOtherTables:
 
     def test_opposed_means_pending_at_some_offices_and_registered_at_others(self):
         finding = told("opposition-mix", "en").grids[0].finding
-        assert finding.endswith("only applied for at EM, US, and registered at DE, JP.")
+        assert finding.endswith(wording("legal.opposed-differs", pending="EM, US", protected="DE, JP"))
 
     def test_conflicts_of_licences_are_counted(self):
         found = told("licence-conflict", "en").grids[-1]
         assert found.finding == (
-            "5 of 5 true conflicts were noticed by a register. Refused for a conflict: 2, of these wrongly: 0."
+            Words("en").sentences(
+                wording("legal.conflicts-noticed", noticed=5, of=5), wording("legal.false-rejections", of=2, false=0)
+            )
         )
         assert len(found.rows) == 5
 
@@ -191,7 +195,7 @@ def test_the_first_sentence_is_about_an_act_that_was_taken():
     """`second-sale` has effect nowhere because it was refused, which is no surprise of the law."""
     refused = [one.step for one in dossier("cable-cut").legal.acts if one.refused]
     assert refused == ["second-sale"]
-    assert told("cable-cut", "en").finding.startswith("The act with the least reach is licence-au:")
+    assert pattern("legal.least", step="licence-au").match(told("cable-cut", "en").finding)
 
 
 def test_a_long_table_is_cut_and_says_how_much_is_missing():

@@ -4,6 +4,7 @@ from dataclasses import replace
 from fractions import Fraction
 
 import pytest
+from wording import wording
 
 from ipchain.experiment.runner import run
 from ipchain.governance.constitution import KINDS, Constitution, LeadOffice, OneOfficeOneVote, RotatingChair, Weighted
@@ -37,7 +38,7 @@ def told(result, language="en"):
 
 def test_nobody_blocks_alone_where_all_have_one_vote(result):
     said = told(under(result, OneOfficeOneVote())).finding
-    assert said == "No office could have blocked a decision alone: at least 2 of the 5 offices are needed to block one."
+    assert said == wording("power.nobody-blocks", block=2, members=5)
 
 
 def test_whoever_can_block_alone_is_named(result):

@@ -10,12 +10,14 @@ import msgspec
 import pytest
 from page_reader import dossier, html
 from results import result
+from wording import pattern, wording
 
 from ipchain.report.data import messages
 from ipchain.report.data.file import as_json
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.page.render import page
 from ipchain.report.page.sections import SECTIONS
+from ipchain.rights.reasons import REASONS
 
 VOID = {
     "meta",
@@ -154,30 +156,34 @@ def test_nothing_on_the_page_comes_from_or_leads_to_a_network():
 def test_every_page_says_that_it_is_simulated_and_sends_nothing():
     for name, _ in ALL:
         english, chinese = html(name, "en").decode(), html(name, "zh").decode()
-        assert "Simulated. No legal effect. Not a statement by any office." in english
-        assert "This page sends nothing anywhere." in english
-        assert "也不代表任何主管局的立场。" in chinese
+        assert wording("page.simulated") in english
+        assert wording("page.privacy") in english
+        assert wording("page.simulated", "zh") in chinese
         assert '<html lang="zh-Hans">' in chinese
 
 
 @pytest.mark.parametrize(
     ("name", "word", "first"),
     [
-        ("holding", "Holds", "Nothing that had to hold went wrong."),
-        ("failing", "Does not hold", "of the run, at IP Australia:"),
-        ("untested", "Not fully tested", "Nothing failed. But this was not put to the test:"),
+        ("holding", "Holds", wording("verdict.calm")),
+        (
+            "failing",
+            "Does not hold",
+            wording("verdict.first-at-office", time="|", offices="IP Australia").partition("|")[2],
+        ),
+        ("untested", "Not fully tested", wording("verdict.first-untested")),
     ],
 )
 def test_the_verdict_and_the_first_thing_that_went_wrong_stand_first(name, word, first):
     section = html(name).decode().partition('<section id="verdict"')[2].partition("</section>")[0]
     assert f"<span>{word}</span>" in section
     assert first in section
-    assert "No office could have blocked a decision alone" in section
+    assert pattern("power.nobody-blocks").search(section)
 
 
 def test_what_went_wrong_first_names_moment_office_fault_and_reason():
     section = html("failing").decode().partition('<section id="verdict"')[2].partition("</section>")[0]
-    assert re.search(r"At 1:\d\d\.\d{3} of the run, at IP Australia:", section)
+    assert re.search(wording("verdict.first-at-office", time="1:\\d\\d\\.\\d{3}", offices="IP Australia"), section)
     assert "refused because no-part-here" in section
     assert "The owner has paid" in section
     assert 'href="#check-1"' in section
@@ -195,8 +201,8 @@ def test_a_refused_attempt_stands_in_its_place_in_the_life_of_the_right():
     rows = re.findall(r'<tr class="row-(\w+)">(.*?)</tr>', section, re.DOTALL)
     texts = [re.sub(r"<[^>]+>|\s+", " ", row) for _, row in rows]
     (refused,) = [number for number, (tone, _) in enumerate(rows) if tone == "stop"]
-    assert "Attempt: Assigned from Aurora Foods to Carpathia Brands." in texts[refused]
-    assert "The party does not own what it deals with." in texts[refused]
+    assert "Attempt: " + wording("rights.did-assign", party="Aurora Foods", to="Carpathia Brands") in texts[refused]
+    assert REASONS["not-owner"] in texts[refused]
     assert "to Borealis Trading" in texts[refused - 1]
     assert "Licensed exclusively" in texts[refused + 1]
 
@@ -216,7 +222,7 @@ def test_a_long_story_is_thinned_with_a_note_and_the_name_of_the_data():
     )
     text = page(msgspec.structs.replace(long, story=msgspec.structs.replace(long.story, steps=steps)), "en").decode()
     assert text.count('class="beat beat-') == 240
-    assert "182 more are not shown here; see data/events.jsonl." in text
+    assert wording("page.more-left-out", count=182, file="data/events.jsonl") in text
 
 
 def test_the_window_of_messages_has_a_length_also_for_what_failed_at_the_very_end():
@@ -226,7 +232,7 @@ def test_the_window_of_messages_has_a_length_also_for_what_failed_at_the_very_en
         assert 0 <= first < last <= 300_000, start
 
 
-@pytest.mark.parametrize(("language", "told"), [("en", "takes 0.003 s more"), ("zh", "核验另需 0.003秒")])
+@pytest.mark.parametrize(("language", "told"), [("en", "takes 0.003 s more"), ("zh", "核验另需 0.003 秒")])
 def test_what_a_message_costs_beside_its_way_is_told_where_the_scenario_gives_it(language, told):
     shown = dossier("holding")
     costed = msgspec.structs.replace(

@@ -4,6 +4,7 @@ import re
 from functools import cache
 
 import pytest
+from wording import wording
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
@@ -32,7 +33,7 @@ class TestTheForgedSale:
         (sale,) = told.acts
         assert CONTESTED[language] in told.finding
         assert CONTESTED[language] in sale.facts
-        assert {"en": "An order stops dealings", "zh": "依命令停止处分"}[language] in sale.facts
+        assert wording("legal.stopped-by-order", language, offices="Meridia") in sale.facts
         assert [row.tone for row in sale.rows] == ["wait"]
 
     def test_of_the_entries_about_the_right_it_alone_is_marked(self, language):

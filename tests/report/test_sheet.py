@@ -1,7 +1,9 @@
 from results import EVERY_KIND, NASTY, check, summary
 
-from ipchain.report.markdown import how_many_hold, sheet, sheets
+from ipchain.consensus.catalogue import MODELS
+from ipchain.report.markdown import ENDED, how_many_hold, sheet, sheets
 from ipchain.report.summary import FaultStruck, StepTaken
+from ipchain.rights.reasons import REASONS
 
 
 def test_the_verdict_comes_first_and_the_way_to_repeat_last():
@@ -19,12 +21,12 @@ def test_every_check_has_a_row_with_what_was_required_and_observed():
 
 
 def test_partial_results_say_so():
-    assert "This run was interrupted; the results are partial." in sheet(summary(ended="interrupted"), "x")
+    assert ENDED["interrupted"] in sheet(summary(ended="interrupted"), "x")
     assert "stopped by its budget" in sheet(summary(ended="budget"), "x")
 
 
 def test_raft_runs_say_whom_they_trust():
-    assert "Raft trusts its members not to lie" in sheet(summary(), "x")
+    assert MODELS["raft"].caution in sheet(summary(), "x")
 
 
 def test_texts_of_a_user_make_no_links_cells_or_tags():
@@ -51,9 +53,9 @@ def test_without_expectations_the_guarantees_are_counted():
 
 def test_a_run_that_holds_although_a_wish_failed_says_that_it_was_a_wish():
     one = (check("kept"), check("wished", "does-not-hold", "should"))
-    assert how_many_hold(summary(one, "holds")) == "1 of 2 expectations hold; the other is a wish (should)"
+    assert how_many_hold(summary(one, "holds")) == "1 of 2 expectations hold; the other is optional (should)"
     two = (*one, check("wished-untried", "not-tested", "should"))
-    assert how_many_hold(summary(two, "holds")) == "1 of 3 expectations hold; the others are wishes (should)"
+    assert how_many_hold(summary(two, "holds")) == "1 of 3 expectations hold; the others are optional (should)"
     assert how_many_hold(summary(one, "does-not-hold")) == "1 of 2 expectations hold"
 
 
@@ -63,7 +65,7 @@ def test_what_was_done_and_why_it_was_refused_is_told_also_when_nobody_asked():
         StepTaken(id="late", say="Aurora sells again", outcome="", reason="", decided_us=None),
     )
     lines = sheet(summary(steps=steps), "x").splitlines()
-    assert "| sale | Aurora sells | refused: not-owner. The party does not own what it deals with. | 4:02 |" in lines
+    assert f"| sale | Aurora sells | refused: not-owner. {REASONS['not-owner']} | 4:02 |" in lines
     assert "| late | Aurora sells again | no result |  |" in lines
     assert "## What happened" not in sheet(summary(), "x")
 

@@ -4,8 +4,9 @@ import pytest
 from results import EVERY_KIND, STORY, check, result, summary
 
 from ipchain.cli.schema import event_schema, summary_schema
+from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
-from ipchain.report.summary import as_json, made_from, summarise, together
+from ipchain.report.summary import NOBODY_LIED, as_json, made_from, summarise, together
 from ipchain.scenario.loader import parse
 
 jsonschema = pytest.importorskip("jsonschema")
@@ -53,8 +54,8 @@ def test_only_written_expectations_are_counted():
 
 
 def test_a_raft_run_carries_the_sentence_about_trust():
-    assert any("Raft trusts its members not to lie" in caution for caution in whole()["cautions"])
-    assert "No office lied in this run." in whole()["cautions"]
+    assert MODELS["raft"].caution in whole()["cautions"]
+    assert NOBODY_LIED in whole()["cautions"]
 
 
 def test_without_expectations_and_guarantees_there_is_nothing_to_judge():

@@ -4,6 +4,8 @@ from pathlib import Path
 import pytest
 from results import EVERY_KIND, NASTY, check, scenario, summary
 
+from ipchain.consensus.catalogue import MODELS
+from ipchain.report.markdown import ENDED
 from ipchain.report.summary import Differs
 from ipchain.report.terminal import Shown, Voice, conclusion, failures, header, one_of_several, one_run
 
@@ -58,7 +60,7 @@ def test_guarantees_share_lines_until_one_breaks_or_more_is_asked():
 
 def test_a_raft_run_says_whom_it_trusts_and_every_run_that_it_is_simulated():
     text = spoken(one_run(shown(), verbose=0))
-    assert "Raft trusts its members not to lie" in text
+    assert MODELS["raft"].caution in text
     assert "Simulated, no legal effect." in text
 
 
@@ -88,7 +90,7 @@ def test_quiet_leaves_only_what_failed():
 def test_an_interrupted_run_is_marked_even_when_quiet():
     cut = summary((check("kept"),), "holds", ended="interrupted")
     assert "story · seed 7" in spoken(failures(shown(cut)))
-    assert "This run was interrupted; the results are partial." in spoken(one_run(shown(cut), verbose=0))
+    assert ENDED["interrupted"] in spoken(one_run(shown(cut), verbose=0))
 
 
 @pytest.mark.parametrize(

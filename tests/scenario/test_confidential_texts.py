@@ -2,6 +2,7 @@
 
 import pytest
 from small_scenario import whole
+from wording import wording
 
 from ipchain.identity.confidential import BUCKET_BYTES, MOST_TEXT_BYTES, buckets_of, stand_in
 from ipchain.scenario.law_expectations import ReadBy
@@ -25,7 +26,7 @@ def test_a_text_is_read_and_never_written_again():
     assert problems == ()
     assert scenario.steps[0].confidential == Confidential(("EM", "RU"), SECRET)
     assert SECRET not in repr(scenario.steps)
-    assert scenario.steps[0].say.endswith("; only EUIPO and Rospatent may read its terms")
+    assert scenario.steps[0].say.endswith(wording("caption.readers", step="", offices="EUIPO and Rospatent"))
 
     for kept in (resolved(scenario).encode(), kept_source(scenario), without_secrets(scenario).source):
         assert SECRET.encode() not in kept
@@ -114,10 +115,12 @@ def test_showing_a_text_and_checking_its_readers_are_read_and_said_and_written_a
     scenario, problems = parse(text(more=SHOWN), "x")
     assert problems == ()
     assert scenario.steps[1].act == Disclose("filing", "RU", ("AU", "EM"))
-    assert scenario.steps[1].say == 'Rospatent shows the confidential text of "filing" to IP Australia and EUIPO'
+    assert scenario.steps[1].say == wording(
+        "caption.discloses", office="Rospatent", step="filing", offices="IP Australia and EUIPO"
+    )
     (one,) = scenario.expect
     assert one.check == ReadBy("filing", ("EM", "RU"))
-    assert one.required == 'EUIPO and Rospatent, and nobody else, can read the confidential text of "filing".'
+    assert one.required == wording("required.read-by", offices="EUIPO and Rospatent", step="filing") + "."
     again, problems = parse(resolved(scenario), "x")
     assert problems == ()
     assert [step.act for step in again.steps] == [step.act for step in scenario.steps]

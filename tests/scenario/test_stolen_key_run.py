@@ -1,6 +1,7 @@
 """The shipped scenario about a stolen key holds under every model, and its page says what happened."""
 
 import pytest
+from wording import wording
 
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
@@ -22,6 +23,6 @@ def test_the_page_says_until_which_block_the_stolen_key_counts_and_what_can_be_c
     summary = summarise(played, made_from(played, b""), None)
     stolen, planned = gather_story(played, summary).keys
 
-    assert stolen.say.en == f"The event key of Meridia counts up to block {stolen.height}, and no later"
+    assert stolen.say.en == wording("caption.key-ended", which="event", office="Meridia", height=stolen.height)
     assert stolen.contested == ("forged-sale",)
     assert (planned.office, planned.contested) == ("QN", ())

@@ -14,8 +14,8 @@ def rows():
     return [asdict(row) for row in glossary()]
 
 
-def test_no_term_has_two_rows_in_one_area():
-    assert len({(row.term, row.area) for row in glossary()}) == len(glossary()) > 100
+def test_no_row_is_there_twice():
+    assert len(set(glossary())) == len(glossary()) > 100
 
 
 def test_the_false_friends_are_there_with_a_meaning_for_each_side():

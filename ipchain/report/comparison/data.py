@@ -53,7 +53,7 @@ class ComparisonShown(Struct, frozen=True, kw_only=True):
 
     schema: Literal["ipchain.comparison-page/1"]
     language: Annotated[Language, Meta(description="language of its own page")]
-    writer: Annotated[str, Meta(description="language of the scenario's writer")]
+    writer: Annotated[str, Meta(description="language of the scenario's author")]
     calendar: str
     summary: ComparisonSummary
     required: Annotated[dict[str, LocalizedText], Meta(description="what each expectation requires, by its name")]

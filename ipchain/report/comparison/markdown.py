@@ -54,7 +54,7 @@ def _lines(summary: ComparisonSummary, reproduce: str) -> Iterator[str]:
     for sentence in assumptions(summary):
         yield f"- {markdown(sentence)}"
     yield ""
-    yield "## How to make this comparison again"
+    yield "## How to reproduce this comparison"
     yield ""
     yield "```console"
     yield visible_text(f"$ {reproduce}")

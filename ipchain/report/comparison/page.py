@@ -123,8 +123,8 @@ def comparison_page(shown: ComparisonShown, language: Language) -> bytes:
             made_by=words.say("comparison.made-by", version=origin.ipchain),
             facts=tuple(_facts(shown, words)),
             parts=tuple(_parts(shown, head, words)),
-            style=Markup(style),  # noqa: S704 - files of ours, and escapes of CSS
-            script=Markup(script),  # noqa: S704 - files of ours
+            style=Markup(style),  # noqa: S704 - our own assets, and escapes of CSS
+            script=Markup(script),  # noqa: S704 - our own assets
             policy=policy(style, script),
         )
     )

@@ -88,7 +88,7 @@ class CheckTold(Struct, frozen=True, kw_only=True):
     required: str
     why: str
     workstream: str
-    line: Annotated[int, Meta(description="line in the scenario file; 0: nobody wrote it down")]
+    line: Annotated[int, Meta(description="line in the scenario file; 0: built in")]
     cells: tuple[CheckInCell, ...]
 
 

@@ -25,14 +25,14 @@ _OF_CHECK = (
     Column("cell", "text", "name of the cell"),
     Column("seed", "whole", "the one source of chance of the run"),
     Column("id", "text", "name of the check"),
-    Column("built_in", "yes-no", "a guarantee nobody wrote down"),
+    Column("built_in", "yes-no", "a built-in guarantee"),
     Column("severity", "text", "must, or should"),
     Column("verdict", "text", "holds, does-not-hold or not-tested in this run"),
     Column("observed", "text", "what was seen, as a sentence"),
     Column("checks", "whole", "how often the statement was evaluated"),
     Column("first_bad_us", "whole", "moment of the first break"),
     Column("offices", "text", "the offices the finding is about; empty: all"),
-    Column("line", "whole", "line of the check in the scenario file; 0: nobody wrote it down"),
+    Column("line", "whole", "line of the check in the scenario file; 0: built in"),
 )
 
 

@@ -12,8 +12,8 @@ from ipchain.report.terminal import TONES, Line
 from ipchain.report.visible_text import visible_text
 
 _ENDED = {
-    "interrupted": "Interrupted: the same command goes on from here.",
-    "budget": "The time was over: the same command goes on from here.",
+    "interrupted": "Interrupted: run the same command to resume.",
+    "budget": "The time budget ran out: run the same command to resume.",
     "failed": "Stopped at the first run that does not hold (--fail-fast).",
 }
 

@@ -67,7 +67,7 @@ def seeds_text(seeds: Sequence[int]) -> str:
 def count_of(check: CheckTold, part: CheckInCell) -> str:
     """What the runs of a cell showed: `0 of 3 broke; with 95 % confidence at most 63.2 % of all runs would`."""
     if not part.held + part.broke:
-        return "never put to the test"
+        return "never tested"
     if check.kind == "violates":
         broke, total = part.held, part.held + part.broke
         return f"broke as expected in {broke} of {total} runs"
@@ -116,7 +116,7 @@ def assumptions(summary: ComparisonSummary) -> Iterator[str]:
     yield f"Intervals: {summary.interval}; {100 * summary.confidence:g} % confidence; the unit is the run."
     if len(summary.made_from.seeds) < FEWEST_SEEDS:
         few = len(summary.made_from.seeds)
-        yield f"Few seeds ({few}): such intervals hold the truth less often than they promise; write at least 20."
+        yield f"Few seeds ({few}): the intervals are probably too narrow; use at least 20."
     yield "All cells were played with the same seeds, and differences are taken seed by seed."
     yield "p-values are of sign-flip tests, adjusted by Holm's method over all differences to the baseline."
     yield from warm_up_told(summary)
@@ -129,15 +129,15 @@ def warm_up_told(summary: ComparisonSummary) -> Iterator[str]:
     """Describe the excluded warm-up, and the runs that reached no steady state."""
     warm_up = summary.warm_up
     if warm_up.stated_us is not None:
-        yield f"The first {warm_up.stated_us / SECOND:g} s of every run are in no figure, as the file says."
+        yield f"The figures exclude the first {warm_up.stated_us / SECOND:g} s of every run, as the scenario requests."
         return
     looked_for = warm_up.settled + warm_up.unsettled
     if not looked_for:
-        yield "No start was left out of the figures: there is no background load that could settle."
+        yield "No warm-up is excluded, because there is no background load."
         return
     least, greatest = warm_up.least_us // SECOND, warm_up.greatest_us // SECOND
     lengths = f"{least} s" if least == greatest else f"{least} s to {greatest} s"
     if warm_up.settled:
-        yield f"What comes before a run has settled is in no figure (MSER-5, before the first fault): {lengths}."
+        yield f"The figures exclude the warm-up (MSER-5, before the first fault): {lengths}."
     if warm_up.unsettled:
         yield f"Steady state not reached in {warm_up.unsettled} of {looked_for} runs; nothing was left out there."

@@ -58,7 +58,7 @@ class How(Struct, frozen=True, kw_only=True):
 
 
 def gather_measured(result: Result, summary: Summary, requests: int) -> How:
-    """The metrics of the run; `requests` are all that were handed in, steps and background alike."""
+    """The metrics of the run; `requests` are all that were submitted, steps and background alike."""
     return How(
         warm_up_us=result.scenario.warm_up_us,
         requests=requests,

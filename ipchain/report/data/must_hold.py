@@ -24,10 +24,10 @@ class Shown(Struct, frozen=True, kw_only=True):
     checks: Annotated[int, Meta(description="how often the statement was evaluated")]
     first_bad_us: int | None
     offices: tuple[str, ...]
-    line: Annotated[int, Meta(description="line in the scenario file; 0: nobody wrote it down")]
+    line: Annotated[int, Meta(description="line in the scenario file; 0: built in")]
     built_in: bool
     idle: Annotated[bool, Meta(description="a guarantee that found nothing to check")]
-    why: Annotated[str, Meta(description="the writer's own words")]
+    why: Annotated[str, Meta(description="text of the author")]
     workstream: str
     evidence: tuple[Evidence, ...]
 

@@ -35,7 +35,7 @@ class Taken(Struct, frozen=True, kw_only=True):
     verb: str
     say: LocalizedText
     why: str
-    office: Annotated[str, Meta(description="the office it was handed in at; empty where there is none")]
+    office: Annotated[str, Meta(description="the office it was submitted at; empty where there is none")]
     right: Annotated[str, Meta(description="the right it is about; empty where there is none")]
     due_us: Annotated[int | None, Meta(description="null: it never came due")]
     decided_us: int | None
@@ -83,7 +83,7 @@ class Story(Struct, frozen=True, kw_only=True):
     faults: tuple[Struck, ...]
     keys: Annotated[tuple[KeyEnd, ...], Meta(description="event keys that ended, in the order of time")] = ()
     background: tuple[Background, ...]
-    requests: Annotated[int, Meta(description="all that were handed in: steps, and the background")]
+    requests: Annotated[int, Meta(description="all that were submitted: steps, and the background")]
 
 
 def gather_story(result: Result, summary: Summary) -> Story:

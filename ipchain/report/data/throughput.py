@@ -1,4 +1,4 @@
-"""Requests over time: how many were due, handed in, made final and refused, and how many still waited.
+"""Requests over time: how many were due, submitted, made final and refused, and how many still waited.
 
 The run is cut into slots of one length, whole seconds, at most 120 of them. All counts are of requests that can
 enter something: certify, verify and query enter nothing. A request is final or refused when its own office has

@@ -46,8 +46,8 @@ def page(dossier: RunData, language: Language, reader: Reader = "member") -> byt
         verdict_word=words.say(VERDICT_WORDS[dossier.must_hold.verdict]),
         facts=tuple(_facts(dossier, words)),
         parts=parts,
-        style=Markup(style),  # noqa: S704 - a file of ours, and escapes of CSS
-        script=Markup(script),  # noqa: S704 - a file of ours
+        style=Markup(style),  # noqa: S704 - our own assets, and escapes of CSS
+        script=Markup(script),  # noqa: S704 - our own assets
         policy=policy(style, script),
         **live,
     )

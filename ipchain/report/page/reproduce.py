@@ -1,4 +1,4 @@
-"""How to make this run again, how to see that it is the same, and how to cite it."""
+"""How to reproduce this run, how to see that it is the same, and how to cite it."""
 
 from dataclasses import dataclass
 
