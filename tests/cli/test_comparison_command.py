@@ -146,7 +146,7 @@ def test_1_where_a_cell_does_not_hold(here):
 def test_3_where_something_was_never_tested(here):
     said = run(here, "untested.ipchain.yaml")
     assert said.code == 3
-    assert "never put to the test" in said.out
+    assert "never tested" in said.out
 
 
 def test_3_where_the_time_was_over(here):

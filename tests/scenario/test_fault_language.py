@@ -50,7 +50,7 @@ FAULTS = {
     "disk: {office: AU, what: zeroed}": "A sector of the disk of AU is blank",
     "disk: {office: AU, what: stale}": "holds what was there before",
     "disk: {office: AU, what: misdirected}": "writes a sector in the wrong place",
-    "disk: {office: AU, what: unwitnessed}": "how far it has spoken",
+    "disk: {office: AU, what: unwitnessed}": "witness file",
     "disk: {office: AU, what: unreadable}": "cannot be read",
     "disk: {office: AU, what: lost}": "The disk of AU is gone",
 }
