@@ -8,6 +8,7 @@ from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import SIMULATED, FaultStruck, Judged, Measured, PlayedLive, StepTaken, Summary, VerdictWord
 from ipchain.report.visible_text import markdown, visible_text
 from ipchain.rights.reasons import REASONS
+from ipchain.sentences.sentence import terminal_text
 
 VERDICTS: Final[dict[VerdictWord, str]] = {
     "holds": "HOLDS",
@@ -17,10 +18,10 @@ VERDICTS: Final[dict[VerdictWord, str]] = {
 }
 
 ENDED: Final = {
-    "interrupted": "This run was interrupted; the results are partial.",
-    "budget": "This run was stopped by its budget; the results are partial.",
-    "halted": "This run halted; the results are partial.",
-    "late": "This run was ended early, because this computer could not keep up with it; the results are partial.",
+    "interrupted": terminal_text("run-interrupted"),
+    "budget": terminal_text("run-budget"),
+    "halted": terminal_text("run-halted"),
+    "late": terminal_text("run-late"),
 }
 
 DIFFERENCES: Final = {
@@ -69,14 +70,16 @@ def lateness(live: PlayedLive) -> str:
     """A sentence on whether a live run kept to its schedule."""
     late, allowed = figure(live.late_us, "us"), figure(live.late_allowed_us, "us")
     if live.was_late:
-        slower = "" if live.speed in ("1", "max") else " Play it at a lower speed."
-        return f"This computer was {late} late, and {allowed} is allowed: what depends on time was not tested.{slower}"
-    return f"This computer was at most {late} late; {allowed} is allowed."
+        slower = "" if live.speed in ("1", "max") else " " + terminal_text("slower")
+        return terminal_text("too-late", late=late, allowed=allowed, advice=slower)
+    return terminal_text("late", late=late, allowed=allowed)
 
 
 def how_many_hold(summary: Summary) -> str:
     """`8 of 9 expectations hold`, or the count of guarantees that do; and what broke where the verdict hides it."""
-    broken = f"; a guarantee broke: {', '.join(map(visible_text, summary.broken))}" if summary.broken else ""
+    broken = (
+        "; " + terminal_text("broke", checks=", ".join(map(visible_text, summary.broken))) if summary.broken else ""
+    )
     return _count(summary) + broken
 
 
@@ -84,15 +87,19 @@ def _count(summary: Summary) -> str:
     counts = summary.expectations
     total = counts.holds + counts.does_not_hold + counts.not_tested
     if total:
-        said = f"{counts.holds} of {total} expectations hold"
+        said = terminal_text("expectations-hold", count=counts.holds, total=total)
         others = total - counts.holds
         # Only optional checks can fail in a run that holds. Say so, or the count looks wrong.
         if not others or summary.verdict != "holds":
             return said
-        return f"{said}; the other is optional (should)" if others == 1 else f"{said}; the others are optional (should)"
+        return (
+            terminal_text("one-optional", counts=said)
+            if others == 1
+            else terminal_text("several-optional", counts=said)
+        )
     holding = sum(check.verdict == "holds" for check in summary.checks)
     put_to_test = sum(not check.is_idle for check in summary.checks)
-    return f"{holding} of {put_to_test} built-in guarantees hold"
+    return terminal_text("guarantees-hold", count=holding, total=put_to_test)
 
 
 def _lines(summary: Summary, file: str) -> Iterator[str]:
@@ -106,9 +113,9 @@ def _lines(summary: Summary, file: str) -> Iterator[str]:
     if summary.live is not None:
         yield lateness(summary.live)
     if summary.strict:
-        yield "Judged strictly: every `should` counts as a `must`."
+        yield terminal_text("strict")
     if summary.differs is not None:
-        yield f"Differs from `{summary.differs.folder}` in {differences(summary.differs.what)}."
+        yield terminal_text("differs", folder=summary.differs.folder, what=differences(summary.differs.what))
     yield ""
     yield (
         f"{len(summary.offices)} office{'' if len(summary.offices) == 1 else 's'} ({', '.join(summary.offices)}), "

@@ -12,6 +12,7 @@ from typing import Final, Protocol, TextIO, TypeVar
 from ipchain.experiment.runner import Progress
 from ipchain.names import MINUTE, SECOND, Micros
 from ipchain.report.moments import clock, wall
+from ipchain.sentences.sentence import terminal_text
 
 _LONGEST_SILENCE_US: Final = MINUTE
 
@@ -82,7 +83,7 @@ def _told(progress: Progress, gone_us: Micros) -> str:
         return f"writing the report · {wall(gone_us)}"
     faults = f"{progress.faults_begun} fault{'' if progress.faults_begun == 1 else 's'}"
     how = "live" if progress.is_live else "simulated"
-    late = f" · this computer was {wall(progress.late_us)} late; a lower --speed would help" if progress.late_us else ""
+    late = " · " + terminal_text("progress-late", late=wall(progress.late_us)) if progress.late_us else ""
     return (
         f"{clock(progress.now_us)} of {clock(progress.duration_us)} {how} · {wall(gone_us)} · "
         f"{progress.entries_final} entries final · {faults}{late}"

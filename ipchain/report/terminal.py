@@ -17,6 +17,7 @@ from ipchain.report.run_files import Outcome
 from ipchain.report.summary import Judged, Summary, VerdictWord
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.model import Scenario
+from ipchain.sentences.sentence import terminal_text
 
 Tone = Literal["", "good", "bad", "doubt", "faint", "strong"]
 Line = tuple[tuple[str, Tone], ...]
@@ -173,7 +174,7 @@ def _guarantees(summary: Summary) -> Iterator[Line]:
         )
     idle = sum(check.is_idle for check in built_in)
     if idle:
-        yield ((f"              {idle} more found nothing to check; see them with -v", "faint"),)
+        yield (("              " + terminal_text("idle-guarantees", count=idle), "faint"),)
 
 
 def _remarks(shown: Shown) -> Iterator[Line]:
@@ -186,12 +187,12 @@ def _remarks(shown: Shown) -> Iterator[Line]:
         yield ((f"  {ENDED[summary.ended]}", "doubt"),)
     match shown.outcome:
         case "identical":
-            yield ((f"  Identical to the run that was in {visible_text(str(shown.folder))}.", "faint"),)
+            yield (("  " + terminal_text("identical-run", folder=visible_text(str(shown.folder))), "faint"),)
         case "replaced":
-            yield ((f"  Replaces an earlier run in {visible_text(str(shown.folder))}.", "faint"),)
+            yield (("  " + terminal_text("replaced-run", folder=visible_text(str(shown.folder))), "faint"),)
         case "new" | "beside":
             pass
     if summary.differs is not None:
         what = differences(summary.differs.what)
-        yield ((f"  Beside {visible_text(summary.differs.folder)}, from which it differs in {what}.", "faint"),)
+        yield (("  " + terminal_text("beside-run", folder=visible_text(summary.differs.folder), what=what), "faint"),)
     yield ()

@@ -47,6 +47,11 @@ def sentence(section: str, key: str, /, **facts: object) -> Sentence:
     return Sentence(_fill(template(ENGLISH, section, key), facts, ENGLISH), section, key, facts)
 
 
+def terminal_text(key: str, /, **facts: object) -> str:
+    """A sentence for the terminal or `summary.md`, which are always English."""
+    return _fill(template(ENGLISH, "terminal", key), facts, ENGLISH)
+
+
 def translate(value: object, language: Language) -> str:
     """A sentence or an amount as plain text in this language. Other values are printed unchanged."""
     if isinstance(value, Amount):

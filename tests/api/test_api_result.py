@@ -9,6 +9,7 @@ from html.parser import HTMLParser
 
 import pytest
 from shared_runs import SMALL, played, small
+from wording import wording
 
 import ipchain
 from ipchain.api.errors import DoesNotHold, NoSuchName
@@ -40,7 +41,9 @@ def test_a_run_that_does_not_hold_raises_the_sentences_of_the_report():
         r.assert_holds()
     lines = str(told.value).splitlines()
     broken = next(check for check in r.expectations if check["verdict"] == "does-not-hold")
-    assert lines[0].startswith("healthy, seed 1: DOES NOT HOLD: 6 of 7 expectations hold")
+    assert lines[0].startswith(
+        "healthy, seed 1: DOES NOT HOLD: " + wording("terminal.expectations-hold", count=6, total=7)
+    )
     assert f"  DOES NOT HOLD  {broken['id']}: {broken['observed']} (line {broken['line']})" in lines
     assert f"    required: {broken['required']}" in lines
     assert lines[-1] == f"Reproduce: {r.reproduce}"

@@ -16,6 +16,7 @@ import jsonschema
 import msgspec
 import pytest
 from commands import HEALTHY, environment, ipchain, write
+from wording import wording
 
 from ipchain.report.comparison.summary import ComparisonSummary
 
@@ -291,7 +292,7 @@ def test_130_interrupted_and_gone_on_with_it_leaves_the_same_files(here, whole, 
             running.communicate()
     assert running.returncode == 130, (out, err)
     assert "Traceback" not in err
-    assert "Interrupted: the same command goes on from here." in out
+    assert wording("terminal.comparison-interrupted") in out
     stopped = json.loads((here / "runs/slow/summary.json").read_text())
     assert stopped["ended"] == "interrupted"
     assert 0 < stopped["runs"] < 12

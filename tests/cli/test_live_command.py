@@ -6,6 +6,7 @@ import subprocess
 import sys
 
 from commands import HEALTHY, environment, ipchain, write
+from wording import wording
 
 LIVE = ("run", "healthy.ipchain.yaml", "--transport", "memory")
 
@@ -53,7 +54,7 @@ def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
             running.kill()
     summary = json.loads((tmp_path / "runs/healthy-5/summary.json").read_text())
 
-    assert "This run was interrupted; the results are partial." in rest
+    assert wording("terminal.run-interrupted") in rest
     assert "exit 130" in rest
     assert summary["ended"] == "interrupted"
     assert 0 < summary["ended_at_us"] < summary["duration_us"]

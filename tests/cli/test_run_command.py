@@ -12,9 +12,11 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from commands import BROKEN, HEALTHY, LONG, UNTESTED, WISH, WRONG, environment, ipchain, process, write
+from wording import pattern, wording
 
 from ipchain.cli.play import play
 from ipchain.errors import ComputerError, InvariantViolation
+from ipchain.report.markdown import DIFFERENCES
 from ipchain.simulation.world import SimulatedWorld
 
 LINE = BROKEN.splitlines().index("    limit:") + 1
@@ -50,7 +52,7 @@ def test_1_something_does_not_hold(here):
     line = next(line for line in said.out.splitlines() if "too-fast" in line)
     assert line.startswith("  NOT HELD")
     assert line.endswith(f"line {LINE}")
-    assert "DOES NOT HOLD   1 of 2 expectations hold" in said.out
+    assert "DOES NOT HOLD   " + wording("terminal.expectations-hold", count=1, total=2) in said.out
 
 
 def test_2_a_wrong_scenario_runs_nothing(here):
@@ -150,7 +152,7 @@ def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     code, out, err = interrupted(here, "long.ipchain.yaml", once=says_how_far_it_is, number=number)
     assert code == 130, (out, err)
     assert "Traceback" not in err
-    assert "This run was interrupted; the results are partial." in out
+    assert wording("terminal.run-interrupted") in out
     summary = json.loads((here / "runs/long-5/summary.json").read_text())
     assert summary["ended"] == "interrupted"
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
@@ -281,7 +283,7 @@ def test_a_dry_run_tells_the_plan_and_leaves_nothing(here):
 def test_a_repeat_is_identical_and_says_so(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     again = ipchain("run", "healthy.ipchain.yaml", cwd=here)
-    assert "Identical to the run that was in runs/healthy-5." in again.out
+    assert wording("terminal.identical-run", folder="runs/healthy-5") in again.out
     assert left(here) == ["healthy-5", "latest"]
 
 
@@ -289,7 +291,7 @@ def test_an_override_is_kept_beside_recorded_and_reproduced(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     said = ipchain("run", "healthy.ipchain.yaml", "--set", "consensus.heartbeat=300 ms", cwd=here)
     assert said.code == 0, said
-    assert "from which it differs in the overrides of the command line" in said.out
+    assert pattern("terminal.beside-run", what=DIFFERENCES["overrides"]).search(said.out)
     assert "Reproduce: ipchain run healthy.ipchain.yaml --seed 5 --set 'consensus.heartbeat=300 ms'" in said.out
     summary = json.loads((here / "runs/healthy-5-2/summary.json").read_text())
     assert summary["made_from"]["overrides"] == ["consensus.heartbeat=300 ms"]

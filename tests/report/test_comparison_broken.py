@@ -48,12 +48,12 @@ def test_a_cell_in_which_a_guarantee_broke_is_never_plainly_good(text):
     assert tones == {"trusting": "doubt", "wary": "good"}
     last = next(conclusion(summary, Path("runs/x"), "ipchain run x", 0))
     assert last[0][1] == "doubt"
-    assert "2 of 2 cells hold; a guarantee broke in trusting" in last[1][0]
+    assert "2 of 2 cells hold; " + wording("terminal.broke-in", cells="trusting") in last[1][0]
 
 
 def test_the_sheet_and_the_page_say_so_too():
     sheet = comparison_sheet(shown(LIED_TO).summary, "ipchain run x")
-    assert "**HOLDS**: 2 of 2 cells hold; a guarantee broke in trusting." in sheet
+    assert "**HOLDS**: 2 of 2 cells hold; " + wording("terminal.broke-in", cells="trusting") + "." in sheet
     assert "| trusting | HOLDS; a guarantee broke: same-ledger" in sheet
     page = unescape(html(text=LIED_TO).decode())
     assert page.count(wording("verdict.holds-but")) == 2  # over all, and in the one cell

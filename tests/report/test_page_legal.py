@@ -77,7 +77,9 @@ class TestTheMatrix:
     @pytest.mark.parametrize("language", BOTH)
     def test_the_finding_is_the_first_thing_said(self, language):
         assert pattern("legal.least", language, has=3, of=11).match(told("licence-record-matrix", language).finding)
-        assert pattern("legal.least", language, has=3, of=11).search(unescape(section("licence-record-matrix", language))[:600])
+        assert pattern("legal.least", language, has=3, of=11).search(
+            unescape(section("licence-record-matrix", language))[:600]
+        )
 
     def test_sales_and_licences_come_before_extensions(self):
         assert act("licence-record-matrix", "designations") is told("licence-record-matrix", "en").acts[-1]

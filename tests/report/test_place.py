@@ -1,6 +1,7 @@
 import msgspec
 import pytest
 from results import MAKING, result, scenario
+from wording import wording
 
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.runner import run
@@ -34,7 +35,10 @@ def test_a_changed_scenario_is_put_beside_and_says_what_differs(tmp_path):
     changed = filed(result(source=b"ipchain: 1\n# changed\n"), tmp_path)
     assert (changed.folder.name, changed.outcome) == ("story-7-2", "beside")
     assert summary_of(changed.folder)["differs"] == {"folder": "story-7", "what": ["scenario_sha256"]}
-    assert "Differs from `story-7` in the scenario file." in (changed.folder / "summary.md").read_text()
+    assert (
+        wording("terminal.differs", folder="story-7", what="the scenario file")
+        in (changed.folder / "summary.md").read_text()
+    )
 
 
 def test_a_changed_scenario_again_finds_its_own_folder(tmp_path):

@@ -1,6 +1,7 @@
 import io
 
 import pytest
+from wording import wording
 
 from ipchain.experiment.runner import Progress
 from ipchain.names import MINUTE, SECOND
@@ -51,7 +52,7 @@ def test_a_line_says_that_the_computer_is_too_late(monkeypatch):
     with progress.plain_lines(stream, "running") as look:
         gone[0] = 1_500_000_000
         look(Progress(MINUTE, 5 * MINUTE, 0, 0, is_live=True, late_us=21 * SECOND))
-    assert stream.getvalue().endswith("0 faults · this computer was 21 s late; a lower --speed would help\n")
+    assert stream.getvalue().endswith("0 faults · " + wording("terminal.progress-late", late="21 s") + "\n")
 
 
 def test_a_line_says_that_the_report_is_being_written(monkeypatch):

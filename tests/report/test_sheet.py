@@ -1,4 +1,5 @@
 from results import EVERY_KIND, NASTY, check, summary
+from wording import wording
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.report.markdown import ENDED, how_many_hold, sheet, sheets
@@ -53,9 +54,13 @@ def test_without_expectations_the_guarantees_are_counted():
 
 def test_a_run_that_holds_although_a_wish_failed_says_that_it_was_a_wish():
     one = (check("kept"), check("wished", "does-not-hold", "should"))
-    assert how_many_hold(summary(one, "holds")) == "1 of 2 expectations hold; the other is optional (should)"
+    assert how_many_hold(summary(one, "holds")) == wording(
+        "terminal.one-optional", counts=wording("terminal.expectations-hold", count=1, total=2)
+    )
     two = (*one, check("wished-untried", "not-tested", "should"))
-    assert how_many_hold(summary(two, "holds")) == "1 of 3 expectations hold; the others are optional (should)"
+    assert how_many_hold(summary(two, "holds")) == wording(
+        "terminal.several-optional", counts=wording("terminal.expectations-hold", count=1, total=3)
+    )
     assert how_many_hold(summary(one, "does-not-hold")) == "1 of 2 expectations hold"
 
 

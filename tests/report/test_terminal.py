@@ -3,9 +3,10 @@ from pathlib import Path
 
 import pytest
 from results import EVERY_KIND, NASTY, check, scenario, summary
+from wording import wording
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.report.markdown import ENDED
+from ipchain.report.markdown import DIFFERENCES, ENDED
 from ipchain.report.summary import Differs
 from ipchain.report.terminal import Shown, Voice, conclusion, failures, header, one_of_several, one_run
 
@@ -95,7 +96,10 @@ def test_an_interrupted_run_is_marked_even_when_quiet():
 
 @pytest.mark.parametrize(
     ("outcome", "said"),
-    [("identical", "Identical to the run that was in"), ("replaced", "Replaces an earlier run in")],
+    [
+        ("identical", wording("terminal.identical-run", folder="runs/story-7")),
+        ("replaced", wording("terminal.replaced-run", folder="runs/story-7")),
+    ],
 )
 def test_a_repeat_says_so(outcome, said):
     assert said in spoken(one_run(shown(outcome=outcome), verbose=0))
@@ -104,7 +108,12 @@ def test_a_repeat_says_so(outcome, said):
 def test_a_changed_run_says_what_differs():
     beside = summary(differs=Differs("story-7", ("scenario_sha256", "ipchain")))
     text = spoken(one_run(shown(beside, "beside"), verbose=0))
-    assert "Beside story-7, from which it differs in the scenario file, the version of ipchain." in text
+    assert (
+        wording(
+            "terminal.beside-run", folder="story-7", what=f"{DIFFERENCES['scenario_sha256']}, {DIFFERENCES['ipchain']}"
+        )
+        in text
+    )
 
 
 def test_texts_of_a_user_cannot_forge_lines_or_obey_escapes():

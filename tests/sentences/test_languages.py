@@ -51,7 +51,9 @@ def chinese(name):
 
 
 def test_every_english_sentence_has_its_chinese():
-    assert {key for key in catalogue("en") if not key.startswith("word-")} - set(catalogue("zh")) == set()
+    assert {key for key in catalogue("en") if not key.startswith(("word-", "terminal."))} - set(
+        catalogue("zh")
+    ) == set()
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
@@ -70,6 +72,11 @@ def test_a_translation_has_known_keys_with_the_same_facts_and_known_formats(lang
 def test_reading_by_section_finds_every_section_of_the_file(language):
     whole = tomllib.loads((PACKAGE / "sentences" / f"{language}.toml").read_text(encoding="utf-8"))
     assert {key.partition(".")[0] for key in catalogue(language)} == set(whole)
+
+
+def test_the_terminal_section_has_exactly_the_keys_that_the_code_uses():
+    code = "".join(path.read_text(encoding="utf-8") for path in PACKAGE.rglob("*.py"))
+    assert set(re.findall(r'terminal_text\(\s*"([\w-]+)"', code)) == set(section("en", "terminal"))
 
 
 def test_a_key_that_english_lacks_is_a_bug():

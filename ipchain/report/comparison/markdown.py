@@ -6,6 +6,7 @@ from ipchain.report.comparison.summary import CellTold, ComparisonSummary
 from ipchain.report.comparison.wording import assumptions, change, count_of, difference_row, figure_row, interval
 from ipchain.report.markdown import VERDICTS
 from ipchain.report.visible_text import markdown, visible_text
+from ipchain.sentences.sentence import terminal_text
 
 
 def comparison_sheet(summary: ComparisonSummary, reproduce: str) -> str:
@@ -18,11 +19,11 @@ def _lines(summary: ComparisonSummary, reproduce: str) -> Iterator[str]:
     yield f"# {markdown(summary.title)}"
     yield ""
     broken = [cell.name for cell in summary.cells if summary.broken_in(cell)]
-    but = f"; a guarantee broke in {markdown(', '.join(broken))}" if broken else ""
+    but = "; " + terminal_text("broke-in", cells=markdown(", ".join(broken))) if broken else ""
     yield f"**{VERDICTS[summary.verdict]}**: {holding} of {len(summary.cells)} cells hold{but}."
     yield summary.note
     if summary.left_over:
-        yield f"{summary.left_over} of {summary.left_over + summary.runs} runs were never made and count as not tested."
+        yield terminal_text("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
     yield ""
     if summary.description:
         yield markdown(" ".join(summary.description.split()))
@@ -68,7 +69,7 @@ def _lines(summary: ComparisonSummary, reproduce: str) -> Iterator[str]:
 
 def _verdict(summary: ComparisonSummary, cell: CellTold) -> str:
     broken = summary.broken_in(cell)
-    but = f"; a guarantee broke: {', '.join(broken)}" if broken else ""
+    but = "; " + terminal_text("broke", checks=", ".join(broken)) if broken else ""
     return f"{VERDICTS[cell.verdict]}{but}"
 
 

@@ -10,11 +10,12 @@ from ipchain.report.markdown import VERDICTS
 from ipchain.report.moments import wall
 from ipchain.report.terminal import TONES, Line
 from ipchain.report.visible_text import visible_text
+from ipchain.sentences.sentence import terminal_text
 
 _ENDED = {
-    "interrupted": "Interrupted: run the same command to resume.",
-    "budget": "The time budget ran out: run the same command to resume.",
-    "failed": "Stopped at the first run that does not hold (--fail-fast).",
+    "interrupted": terminal_text("comparison-interrupted"),
+    "budget": terminal_text("comparison-budget"),
+    "failed": terminal_text("comparison-failed"),
 }
 
 
@@ -70,7 +71,7 @@ def conclusion(summary: ComparisonSummary, folder: Path, reproduce: str, code: i
     holding = sum(cell.verdict == "holds" for cell in summary.cells)
     left = f"; {summary.left_over} of {summary.left_over + summary.runs} runs never made" if summary.left_over else ""
     broken = [cell.name for cell in summary.cells if summary.broken_in(cell)]
-    but = f"; a guarantee broke in {visible_text(', '.join(broken))}" if broken else ""
+    but = "; " + terminal_text("broke-in", cells=visible_text(", ".join(broken))) if broken else ""
     said = f"  {holding} of {len(summary.cells)} cells hold{but}{left} · {visible_text(str(folder / 'report.html'))}"
     yield ((f"  {VERDICTS[summary.verdict]:<14}", "doubt" if broken else TONES[summary.verdict]), (said, ""))
     yield ((f"  Reproduce: {visible_text(reproduce)}        exit {code}", ""),)
@@ -86,7 +87,7 @@ def _cells(summary: ComparisonSummary) -> Iterator[Line]:
         told = f"  {visible_text(cell.name):<{width}}  {cell.holding} of {total} {runs}"
         left = f", {cell.left_over} never played" if cell.left_over else ""
         broken = summary.broken_in(cell)
-        but = f"; a guarantee broke: {visible_text(', '.join(broken))}" if broken else ""
+        but = "; " + terminal_text("broke", checks=visible_text(", ".join(broken))) if broken else ""
         # A broken guarantee is never shown as success, even if the model did not promise it.
         yield ((word, "doubt" if broken else TONES[cell.verdict]), (f"{told}{left}{but}", ""), (mark, "faint"))
 

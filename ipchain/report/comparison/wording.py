@@ -16,6 +16,7 @@ from ipchain.report.comparison.summary import (
     Spread,
 )
 from ipchain.report.moments import figure as worded
+from ipchain.sentences.sentence import terminal_text
 
 FEWEST_SEEDS: Final = 20
 """Below, intervals are known to be too narrow; see docs/statistics.md."""
@@ -70,16 +71,12 @@ def count_of(check: CheckTold, part: CheckInCell) -> str:
         return "never tested"
     if check.kind == "violates":
         broke, total = part.held, part.held + part.broke
-        return f"broke as expected in {broke} of {total} runs"
+        return terminal_text("broke-as-expected", count=broke, total=total)
     seeds = f" ({seeds_text(part.broke_seeds)})" if part.broke else ""
     rest = f"; not tested in {part.untested} more" if part.untested else ""
     left = f"; {part.left_over} never played" if part.left_over else ""
     # If every run failed, there is no bound to give.
-    sure = (
-        f"; with 95 % confidence at most {per_cent(Fraction(part.at_most))} of all runs would"
-        if part.held and part.at_most
-        else ""
-    )
+    sure = "; " + terminal_text("bound", share=per_cent(Fraction(part.at_most))) if part.held and part.at_most else ""
     return f"{part.broke} of {part.held + part.broke} broke{seeds}{sure}{rest}{left}"
 
 
@@ -116,13 +113,13 @@ def assumptions(summary: ComparisonSummary) -> Iterator[str]:
     yield f"Intervals: {summary.interval}; {100 * summary.confidence:g} % confidence; the unit is the run."
     if len(summary.made_from.seeds) < FEWEST_SEEDS:
         few = len(summary.made_from.seeds)
-        yield f"Few seeds ({few}): the intervals are probably too narrow; use at least 20."
-    yield "All cells were played with the same seeds, and differences are taken seed by seed."
-    yield "p-values are of sign-flip tests, adjusted by Holm's method over all differences to the baseline."
+        yield terminal_text("few-seeds", count=few)
+    yield terminal_text("same-seeds")
+    yield terminal_text("p-values")
     yield from warm_up_told(summary)
     yield from dict.fromkeys(cell.caution for cell in summary.cells)
-    yield "Not modelled: the processor time of cryptography, the work of human examiners, real law in full."
-    yield "Cells are shown in the order of the file; nothing is ranked."
+    yield terminal_text("not-modelled")
+    yield terminal_text("not-ranked")
 
 
 def warm_up_told(summary: ComparisonSummary) -> Iterator[str]:
@@ -133,11 +130,11 @@ def warm_up_told(summary: ComparisonSummary) -> Iterator[str]:
         return
     looked_for = warm_up.settled + warm_up.unsettled
     if not looked_for:
-        yield "No warm-up is excluded, because there is no background load."
+        yield terminal_text("warm-up-none")
         return
     least, greatest = warm_up.least_us // SECOND, warm_up.greatest_us // SECOND
     lengths = f"{least} s" if least == greatest else f"{least} s to {greatest} s"
     if warm_up.settled:
-        yield f"The figures exclude the warm-up (MSER-5, before the first fault): {lengths}."
+        yield terminal_text("warm-up-found", lengths=lengths)
     if warm_up.unsettled:
-        yield f"Steady state not reached in {warm_up.unsettled} of {looked_for} runs; nothing was left out there."
+        yield terminal_text("warm-up-unsettled", count=warm_up.unsettled, total=looked_for)
