@@ -43,9 +43,9 @@ class OnlyLiarsAccused:
             case Contradicted() | EvidenceHeld() if event.office not in self._liars:
                 self.tally.checks += 1
                 if event.against not in self._faulty:
-                    self._broken(now, "accused.honest", event)
+                    self._violation(now, "accused.honest", event)
                 elif isinstance(event, EvidenceHeld) and not self._is_proof(event):
-                    self._broken(now, "accused.unproven", event)
+                    self._violation(now, "accused.unproven", event)
             case _:
                 pass
 
@@ -60,7 +60,7 @@ class OnlyLiarsAccused:
         question = proven(evidence, self._verifier)
         return question is not None and (evidence.against, question.offence) == (event.against, event.offence)
 
-    def _broken(self, now: Micros, key: str, event: Contradicted | EvidenceHeld) -> None:
+    def _violation(self, now: Micros, key: str, event: Contradicted | EvidenceHeld) -> None:
         self.tally.break_(
             now, key, (event.office,), ((now, event),), office=event.office, against=event.against, at=now
         )

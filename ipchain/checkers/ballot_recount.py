@@ -1,6 +1,6 @@
 """Recounts all motions and ballots from the ledger entries, and compares every office with the result.
 
-`Deliberation` reads the governance entries in ledger order and derives the events that every office must show: motions
+`Recount` reads the governance entries in ledger order and derives the events that every office must show: motions
 opened, ballots accepted, results, decisions in force. It shares `governance.constitution` and `governance.amendment`
 with the ledger. It computes eligibility, counts, results and heights independently, because a checker that used the
 code under test would find nothing.
@@ -107,7 +107,7 @@ Fact = tuple[object, ...]
 NEXT_BLOCK: Final = 1
 """A decision of block h governs from block h + 1 on. Source: docs/governance.md, what a decision does."""
 
-OF_THE_ENVELOPE: Final = frozenset(("unknown-office", "number-used"))
+ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used"))
 """Reasons for refusal that do not depend on the entry's content."""
 
 
@@ -122,7 +122,7 @@ class Open:
     result: str = ""
 
 
-class Deliberation:
+class Recount:
     """The consortium's decisions, from the entries of a ledger in their order."""
 
     __slots__ = ("_adopted", "_constitution", "_motions", "_suspended", "facts")
@@ -139,7 +139,7 @@ class Deliberation:
         """The events that the blocks so far imply, each with the height of its block."""
 
     @property
-    def nobody_was_suspended(self) -> bool:
+    def has_no_suspensions(self) -> bool:
         """True while no office was ever suspended."""
         return not self._suspended
 
@@ -152,17 +152,17 @@ class Deliberation:
 
     def enter(self, event: EntryExecuted, at: Micros) -> Sentence | None:
         """Apply the next entry at this ledger time. Return the error if it was wrongly accepted or refused."""
-        if event.outcome == "repeated" or event.reason in OF_THE_ENVELOPE:
+        if event.outcome == "repeated" or event.reason in ENVELOPE_REASONS:
             return None
         act = _act_of(event.body)
         taken = event.outcome in TAKES_EFFECT
         if isinstance(act, Motion):
-            fault = self._fault_of_motion(act, event.signer)
+            fault = self._motion_error(act, event.signer)
             if taken and fault is None:
                 self._open(act, event, at)
             return fault if taken else None
         if isinstance(act, Ballot):
-            fault = self._fault_of_ballot(act, event.signer, at)
+            fault = self._ballot_error(act, event.signer, at)
             if fault is None:
                 self._cast(act, event, at)
             return fault if taken else say("ballot.refused", reason=event.reason) if fault is None else None
@@ -180,7 +180,7 @@ class Deliberation:
 
     # ---- entries ---------------------------------------------------------------------------------
 
-    def _fault_of_motion(self, motion: Motion, proposer: OfficeId) -> Sentence | None:
+    def _motion_error(self, motion: Motion, proposer: OfficeId) -> Sentence | None:
         if proposer not in self._constitution.members:
             return say("ballot.no-member")
         return say("ballot.name-used") if motion.name in self._motions else None
@@ -207,7 +207,7 @@ class Deliberation:
             votes,
         )
 
-    def _fault_of_ballot(self, ballot: Ballot, voter: OfficeId, at: Micros) -> Sentence | None:
+    def _ballot_error(self, ballot: Ballot, voter: OfficeId, at: Micros) -> Sentence | None:
         motion = self._motions.get(ballot.motion)
         if motion is None:
             return say("ballot.no-motion")
@@ -262,24 +262,24 @@ class Deliberation:
             obstacle = "amendment-impossible"
         match content:
             case SuspendOffice(office):
-                self._bar(office, since)
+                self._suspend(office, since)
             case ExpelOffice(office) if office not in self._constitution.members:
-                self._bar(office, since)
+                self._suspend(office, since)
             case AdmitOffice(office) if office in before.observers:
-                self._let_write(office, since)
+                self._readmit(office, since)
             case ReadmitOffice(office) if office in self._constitution.members:
-                self._let_write(office, since)
+                self._readmit(office, since)
             case _:
                 pass
         kind, concerns = _kind_and_concern(content)
         self._follows(height, "DecisionEnacted", since, name, kind, concerns, obstacle)
 
-    def _bar(self, office: OfficeId, since: Height) -> None:
+    def _suspend(self, office: OfficeId, since: Height) -> None:
         spells = self._suspended.setdefault(office, [])
         if not spells or spells[-1][1] is not None:
             spells.append((since, None))
 
-    def _let_write(self, office: OfficeId, since: Height) -> None:
+    def _readmit(self, office: OfficeId, since: Height) -> None:
         spells = self._suspended.get(office)
         if spells and spells[-1][1] is None:
             spells[-1] = (spells[-1][0], since)
@@ -311,7 +311,7 @@ class DecisionsFollowFromBallots:
       because it counts for its signer.
     """
 
-    __slots__ = ("_deliberation", "_entered", "_height", "_held", "_is_open", "_seen", "_time", "_unseen", "tally")
+    __slots__ = ("_recount", "_entered", "_height", "_held", "_is_open", "_seen", "_time", "_unseen", "tally")
     name: Final = "decisions-follow-from-ballots"
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted,
@@ -325,7 +325,7 @@ class DecisionsFollowFromBallots:
 
     def __init__(self, constitution: Constitution) -> None:
         self.tally = CheckCount()
-        self._deliberation = Deliberation(constitution)
+        self._recount = Recount(constitution)
         self._height: Height = 0
         """The greatest height that any office has shown; `_time` is its ledger time."""
         self._time: Micros = 0
@@ -342,13 +342,13 @@ class DecisionsFollowFromBallots:
         """Handle a block, an executed entry or a governance event."""
         if type(event) is EntryExecuted:
             if event.verb in VERBS:
-                self._enters(now, event)
-            elif self._deliberation.nobody_was_suspended or event.verb in KEY_VERBS:
+                self._on_governance_entry(now, event)
+            elif self._recount.has_no_suspensions or event.verb in KEY_VERBS:
                 return
             elif event.outcome in TAKES_EFFECT:
                 self._writes(now, event)
         elif type(event) is BlockCommitted:
-            self._grows(now, event)
+            self._on_block(now, event)
         elif type(event) is OfficeStarted:
             self._end_block_by(event.height)
             self._see_height(event.height)
@@ -368,7 +368,7 @@ class DecisionsFollowFromBallots:
         else:
             self.tally.untested = say("decisions.none")
 
-    def _grows(self, now: Micros, event: BlockCommitted) -> None:
+    def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         office, height = event.office, event.height
         self._end_block_by(height - 1)
         self._has_shown_all(now, office, height - 1)
@@ -377,14 +377,14 @@ class DecisionsFollowFromBallots:
             self._height, self._time, self._is_open = height, event.ledger_time, True
         self._held[office] = height
 
-    def _enters(self, now: Micros, event: EntryExecuted) -> None:
+    def _on_governance_entry(self, now: Micros, event: EntryExecuted) -> None:
         """Recount a governance entry when the first office executes it."""
         position = event.height << POSITION_SHIFT | event.index
         if position <= self._entered:
             return
         self._entered = position
         self.tally.checks += 1
-        fault = self._deliberation.enter(event, self._time)
+        fault = self._recount.enter(event, self._time)
         if fault is not None:
             self.tally.break_(
                 now,
@@ -400,7 +400,7 @@ class DecisionsFollowFromBallots:
 
     def _writes(self, now: Micros, event: EntryExecuted) -> None:
         self.tally.checks += 1
-        since = self._deliberation.suspended_since(event.signer, event.height)
+        since = self._recount.suspended_since(event.signer, event.height)
         if since is not None:
             self.tally.break_(
                 now,
@@ -423,7 +423,7 @@ class DecisionsFollowFromBallots:
         seen = self._seen.get(office, 0)
         self._seen[office] = seen + 1
         shown: Fact = (type(event).__name__, *(getattr(event, name) for name in event.__struct_fields__[1:]))
-        facts = self._deliberation.facts
+        facts = self._recount.facts
         if seen < len(facts) and facts[seen] == (block, shown):
             return
         expected = facts[seen] if seen < len(facts) else None
@@ -434,7 +434,7 @@ class DecisionsFollowFromBallots:
         """Check that the office showed all expected events up to this block."""
         seen = self._seen.setdefault(office, 0)
         if seen < self._facts_by(height):
-            block, fact = self._deliberation.facts[seen]
+            block, fact = self._recount.facts[seen]
             self.tally.break_(
                 now,
                 "decisions.not-shown",
@@ -449,7 +449,7 @@ class DecisionsFollowFromBallots:
 
     def _facts_by(self, height: Height) -> int:
         """How many facts follow from the blocks up to this one."""
-        facts = self._deliberation.facts
+        facts = self._recount.facts
         if not facts or facts[-1][0] <= height:
             return len(facts)
         return bisect_right(facts, height, key=lambda fact: fact[0])
@@ -458,7 +458,7 @@ class DecisionsFollowFromBallots:
         """The newest block is complete, if it is not above this height."""
         if self._is_open and self._height <= height:
             self._is_open = False
-            self._deliberation.end_block(self._height, self._time)
+            self._recount.end_block(self._height, self._time)
 
     def _see_height(self, height: Height) -> None:
         """Record an office's height. Blocks above the greatest height shown so far are unknown."""

@@ -56,9 +56,9 @@ class DecisionChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the motion's result with the expected one."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         timeline, proposal = self._timeline, self._check.proposal
         missing = timeline.missing(self._when)
         due = timeline.began(proposal)

@@ -41,7 +41,7 @@ class _Copy:
         if event.new or history[-1][1] == event.old:
             history.append((event.height + 1, event.new))
 
-    def seat_key_at(self, voter: OfficeId, height: Height) -> str:
+    def voting_key_at(self, voter: OfficeId, height: Height) -> str:
         """The key that votes for this office on this block."""
         return next(key for since, key in reversed(self.seats[voter]) if since <= height)
 
@@ -102,7 +102,7 @@ class KeysEndInTime:
             if voter not in copy.seats:
                 continue
             self.tally.checks += 1
-            if key != copy.seat_key_at(voter, event.height):
+            if key != copy.voting_key_at(voter, event.height):
                 self.tally.break_(
                     now,
                     "keys.vote-counted",

@@ -81,9 +81,9 @@ class EventuallyChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare that time with the deadline."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         missing = self._timeline.missing(self._when)
         since = None if missing else self._since()
         if since is None:

@@ -18,7 +18,7 @@ _ABOUT_MESSAGES: Final = frozenset({"busy", "clog", "garble"})
 class FaultsStrike:
     """Every fault that could miss has struck at least once."""
 
-    __slots__ = ("_down", "_liars", "_missed", "_nobody_up", "tally")
+    __slots__ = ("_down", "_liars", "_missed", "_targets_down", "tally")
     name: Final = "faults-strike"
     watches: Final[tuple[type[Event], ...]] = (FaultBegan, FaultHit, OfficeStarted, OfficeStopped)
 
@@ -28,7 +28,7 @@ class FaultsStrike:
         self._liars: dict[str, OfficeId] = {}
         """The dishonest offices, by fault."""
         self._down: set[OfficeId] = set()
-        self._nobody_up: dict[str, frozenset[OfficeId]] = {}
+        self._targets_down: dict[str, frozenset[OfficeId]] = {}
         """Faults whose targets have all been down since the fault began."""
 
     def observe(self, _now: Micros, event: Event) -> None:
@@ -38,7 +38,9 @@ class FaultsStrike:
             return
         if isinstance(event, OfficeStarted):
             self._down.discard(event.office)
-            self._nobody_up = {fault: meant for fault, meant in self._nobody_up.items() if event.office not in meant}
+            self._targets_down = {
+                fault: meant for fault, meant in self._targets_down.items() if event.office not in meant
+            }
             return
         if isinstance(event, FaultBegan):
             if event.kind == "byzantine":
@@ -47,11 +49,11 @@ class FaultsStrike:
                 self.tally.checks += 1
                 self._missed[event.fault] = None
             elif event.kind in _ABOUT_MESSAGES and self._down.issuperset(event.targets):
-                self._nobody_up[event.fault] = frozenset(event.targets)
+                self._targets_down[event.fault] = frozenset(event.targets)
             return
         assert isinstance(event, FaultHit)
         self.tally.checks += 1
-        if not event.times or event.fault in self._nobody_up:
+        if not event.times or event.fault in self._targets_down:
             self._missed[event.fault] = None
 
     def close(self, _end: Micros) -> None:

@@ -31,7 +31,7 @@ class HotStuffOrder:
     The trace lacks a lying leader's proposals, so the tree cannot be rebuilt. `ledgers` still checks agreement.
     """
 
-    __slots__ = ("_gave_up", "_liars", "_voted", "tally")
+    __slots__ = ("_timed_out", "_liars", "_voted", "tally")
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (VoteCast,)
 
@@ -39,7 +39,7 @@ class HotStuffOrder:
         self.tally = CheckCount()
         self._liars = liars
         self._voted: dict[OfficeId, tuple[int, str]] = {}
-        self._gave_up: dict[OfficeId, int] = {}
+        self._timed_out: dict[OfficeId, int] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Check a vote or a timeout."""
@@ -48,11 +48,11 @@ class HotStuffOrder:
         if office in self._liars:
             return
         if event.phase == "timeout":
-            self._gave_up[office] = max(view, self._gave_up.get(office, 0))
+            self._timed_out[office] = max(view, self._timed_out.get(office, 0))
             return
         self.tally.checks += 1
         before = self._voted.get(office, (0, ""))
-        latest = max(before[0], self._gave_up.get(office, 0))
+        latest = max(before[0], self._timed_out.get(office, 0))
         if view <= latest and (view, event.choice) != before:  # resent after a crash
             record = ((now, event),)
             self.tally.break_(
@@ -114,7 +114,7 @@ class HotStuffRules:
     """The predicates of chained HotStuff; `chain` certified nodes in a row make the first of them final."""
 
     __slots__ = (
-        "_began", "_by_view", "_chain", "_decided", "_final", "_gave_up", "_nodes", "_seats", "_voters", "tally",
+        "_began", "_by_view", "_chain", "_decided", "_final", "_timed_out", "_nodes", "_seats", "_voters", "tally",
     )  # fmt: skip
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (NodeProposed, VoteCast, QuorumReached, DecisionEnacted)
@@ -127,7 +127,7 @@ class HotStuffRules:
         """By name and view: the node an epoch begins on has one place in each epoch."""
         self._by_view: dict[int, str] = {}
         self._voters: dict[OfficeId, _Voter] = {}
-        self._gave_up: dict[int, dict[OfficeId, int]] = {}
+        self._timed_out: dict[int, dict[OfficeId, int]] = {}
         """By view: the offices that timed out, each with the view of its highest certificate."""
         self._began = 0
         """The view in which the present members began."""
@@ -143,14 +143,14 @@ class HotStuffRules:
             case VoteCast(phase="timeout"):
                 voter = self._voters.setdefault(event.office, _Voter())
                 voter.gave_up = max(voter.gave_up, event.round)
-                self._gave_up.setdefault(event.round, {})[event.office] = int(event.choice)
+                self._timed_out.setdefault(event.round, {})[event.office] = int(event.choice)
             case NodeProposed():
                 self.tally.checks += 1
                 self._proposed(now, event)
             case QuorumReached():
                 self.tally.checks += 1
                 if self._decided.get(event.height) != event.batch:
-                    self._broken(now, "hotstuff.not-final", event, height=event.height, chain=self._chain)
+                    self._violation(now, "hotstuff.not-final", event, height=event.height, chain=self._chain)
             case DecisionEnacted():
                 self._seats.enact(event)
             case _:
@@ -167,14 +167,14 @@ class HotStuffRules:
         if (event.node, view) in self._nodes:
             return  # resent after a crash
         if first != event.node:
-            self._broken(now, "hotstuff.second-proposal", event, view=view)
+            self._violation(now, "hotstuff.second-proposal", event, view=view)
             return
         parent = self._parent_of(event)
         if parent is None:
-            self._broken(now, "hotstuff.parent-not-certified", event, view=view)
+            self._violation(now, "hotstuff.parent-not-certified", event, view=view)
             return
         if not self._is_open(view, event, parent.quorum):
-            self._broken(now, "hotstuff.view-not-proven", event, view=view)
+            self._violation(now, "hotstuff.view-not-proven", event, view=view)
         node = _Node(view, event.height, event.batch, parent, event.certified, parent.members)
         self._nodes[event.node, view] = node
 
@@ -205,7 +205,7 @@ class HotStuffRules:
         """True if the previous view is certified, or a quorum timed out in it without a higher certificate."""
         if event.certified == view - 1:
             return True
-        left = self._gave_up.get(view - 1, {})
+        left = self._timed_out.get(view - 1, {})
         return sum(known <= event.certified for known in left.values()) >= quorum
 
     # ---- votes -----------------------------------------------------------------------------------
@@ -216,16 +216,16 @@ class HotStuffRules:
             return  # resent after a crash
         node = self._nodes.get((event.choice, view))
         if node is None:
-            self._broken(now, "hotstuff.unknown-node", event, view=view)
+            self._violation(now, "hotstuff.unknown-node", event, view=view)
             return
         latest = max(voter.voted, voter.gave_up)
         if view <= latest:
-            self._broken(now, "hotstuff.vote-goes-back", event, view=view, later=latest)
+            self._violation(now, "hotstuff.vote-goes-back", event, view=view, later=latest)
         voter.voted, voter.voted_for = view, event.choice
         locked = voter.locked
         if self._chain == 3:
             if locked is not None and not (node.extends(locked) or node.certified_parent > locked.view):
-                self._broken(now, "hotstuff.against-the-lock", event, view=view, lock=locked.view)
+                self._violation(now, "hotstuff.against-the-lock", event, view=view, lock=locked.view)
             # The node certifies its parent, and locks each voter on the node below that (H-I3).
             lock = node.parent.parent if node.parent else None
             if lock is not None and (locked is None or lock.view > locked.view):
@@ -241,7 +241,7 @@ class HotStuffRules:
             return  # the members have changed, so votes of the old epoch are void (checklist H-15)
         final = self._final
         if final is not None and node.view > final.view and not node.extends(final):
-            self._broken(now, "hotstuff.beside-the-final", event, view=node.view, final=final.view)
+            self._violation(now, "hotstuff.beside-the-final", event, view=node.view, final=final.view)
             return
         first = node
         for _ in range(self._chain - 1):
@@ -256,5 +256,5 @@ class HotStuffRules:
             place = place.parent
         self._final = first
 
-    def _broken(self, now: Micros, key: str, event: NodeProposed | VoteCast | QuorumReached, **facts: int) -> None:
+    def _violation(self, now: Micros, key: str, event: NodeProposed | VoteCast | QuorumReached, **facts: int) -> None:
         self.tally.break_(now, key, (event.office,), ((now, event),), office=event.office, at=now, **facts)

@@ -28,7 +28,7 @@ from ipchain.checkers.signatures import CertificatesVerify, SignedByItsOffice
 from ipchain.checkers.tendermint_rules import TendermintRules
 from ipchain.checkers.title import OneOwner
 from ipchain.checkers.verdict import CheckCount, Checker, Finding, Guarantee, Record, Verdict, say
-from ipchain.checkers.voters import seats_of
+from ipchain.checkers.voters import voters_of
 from ipchain.consensus.hotstuff.rules import RULES
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.pbft.epochs import interval_for
@@ -126,11 +126,11 @@ def rules_of(scenario: Scenario) -> Guarantee:
     if isinstance(consensus.settings, HotStuffSettings):
         if liars:
             return HotStuffOrder(liars)
-        return HotStuffRules(RULES[consensus.settings.variant].chain, seats_of(scenario))
+        return HotStuffRules(RULES[consensus.settings.variant].chain, voters_of(scenario))
     if isinstance(consensus.settings, TendermintSettings):
-        return TendermintRules(seats_of(scenario), liars)
+        return TendermintRules(voters_of(scenario), liars)
     if isinstance(consensus.settings, PbftSettings):
-        return PbftRules(interval_for(consensus.settings, len(scenario.offices)), seats_of(scenario), liars)
+        return PbftRules(interval_for(consensus.settings, len(scenario.offices)), voters_of(scenario), liars)
     if isinstance(consensus.settings, RaftSettings):
         return RaftRules(consensus.members)
     return NotJudged(consensus.model)
@@ -143,7 +143,7 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "signed-by-its-office": lambda _scenario, verifier: SignedByItsOffice(verifier),
     "votes-once": lambda _scenario, _verifier: VotesOnce(),
     "no-final-without-quorum": lambda scenario, _verifier: NoFinalWithoutQuorum(
-        scenario.consensus.model, seats_of(scenario)
+        scenario.consensus.model, voters_of(scenario)
     ),
     "one-leader": lambda scenario, _verifier: OneLeader(terms=scenario.consensus.model == "raft"),
     "protocol-rules": lambda scenario, _verifier: rules_of(scenario),

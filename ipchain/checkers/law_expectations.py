@@ -47,9 +47,9 @@ class ConfidentialChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the actual readers with the expected ones."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         if unsaid := self._ending.cut_short(end):
             return unsaid
         wrong = dict(self._wrong())
@@ -101,9 +101,9 @@ class DealChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the deal's ending with the expected one."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         seen = self._deals.seen(self._check.deal)
         if seen is None:
             return untested(say("never-happened", name=self._check.deal))
@@ -115,14 +115,14 @@ class DealChecker:
         holds = seen.ending == self._check.ending
         return CheckResult(
             Finding.HOLDS if holds else Finding.DOES_NOT_HOLD,
-            self._told(seen),
+            self._describe(seen),
             len(seen.steps),
             None if holds else seen.decided_at,
             evidence=tuple(self._deals.decisions[step] for step, outcome, _ in seen.steps if outcome)[:3],
         )
 
     @staticmethod
-    def _told(seen: DealSeen) -> str:
+    def _describe(seen: DealSeen) -> str:
         done = tuple(step for step, outcome, _ in seen.steps if outcome == "final")
         refused = tuple(
             say("deal.because", step=step, reason=reason)
@@ -160,9 +160,9 @@ class LegalEffectChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the reported effects with the expected ones."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         if unsaid := self._ending.cut_short(end):
             return unsaid
         said = {one.shown.office: one for one in self._effects.of(self._check.step)}
@@ -252,9 +252,9 @@ class SettlesChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the days until settlement with the expected ones."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         if unsaid := self._ending.cut_short(end):
             return unsaid
         asked = (*(office for office, _ in self._check.days), *self._check.open_at)

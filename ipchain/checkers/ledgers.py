@@ -129,21 +129,21 @@ class NothingLost:
     def observe(self, now: Micros, event: Event) -> None:
         """The ledger of one office grew, came back or was shown."""
         if type(event) is EntryExecuted:
-            self._executes(now, event)
+            self._on_entry(now, event)
         elif type(event) is BlockCommitted:
-            self._grows(now, event)
+            self._on_block(now, event)
         elif type(event) is OfficeStarted:
-            self._comes_back(now, event)
+            self._on_restart(now, event)
         elif type(event) is StoreOpened:
             self._quarantine.observe(event)
             if event.row == LOST_UNHEARD:
                 self._fell_back.add(event.office)
         elif type(event) is LedgerShown:
-            self._is_shown(now, event)
+            self._on_final_ledger(now, event)
         elif type(event) is CopyAsked:
             self._asked[event.office, event.reference] = self._final
         elif type(event) is CopyConfirmed:
-            self._confirms(now, event)
+            self._on_read(now, event)
 
     def close(self, end: Micros) -> None:
         """Check that some office holds every final block. An office that never got a block has not lost it."""
@@ -159,7 +159,7 @@ class NothingLost:
                 final=self._final,
             )
 
-    def _confirms(self, now: Micros, event: CopyConfirmed) -> None:
+    def _on_read(self, now: Micros, event: CopyConfirmed) -> None:
         self.tally.checks += 1
         office, final = event.office, self._asked.get((event.office, event.reference), 0)
         held = self._height.get(office, 0)
@@ -168,7 +168,7 @@ class NothingLost:
                 now, "nothing-lost.old-copy", (office,), ((now, event),), office=office, held=held, final=final, at=now
             )
 
-    def _grows(self, now: Micros, event: BlockCommitted) -> None:
+    def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         office, height = event.office, event.height
         self.tally.checks += 1
         held = self._height.get(office, 0)
@@ -187,22 +187,22 @@ class NothingLost:
         self._head[office] = event.block
         self._final = max(self._final, height)
 
-    def _executes(self, now: Micros, event: EntryExecuted) -> None:
+    def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         self.tally.checks += 1
         position = event.height << POSITION_SHIFT | event.index
         office = event.office
         if position <= self._executed.get(office, -1):
-            self._broken_entry(now, event, "nothing-lost.executed-again")
+            self._entry_violation(now, event, "nothing-lost.executed-again")
         waiting = self._waiting.get(office)
         if waiting is not None and (
             event.height != self._height[office] or not waiting or waiting.pop() != event.entry
         ):
-            self._broken_entry(now, event, "nothing-lost.not-in-block")
+            self._entry_violation(now, event, "nothing-lost.not-in-block")
         self._executed[office] = position
         if event.outcome in TAKES_EFFECT and self._effective.setdefault(event.entry, position) != position:
-            self._broken_entry(now, event, "nothing-lost.effect-twice")
+            self._entry_violation(now, event, "nothing-lost.effect-twice")
 
-    def _comes_back(self, now: Micros, event: OfficeStarted) -> None:
+    def _on_restart(self, now: Micros, event: OfficeStarted) -> None:
         office = event.office
         held, head = self._height.get(office, 0), self._head.get(office, "")
         self.tally.checks += held > 0
@@ -227,7 +227,7 @@ class NothingLost:
         self._head[office] = event.head
         self._waiting[office] = []
 
-    def _is_shown(self, now: Micros, event: LedgerShown) -> None:
+    def _on_final_ledger(self, now: Micros, event: LedgerShown) -> None:
         self._shown.append((now, event))
         office = event.office
         held = self._height.get(office, 0)
@@ -240,7 +240,7 @@ class NothingLost:
                 now, key, (office,), ((now, event),), office=office, height=event.height, held=held, at=now
             )
 
-    def _broken_entry(self, now: Micros, event: EntryExecuted, key: str) -> None:
+    def _entry_violation(self, now: Micros, event: EntryExecuted, key: str) -> None:
         evidence: Record = (now, event)
         self.tally.break_(
             now,

@@ -19,22 +19,22 @@ from ipchain.rights.actions import Assign
 from ipchain.rights.law import TABLES, OfficeLaw, laws_of
 from ipchain.rights.legal_profile import Kind, LegalProfile, OppositionMode
 from ipchain.rights.lifecycle import BY_DATE, LifeCycle, State
-from ipchain.rights.lifecycle import Event as Happening
+from ipchain.rights.lifecycle import Event as Transition
 from ipchain.scenario.law_editions import adopted_profiles
 from ipchain.trace import DecisionEnacted, EntryExecuted, Event
 
-HAPPENINGS: Final[Mapping[str, tuple[Happening, ...]]] = {
-    "extend": (Happening.EXTEND,),
-    "assign": (Happening.ASSIGN,),
-    "record": (Happening.ASSIGN,),
-    "license": (Happening.LICENSE,),
-    "renew": (Happening.RENEW,),
-    "surrender": (Happening.SURRENDER,),
-    "oppose": (Happening.OPPOSE,),
-    "decide": (Happening.DECIDE_FOR, Happening.DECIDE_AGAINST, Happening.GRANT),
-    "correct": (Happening.CORRECT,),
-    "freeze": (Happening.FREEZE,),
-    "unfreeze": (Happening.UNFREEZE,),
+TRANSITIONS: Final[Mapping[str, tuple[Transition, ...]]] = {
+    "extend": (Transition.EXTEND,),
+    "assign": (Transition.ASSIGN,),
+    "record": (Transition.ASSIGN,),
+    "license": (Transition.LICENSE,),
+    "renew": (Transition.RENEW,),
+    "surrender": (Transition.SURRENDER,),
+    "oppose": (Transition.OPPOSE,),
+    "decide": (Transition.DECIDE_FOR, Transition.DECIDE_AGAINST, Transition.GRANT),
+    "correct": (Transition.CORRECT,),
+    "freeze": (Transition.FREEZE,),
+    "unfreeze": (Transition.UNFREEZE,),
 }
 """The transitions that each verb may cause. `register` and `answer` open the part instead (see `_moves`)."""
 
@@ -198,14 +198,14 @@ def _moves(cycle: LifeCycle, verb: str) -> frozenset[tuple[str, str]]:
     """Every (before, after) that an act under this verb may show, dates between the two included."""
     if verb in {"register", "answer"}:
         opened = {cycle.opened.value}
-        declined = cycle.row(State.NONE, Happening.DECLINE)
+        declined = cycle.row(State.NONE, Transition.DECLINE)
         if verb == "answer" and declined is not None:
             opened.add(declined.to.value)
         return frozenset((State.NONE.value, after) for after in opened)
     moves: set[tuple[str, str]] = set()
     for state in cycle.states():
         for reached in by_the_calendar(cycle, state.value):
-            for happening in HAPPENINGS.get(verb, ()):
+            for happening in TRANSITIONS.get(verb, ()):
                 row = cycle.row(State(reached), happening)
                 if row is not None:
                     moves.add((state.value, row.to.value))

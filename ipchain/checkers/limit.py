@@ -42,9 +42,9 @@ class LimitChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the figure with its bounds."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         check, timeline = self._check, self._timeline
         missing = timeline.missing(self._when)
         if missing:
@@ -84,10 +84,10 @@ class LimitChecker:
         began = self._timeline.anchor(self._when) if name is None else self._timeline.began(name)
         if not began:
             return None
-        windows = [(first, min(last, began)) for first, last in self._peace(end) if first < began]
+        windows = [(first, min(last, began)) for first, last in self._outside_faults(end) if first < began]
         return self._figure(windows, end)[0]
 
-    def _peace(self, end: Micros) -> tuple[Window, ...]:
+    def _outside_faults(self, end: Micros) -> tuple[Window, ...]:
         return self._timeline.windows(When(outside_faults=self._when.outside_faults), end)
 
     def _bound(self, low: Fraction | None, high: Fraction | None) -> str:

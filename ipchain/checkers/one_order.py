@@ -36,7 +36,7 @@ class _Write:
 
 
 @dataclass(frozen=True, slots=True)
-class _Told:
+class _Reply:
     """A reply to a client: a request took effect, was refused for this reason, or this entry is the newest."""
 
     record: Record
@@ -58,13 +58,13 @@ class OneOrder:
         self._rights = frozenset(right.partition("/")[0] for right in rights)
         self._asked: dict[str, Micros] = {}
         self._writes: dict[str, _Write] = {}
-        self._reads: dict[str, list[Operation[_Told]]] = {}
+        self._reads: dict[str, list[Operation[_Reply]]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record a request, an executed entry or an answer."""
         if type(event) is RightRead:
             asked = self._asked[event.step]
-            told = _Told((now, event), read=event.newest_entry)
+            told = _Reply((now, event), read=event.newest_entry)
             self._reads.setdefault(event.right, []).append(Operation(asked, now, told, changes=False))
             return
         assert isinstance(event, Requested | EntryExecuted)
@@ -104,7 +104,7 @@ class OneOrder:
         if event.office == event.signer and write.answered is None:
             write.answered = now
 
-    def _breaks(self, right: str, history: list[Operation[_Told]], found: OutOfOrder) -> None:
+    def _breaks(self, right: str, history: list[Operation[_Reply]], found: OutOfOrder) -> None:
         stuck = history[found.stuck]
         _, event = stuck.did.record
         assert isinstance(event, RightRead | EntryExecuted)
@@ -127,27 +127,27 @@ def _right_of(shown: Record) -> str:
     return event.right
 
 
-def _operation(write: _Write) -> Operation[_Told]:
-    told = _told(write.shown)
+def _operation(write: _Write) -> Operation[_Reply]:
+    told = _reply(write.shown)
     return Operation(write.asked, write.answered, told, changes=not told.refused)
 
 
-def _told(shown: Record) -> _Told:
+def _reply(shown: Record) -> _Reply:
     _, event = shown
     assert isinstance(event, EntryExecuted)
     if event.outcome in TAKES_EFFECT:
-        return _Told(shown, takes_effect=event.entry)
-    return _Told(shown, refused=event.reason)
+        return _Reply(shown, takes_effect=event.entry)
+    return _Reply(shown, refused=event.reason)
 
 
-def _after(newest: str, told: _Told) -> str | None:
+def _after(newest: str, told: _Reply) -> str | None:
     """The right's newest entry after this reply; None if the reply is impossible in this state."""
     if told.read is not None:
         return newest if told.read == newest else None
     if told.refused:
-        return newest if _SHOWS.get(told.refused, _anyway)(newest) else None
+        return newest if _SHOWS.get(told.refused, _without_reply)(newest) else None
     return told.takes_effect
 
 
-def _anyway(_newest: str) -> bool:
+def _without_reply(_newest: str) -> bool:
     return True

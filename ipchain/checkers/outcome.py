@@ -37,9 +37,9 @@ class OutcomeChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the step's outcome with the expected one."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         check, timeline = self._check, self._timeline
         missing = timeline.missing(self._when)
         due = timeline.began(check.step)

@@ -176,31 +176,31 @@ class PbftRules:
         if self._liars and phase == COMMIT:
             at, first = self._committed.setdefault((view, sequence), (now, vote))
             if first.choice != vote.choice:
-                self._broken(now, "pbft.two-choices", vote, at, first)
+                self._violation(now, "pbft.two-choices", vote, at, first)
         if question is None:
             question = self._questions[place] = Question(now, vote, self._quorum_at(sequence))
             self._opened(now, vote)
         elif vote.choice != question.choice:
-            self._broken(now, "pbft.two-choices", vote, question.at, question.first)
+            self._violation(now, "pbft.two-choices", vote, question.at, question.first)
         if phase != COMMIT:
             question.agreed.add(office)
         elif len(question.agreed) < question.quorum:
-            self._broken(now, "pbft.unsupported", vote, question.at, question.first)
+            self._violation(now, "pbft.unsupported", vote, question.at, question.first)
         if sequence <= self._lowest and phase != PRE_PREPARE and sequence <= self._low.get(office, 0):
             # A NEW-VIEW may begin below the new primary's own checkpoint.
-            self._broken(now, "pbft.outside-window", vote, now, vote)
+            self._violation(now, "pbft.outside-window", vote, now, vote)
 
     def _leaves(self, now: Micros, vote: VoteCast) -> bool:
         """Check the vote against its office's last view change. True if the vote is itself a view change."""
         left = self._left.get(vote.office)
         if left is not None and vote.round < left[0]:
-            self._broken(now, "pbft.left-view", vote, left[1], left[2])
+            self._violation(now, "pbft.left-view", vote, left[1], left[2])
         if vote.phase != VIEW_CHANGE:
             return False
         if left is None or vote.round > left[0]:
             self._left[vote.office] = (vote.round, now, vote)
         elif vote.round == left[0] and vote.choice != left[2].choice:
-            self._broken(now, "pbft.two-choices", vote, left[1], left[2])
+            self._violation(now, "pbft.two-choices", vote, left[1], left[2])
         return True
 
     def _opened(self, now: Micros, vote: VoteCast) -> None:
@@ -209,10 +209,10 @@ class PbftRules:
         self._views[sequence] = max(view, self._views.get(sequence, 0))
         decided = self._decided.get(sequence)
         if decided is not None and decided[0] < view and decided[1] != vote.choice:
-            self._broken(now, "pbft.decision-dropped", vote, decided[2], decided[3])
+            self._violation(now, "pbft.decision-dropped", vote, decided[2], decided[3])
         # A checkpoint cannot be stable before any office has executed it.
         if sequence > (self._top // self._interval + 2) * self._interval:
-            self._broken(now, "pbft.outside-window", vote, now, vote)
+            self._violation(now, "pbft.outside-window", vote, now, vote)
 
     # ---- decisions and checkpoints ----------------------------------------------------------------
 
@@ -221,7 +221,7 @@ class PbftRules:
         before = self._decided.get(sequence)
         if before is not None:
             if before[1] != event.batch:
-                self._broken(now, "pbft.two-decisions", event, before[2], before[3])
+                self._violation(now, "pbft.two-decisions", event, before[2], before[3])
             if before[0] <= view:
                 return
         self._decided[sequence] = (view, event.batch, now, event)
@@ -229,17 +229,17 @@ class PbftRules:
         if self._views.get(sequence, 0) > view:
             for (other_view, other, _), question in self._questions.items():
                 if other == sequence and other_view > view and question.choice != event.batch:
-                    self._broken(now, "pbft.decision-dropped", question.first, now, event)
+                    self._violation(now, "pbft.decision-dropped", question.first, now, event)
 
     def _is_stable(self, now: Micros, event: CheckpointStable) -> None:
         self.tally.checks += 1
         sequence = event.sequence
         at, first = self._roots.setdefault(sequence, (now, event))
         if first.state_root != event.state_root:
-            self._broken(now, "pbft.two-states", event, at, first)
+            self._violation(now, "pbft.two-states", event, at, first)
         executed = sum(height >= sequence for height in self._heights.values())
         if executed < self._quorum_at(sequence):
-            self._broken(now, "pbft.unstable", event, now, event)
+            self._violation(now, "pbft.unstable", event, now, event)
         self._low[event.office] = max(sequence, self._low.get(event.office, 0))
         self._lowest = max(sequence, self._lowest)
 
@@ -248,7 +248,7 @@ class PbftRules:
         members = self._seats.at(sequence)
         return byzantine_quorum(len(members)) - len(members & self._liars)
 
-    def _broken(
+    def _violation(
         self, now: Micros, key: str, event: VoteCast | QuorumReached | CheckpointStable, at: Micros, other: Event
     ) -> None:
         self.tally.break_(

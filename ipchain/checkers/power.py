@@ -51,9 +51,9 @@ class PowerChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the final voting power with the expectation."""
-        return verdict_on(self._expectation, self._answer(end))
+        return verdict_on(self._expectation, self._result(end))
 
-    def _answer(self, end: Micros) -> CheckResult:
+    def _result(self, end: Micros) -> CheckResult:
         if self._ended != "completed":
             return untested(say("run.cut-short", why=self._ended or "interrupted", end=end))
         try:
@@ -62,7 +62,7 @@ class PowerChecker:
             return untested(say("power.too-large"))
         evidence = tuple(self._enacted.values())[-3:]
         wrong = tuple((kinds, facts) for kinds, facts in found if not _meets(facts, self._check))
-        observed = say("observed:power", facts=tuple(_told(kinds, facts) for kinds, facts in wrong or found))
+        observed = say("observed:power", facts=tuple(_describe(kinds, facts) for kinds, facts in wrong or found))
         finding = Finding.DOES_NOT_HOLD if wrong else Finding.HOLDS
         return CheckResult(finding, observed, len(found), end if wrong else None, (), evidence)
 
@@ -87,7 +87,7 @@ def _meets(facts: PowerFacts, check: Power) -> bool:
     )
 
 
-def _told(kinds: tuple[DecisionKind, ...], facts: PowerFacts) -> str:
+def _describe(kinds: tuple[DecisionKind, ...], facts: PowerFacts) -> str:
     told = say(
         "power.facts",
         who=facts.veto_players,

@@ -40,12 +40,12 @@ class RaftRules:
                 self._votes.setdefault((event.round, event.choice), set()).add(event.office)
             case LeaderChosen():
                 self.tally.checks += 1
-                self._wins(now, event)
+                self._on_elected(now, event)
             case QuorumReached():
                 self._final[event.round] = (now, event)
                 later = min((term for term in self._elected if term > event.round), default=None)
                 if later is not None:
-                    self._meet((now, event), self._elected[later], now)
+                    self._check_overlap((now, event), self._elected[later], now)
             case VotersChanged():
                 self._counts[event.office] = tuple(
                     frozenset(group) for group in (event.voters, event.outgoing) if group
@@ -58,23 +58,25 @@ class RaftRules:
     def close(self, end: Micros) -> None:
         """No final check is needed."""
 
-    def _wins(self, now: Micros, event: LeaderChosen) -> None:
+    def _on_elected(self, now: Micros, event: LeaderChosen) -> None:
         votes = self._votes.get((event.round, event.office), set())
         if not all(2 * len(votes & group) > len(group) for group in self._counts.get(event.office, self._first)):
-            self._broken("raft.not-elected", now, event, votes)
+            self._violation("raft.not-elected", now, event, votes)
         self._elected.setdefault(event.round, (now, event))
         before = [final for term, final in self._final.items() if term < event.round]
         if before:
-            self._meet(max(before, key=lambda final: final[1].height), (now, event), now)
+            self._check_overlap(max(before, key=lambda final: final[1].height), (now, event), now)
 
-    def _meet(self, final: tuple[Micros, QuorumReached], elected: tuple[Micros, LeaderChosen], now: Micros) -> None:
+    def _check_overlap(
+        self, final: tuple[Micros, QuorumReached], elected: tuple[Micros, LeaderChosen], now: Micros
+    ) -> None:
         """Check that a holder of the entry voted for the next leader."""
         _, leader = elected
         votes = self._votes.get((leader.round, leader.office), set())
         if votes.isdisjoint(final[1].members):
-            self._broken("raft.elected-without-the-final", now, leader, votes, height=final[1].height)
+            self._violation("raft.elected-without-the-final", now, leader, votes, height=final[1].height)
 
-    def _broken(self, key: str, now: Micros, event: LeaderChosen, votes: set[OfficeId], **facts: int) -> None:
+    def _violation(self, key: str, now: Micros, event: LeaderChosen, votes: set[OfficeId], **facts: int) -> None:
         self.tally.break_(
             now,
             key,

@@ -47,7 +47,7 @@ Sources: Raft paper, section 5.2; PBFT and HotStuff papers, section 3; Tendermin
 NO_SUCH_RULE: Final = -1
 """The counted round of models that do not care in which round an entry was proposed."""
 
-SAY_WHO_VOTES: Final = frozenset(("raft",))
+REPORT_THEIR_VOTERS: Final = frozenset(("raft",))
 """Models whose members change step by step, in an office's own log, and not at one height for all."""
 
 CERTIFIES: Final = frozenset(("pbft", "hub", "hotstuff", "tendermint", "authority"))
@@ -119,15 +119,15 @@ class OneLeader:
                 self.tally.checks += 1
                 at, first = self._leaders.setdefault(event.round, (now, event))
                 if first.office != event.office:
-                    self._broken(now, event, "one-leader.two", at, first)
+                    self._violation(now, event, "one-leader.two", at, first)
                 self._leading[event.office] = (now, event)
             case RoundEntered() if self._terms:
                 self.tally.checks += 1
                 at, last = self._entered.get(event.office, (now, None))
                 if last is not None and last.round >= event.round:
-                    self._broken(now, event, "one-leader.term-fell", at, last)
+                    self._violation(now, event, "one-leader.term-fell", at, last)
                 elif event.office in self._leading:
-                    self._broken(now, event, "one-leader.still-leading", *self._leading[event.office])
+                    self._violation(now, event, "one-leader.still-leading", *self._leading[event.office])
                 self._entered[event.office] = (now, event)
             case SteppedDown() | OfficeStarted():
                 self._leading.pop(event.office, None)
@@ -137,7 +137,7 @@ class OneLeader:
     def close(self, end: Micros) -> None:
         """No final check is needed."""
 
-    def _broken(
+    def _violation(
         self, now: Micros, event: LeaderChosen | RoundEntered, key: str, at: Micros, first: LeaderChosen | RoundEntered
     ) -> None:
         self.tally.break_(
@@ -174,7 +174,7 @@ class NoFinalWithoutQuorum:
         self.tally = CheckCount()
         self._quorum = QUORUM[model]
         self._seats = seats
-        self._say = model in SAY_WHO_VOTES
+        self._say = model in REPORT_THEIR_VOTERS
         self._said: dict[OfficeId, list[tuple[Height, Groups]]] = {}
         """The voters that each office reports, with their first height; newest last."""
         self._quorums: dict[frozenset[OfficeId], int] = {}
@@ -188,17 +188,17 @@ class NoFinalWithoutQuorum:
         match event:
             case QuorumReached():
                 if event.counted_round not in {NO_SUCH_RULE, event.round}:
-                    self._broken(now, event, "quorum.old-round", event.members)
+                    self._violation(now, event, "quorum.old-round", event.members)
                 elif self._is_quorum(event.members, event):
                     self._reached.add((event.height, event.batch))
                 else:
-                    self._broken(now, event, "quorum.not-one", event.members)
+                    self._violation(now, event, "quorum.not-one", event.members)
             case BlockCommitted():
                 self.tally.checks += 1
                 if (event.height, event.batch) not in self._reached:
-                    self._broken(now, event, "quorum.missing", ())
+                    self._violation(now, event, "quorum.missing", ())
                 elif self._certifies and not self._is_quorum(event.certified_by, event):
-                    self._broken(now, event, "quorum.not-certified", event.certified_by)
+                    self._violation(now, event, "quorum.not-certified", event.certified_by)
             case VotersChanged():
                 self._changed(now, event)
             case DecisionEnacted():
@@ -261,7 +261,7 @@ class NoFinalWithoutQuorum:
             enough = self._quorums[group] = self._quorum(self._seats.power_of(group))
         return enough
 
-    def _broken(
+    def _violation(
         self, now: Micros, event: QuorumReached | BlockCommitted, key: str, counted: tuple[OfficeId, ...]
     ) -> None:
         self.tally.break_(

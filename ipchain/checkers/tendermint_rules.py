@@ -81,7 +81,7 @@ class TendermintRules:
         ballots.answered.add(question)
         before, place = self._last[event.office], (event.sequence, event.round, STEPS.index(event.phase))
         if place < before or (event.phase == "precommit" and before != (event.sequence, event.round, 1)):
-            self._broken(now, event, "tendermint.order")
+            self._violation(now, event, "tendermint.order")
         self._last[event.office] = place
         if event.phase == "proposal":
             ballots.proposed.add((event.round, event.choice))
@@ -100,26 +100,26 @@ class TendermintRules:
         ballots.prevotes[vote] += power
         if event.choice == NIL:
             return
-        if vote not in ballots.proposed and not (self._liars and self._may_be_a_liars(event, ballots)):
-            self._broken(now, event, "tendermint.not-proposed")
+        if vote not in ballots.proposed and not (self._liars and self._may_be_proposed_by_liar(event, ballots)):
+            self._violation(now, event, "tendermint.not-proposed")
         at, lock = self._locks.get(event.office, (now, event))
         if lock.sequence == event.sequence and lock.choice != event.choice:
             since = range(lock.round, event.round)
             if all(ballots.prevotes[round_, event.choice] < ballots.quorum for round_ in since):
-                self._broken(now, event, "tendermint.locked", (at, lock))
+                self._violation(now, event, "tendermint.locked", (at, lock))
 
-    def _may_be_a_liars(self, event: VoteCast, ballots: Ballots) -> bool:
+    def _may_be_proposed_by_liar(self, event: VoteCast, ballots: Ballots) -> bool:
         """True when no honest office proposed in this round: then a liar did."""
         return all(round_ != event.round for round_, _ in ballots.proposed)
 
     def _precommit(self, now: Micros, event: VoteCast, ballots: Ballots) -> None:
         voted = ballots.voted[event.round] if event.choice == NIL else ballots.prevotes[event.round, event.choice]
         if voted < ballots.quorum:
-            self._broken(now, event, "tendermint.no-quorum")
+            self._violation(now, event, "tendermint.no-quorum")
         if event.choice != NIL:
             self._locks[event.office] = (now, event)
 
-    def _broken(self, now: Micros, event: VoteCast, key: str, *before: tuple[Micros, VoteCast]) -> None:
+    def _violation(self, now: Micros, event: VoteCast, key: str, *before: tuple[Micros, VoteCast]) -> None:
         self.tally.break_(
             now,
             key,

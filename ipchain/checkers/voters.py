@@ -64,7 +64,7 @@ class Voters:
         return len(offices) if self._alike else sum(self._power.get(office, 1) for office in offices)
 
 
-def seats_of(scenario: Scenario) -> Voters:
+def voters_of(scenario: Scenario) -> Voters:
     """The voters at the start of the scenario."""
     consensus = scenario.consensus
     powers = {office.code: consensus.power_of(office) for office in scenario.offices}

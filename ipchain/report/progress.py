@@ -19,7 +19,7 @@ _LONGEST_SILENCE_US: Final = MINUTE
 Standing = TypeVar("Standing")
 
 
-def lines_now_and_then(
+def periodic_lines(
     stream: TextIO, name: str, told: Callable[[Standing, Micros], str], *, first_us: Micros
 ) -> Callable[[Standing], None]:
     """A callback for updates that prints a line when one is due. `told` formats the update and the elapsed time."""
@@ -28,12 +28,12 @@ def lines_now_and_then(
 
     def look(standing: Standing) -> None:
         nonlocal due_us, pause_us
-        gone_us = (time.monotonic_ns() - begun_ns) // 1000
-        if gone_us < due_us:
+        elapsed_us = (time.monotonic_ns() - begun_ns) // 1000
+        if elapsed_us < due_us:
             return
-        stream.write(f"  {name}  {told(standing, gone_us)}\n")
+        stream.write(f"  {name}  {told(standing, elapsed_us)}\n")
         stream.flush()
-        due_us = gone_us + pause_us
+        due_us = elapsed_us + pause_us
         pause_us = min(2 * pause_us, _LONGEST_SILENCE_US)
 
     return look
@@ -66,7 +66,7 @@ def bar(stream: TextIO, name: str) -> Iterator[Look]:
         task = shown.add_task(name, total=None, told="")
 
         def look(progress: Progress) -> None:
-            told = _told(progress, (time.monotonic_ns() - begun_ns) // 1000)
+            told = _describe(progress, (time.monotonic_ns() - begun_ns) // 1000)
             shown.update(task, completed=progress.now_us, total=progress.duration_us, told=told)
 
         yield look
@@ -75,16 +75,16 @@ def bar(stream: TextIO, name: str) -> Iterator[Look]:
 @contextmanager
 def plain_lines(stream: TextIO, name: str) -> Iterator[Look]:
     """A line after a second, and then ever more rarely."""
-    yield lines_now_and_then(stream, name, _told, first_us=SECOND)
+    yield periodic_lines(stream, name, _describe, first_us=SECOND)
 
 
-def _told(progress: Progress, gone_us: Micros) -> str:
+def _describe(progress: Progress, elapsed_us: Micros) -> str:
     if progress.is_over:
-        return f"writing the report · {wall(gone_us)}"
+        return f"writing the report · {wall(elapsed_us)}"
     faults = f"{progress.faults_begun} fault{'' if progress.faults_begun == 1 else 's'}"
     how = "live" if progress.is_live else "simulated"
     late = " · " + terminal_text("progress-late", late=wall(progress.late_us)) if progress.late_us else ""
     return (
-        f"{clock(progress.now_us)} of {clock(progress.duration_us)} {how} · {wall(gone_us)} · "
+        f"{clock(progress.now_us)} of {clock(progress.duration_us)} {how} · {wall(elapsed_us)} · "
         f"{progress.entries_final} entries final · {faults}{late}"
     )

@@ -7,7 +7,7 @@ from ipchain.checkers.verdict import Finding
 from ipchain.experiment.validation.rows import Figure, Measurement, Rerun, Row, Standing
 from ipchain.names import SECOND, Micros
 from ipchain.report.moments import wall
-from ipchain.report.progress import lines_now_and_then
+from ipchain.report.progress import periodic_lines
 from ipchain.report.terminal import Line, Tone
 
 _TONES: Final[Mapping[Finding, Tone]] = {
@@ -29,16 +29,16 @@ def lines_while_it_runs(stream: TextIO, measurement: Measurement) -> Callable[[R
     """A callback that prints a measurement's progress at growing intervals."""
     rows = 0
 
-    def told(news: Row | Standing, gone_us: Micros) -> str:
-        part = f", {news.done} of {news.parts} parts of the next" if isinstance(news, Standing) else ""
-        return f"{rows} {'figure' if rows == 1 else 'figures'}{part} after {wall(gone_us)}"
+    def told(update: Row | Standing, elapsed_us: Micros) -> str:
+        part = f", {update.done} of {update.parts} parts of the next" if isinstance(update, Standing) else ""
+        return f"{rows} {'figure' if rows == 1 else 'figures'}{part} after {wall(elapsed_us)}"
 
-    say = lines_now_and_then(stream, f"  {measurement.name}", told, first_us=10 * SECOND)
+    say = periodic_lines(stream, f"  {measurement.name}", told, first_us=10 * SECOND)
 
-    def look(news: Row | Standing) -> None:
+    def look(update: Row | Standing) -> None:
         nonlocal rows
-        rows += isinstance(news, Row)
-        say(news)
+        rows += isinstance(update, Row)
+        say(update)
 
     return look
 

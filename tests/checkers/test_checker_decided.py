@@ -1,4 +1,4 @@
-"""`decision`: what became of a motion, against what should."""
+"""`decision`: the result of a motion against the expected one."""
 
 import pytest
 from made_events import asked, ended, fault, watch

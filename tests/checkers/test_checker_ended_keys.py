@@ -1,4 +1,4 @@
-"""A register that believes a key after its end is caught, and one that believes it in its last block is not."""
+"""Accepting a key after its end is a violation; accepting it in its last block is not."""
 
 import pytest
 from made_events import AURORA, executed, filing, tally_of

@@ -125,7 +125,7 @@ def made_in_order(chance, size, *, clients=6):
 
 @pytest.mark.parametrize("seed", range(40))
 def test_a_long_history_made_in_order_is_found_so_and_one_old_answer_spoils_it(seed):
-    """Values are written once, so whoever reads one after a later write was answered reads what is gone."""
+    """Each value is written once, so reading it after a later write has returned is a stale read."""
     chance = RandomStream(seed, "long-histories")
     history = made_in_order(chance, 400)
     found = linearize(history, step, "0")

@@ -1,4 +1,4 @@
-"""An office may come back with less when it says so; whoever keeps silent is held to all it had."""
+"""An office may restart with fewer blocks only if it reports the loss."""
 
 import pytest
 

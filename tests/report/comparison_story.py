@@ -1,4 +1,4 @@
-"""A comparison with something of everything, played once for all tests of its page."""
+"""A comparison that fills every section, run once for all tests of its page."""
 
 from functools import cache
 

@@ -1,4 +1,4 @@
-"""Reads a drawing back: its elements, the places its paths go to, the room its texts take. For the tests of charts."""
+"""Parses a chart for tests: its elements, path coordinates and text boxes."""
 
 import re
 from dataclasses import dataclass
@@ -76,7 +76,7 @@ def outside(figure):
 
 
 def boxes(figure, letters):
-    """The room of each text when letters are so high."""
+    """The bounding box of each text at this font size."""
     found = []
     for one in elements(figure, "text"):
         words = one.text or ""

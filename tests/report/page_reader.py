@@ -108,7 +108,7 @@ def opened_browser():
 
 
 class Reading:
-    """A page as a reader has it open, and everything it said or asked for meanwhile."""
+    """An open page, with its console messages and network requests."""
 
     def __init__(self, browser, path, **how):
         self.heard = []

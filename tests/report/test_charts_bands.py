@@ -11,7 +11,7 @@ from charted import charts_of, result
 from drawings import elements, places
 from wording import wording
 
-from ipchain.report.charts.lag import blamed, lag_in_entries
+from ipchain.report.charts.lag import causing_fault, lag_in_entries
 from ipchain.report.charts.space_time import sent_inside, space_time
 from ipchain.report.charts.svg import DESKTOP, PHONE
 from ipchain.report.data.lag import gather_lag
@@ -111,14 +111,14 @@ def test_the_finding_about_lag_names_the_office_the_fault_and_the_time_to_catch_
 def test_a_fault_is_not_blamed_for_a_lag_that_was_as_great_without_it():
     lag = gather_lag(result("split"))
     worst = max(lag.offices, key=lambda one: one.most)
-    assert blamed(worst, lag.bands) == lag.bands[0]
+    assert causing_fault(worst, lag.bands) == lag.bands[0]
     # The same height once more, long before the fault.
     twice = msgspec.structs.replace(
         worst.entries,
         at_us=(0, 1_000, 2_000, *worst.entries.at_us[1:]),
         values=(0, worst.most, 0, *worst.entries.values[1:]),
     )
-    assert blamed(msgspec.structs.replace(worst, entries=twice), lag.bands) is None
+    assert causing_fault(msgspec.structs.replace(worst, entries=twice), lag.bands) is None
 
 
 def test_the_table_of_lag_has_the_figures_of_its_offices():

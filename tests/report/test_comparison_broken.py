@@ -1,4 +1,4 @@
-"""Where a guarantee breaks that nobody had promised, no line of a comparison may read as if all were well."""
+"""A comparison must report a broken guarantee, even one that the model did not promise."""
 
 from html import unescape
 from pathlib import Path

@@ -77,7 +77,7 @@ def test_of_two_messages_on_one_line_the_one_due_now_is_lost_at_a_stopped_office
 
 
 def test_a_live_loss_belongs_to_the_message_that_was_due_just_before_it():
-    """The computer comes to a message a little after its moment, and the office was killed meanwhile."""
+    """A live run handles a message slightly late, after its receiver was killed."""
     sent = _Sent({"EM": 0, "RU": 1}, may_wait=True)
     for at, arrival in ((1, 30), (2, 40), (3, 60)):
         sent.observe(at, Sent("EM", "Relay", 9, ("RU",), [arrival]))

@@ -1,4 +1,4 @@
-"""Whatever goes wrong in a run, in whatever mixture: it has its page."""
+"""Every run gets a page, whatever faults it combines."""
 
 from dataclasses import replace
 
@@ -13,12 +13,12 @@ from ipchain.report.page.render import page
 @pytest.mark.parametrize(
     ("model", "seed", "processing_us"),
     [
-        # Messages wait before busy offices that then stop.
+        # Messages are queued at busy offices that then stop.
         ("raft", 14, 0),
         ("raft", 37, 0),
         ("pbft", 22, 0),
         ("pbft", 23, 0),
-        # They wait before every office, while lines are cut, stopped and garbled.
+        # Messages are queued at every office, while links are cut, clogged and garbled.
         ("raft", 1, 300),
         ("pbft", 2, 300),
     ],

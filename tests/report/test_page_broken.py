@@ -1,4 +1,4 @@
-"""Guarantees that break where nobody had promised them: the page and the terminal never call that withstood."""
+"""Page and terminal must report a broken guarantee, even one that the model did not promise."""
 
 from functools import cache
 

@@ -52,7 +52,7 @@ def test_without_scripts_every_word_and_every_drawing_is_there(browser, files, c
         assert page.locator(f"{static} svg").count() == drawings
         assert page.locator("#space-time svg").count() > 0
         assert page.locator("button:visible").count() == 0
-        # Whoever has no scripts opens a section by hand.
+        # Without scripts, the reader opens a section by hand.
         assert page.locator("#reproduce .citation").is_hidden()
         page.locator("#reproduce > details > summary").click()
         assert page.locator("#reproduce .citation").is_visible()

@@ -1,4 +1,4 @@
-"""The words of the page: both languages say the same things, and every word that is asked for is there."""
+"""The catalogue has exactly the keys that the page uses, and `Words` formats them."""
 
 import ast
 import re

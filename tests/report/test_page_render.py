@@ -1,4 +1,4 @@
-"""The page as bytes: the same for the same run, whole without scripts, closed to everything that is not ours."""
+"""The page is deterministic, works without scripts, and loads nothing."""
 
 import hashlib
 import re

@@ -109,7 +109,7 @@ def _entries_finding(lag: Lag, words: Words) -> str:
     if not worst.most:
         return words.say("charts.lag_never")
     office, behind = worst.office, phrases.entries(words, worst.most)
-    band = blamed(worst, lag.bands)
+    band = causing_fault(worst, lag.bands)
     if band is None:
         return words.say("charts.lag_at_most", office=office, behind=behind, at=words.time(worst.most_at_us))
     fault = phrases.short(band.fault)
@@ -134,7 +134,7 @@ def _time_finding(lag: Lag, words: Words) -> str:
     )
 
 
-def blamed(one: OfficeLag, bands: Sequence[Band]) -> Band | None:
+def causing_fault(one: OfficeLag, bands: Sequence[Band]) -> Band | None:
     """The fault behind an office's greatest lag: the last one to begin before the peak and overlap that lag.
 
     None if the lag at other times reached half of the peak.

@@ -65,7 +65,7 @@ class CellRow:
 
 
 @dataclass(frozen=True, slots=True)
-class VerdictShows:
+class VerdictView:
     """The overall verdict, each cell's verdict, and the failed checks."""
 
     tone: VerdictWord
@@ -116,7 +116,7 @@ def comparison_page(shown: ComparisonShown, language: Language) -> bytes:
         environment()
         .get_template("page.html.j2")
         .render(
-            **_spoken(shown, head, words),
+            **_context(shown, head, words),
             language=language_tag(language),
             verdict_word=words.say(VERDICT_WORDS[summary.verdict]),
             eyebrow=words.say("comparison.report"),
@@ -135,21 +135,21 @@ _Shows = Callable[[ComparisonShown, Words], object | None]
 
 
 def _parts(shown: ComparisonShown, head: _Head, words: Words) -> Iterator[Part]:
-    spoken = _spoken(shown, head, words)
+    context = _context(shown, head, words)
     seen: list[str] = []
     for name, title, shows, folds in _SECTIONS:
         it = shows(shown, words)
         if it is None:
             continue
-        body = Markup(environment().get_template(f"comparison-{name}.html.j2").render(it=it, **spoken))  # noqa: S704 - escaped by its template
+        body = Markup(environment().get_template(f"comparison-{name}.html.j2").render(it=it, **context))  # noqa: S704 - escaped by its template
         seen.append(body.striptags())
         yield Part(f"comparison-{name}", words.say(title), body, folds, is_open=True)
     terms = glossary.terms(" ".join(seen), words.language)
-    body = Markup(environment().get_template("glossary.html.j2").render(it=terms, **spoken))  # noqa: S704 - the same
+    body = Markup(environment().get_template("glossary.html.j2").render(it=terms, **context))  # noqa: S704 - the same
     yield Part("glossary", words.say("glossary.title"), body, folds=True, is_open=False)
 
 
-def _spoken(shown: ComparisonShown, head: _Head, words: Words) -> dict[str, object]:
+def _context(shown: ComparisonShown, head: _Head, words: Words) -> dict[str, object]:
     """The variables of every template."""
     return {
         "head": head,
@@ -178,12 +178,12 @@ def _facts(shown: ComparisonShown, words: Words) -> Iterator[tuple[str, str]]:
 # ---- verdict ------------------------------------------------------------------------------------
 
 
-def _verdict(shown: ComparisonShown, words: Words) -> VerdictShows:
+def _verdict(shown: ComparisonShown, words: Words) -> VerdictView:
     summary = shown.summary
     holding = sum(cell.verdict == "holds" for cell in summary.cells)
     broken = {cell.name for cell in summary.cells if cell.verdict == "holds" and summary.broken_in(cell)}
     holds_but = bool(broken) and summary.verdict == "holds"
-    return VerdictShows(
+    return VerdictView(
         tone="not-tested" if holds_but else summary.verdict,
         word=words.say("verdict.holds-but" if holds_but else VERDICT_WORDS[summary.verdict]),
         sentence=words.say("comparison.cells-hold", count=holding, total=len(summary.cells)),
@@ -202,7 +202,7 @@ def _verdict(shown: ComparisonShown, words: Words) -> VerdictShows:
             for cell in summary.cells
         ),
         first=tuple(_first(shown, words)),
-        room=_room(shown, words),
+        room=_failure_bound(shown, words),
         cautions=shown.cautions,
     )
 
@@ -233,7 +233,7 @@ def _first(shown: ComparisonShown, words: Words) -> Iterator[str]:
                 yield words.say("comparison.in-cell", check=check.id, cell=part.cell, observed=said)
 
 
-def _room(shown: ComparisonShown, words: Words) -> str:
+def _failure_bound(shown: ComparisonShown, words: Words) -> str:
     """The weakest upper bound on the failure rate among checks that never failed."""
     never = [
         (part.at_most, part)
@@ -327,12 +327,12 @@ def _measured(shown: ComparisonShown, words: Words) -> object:
     summary = shown.summary
     return {
         "definitions": tuple((figure.name, shown.definitions[figure.metric]) for figure in summary.figures),
-        "rests": tuple(_rests(shown, words)),
+        "rests": tuple(_assumptions(shown, words)),
         "cautions": shown.cautions,
     }
 
 
-def _rests(shown: ComparisonShown, words: Words) -> Iterator[str]:
+def _assumptions(shown: ComparisonShown, words: Words) -> Iterator[str]:
     summary = shown.summary
     yield words.say("comparison.rests-unit")
     yield words.say("comparison.rests-interval", sure=words.share(Fraction(str(summary.confidence))))

@@ -8,7 +8,7 @@ from typing import Final, TextIO
 from ipchain.experiment.comparison import Standing
 from ipchain.names import SECOND, Micros
 from ipchain.report.moments import wall
-from ipchain.report.progress import lines_now_and_then
+from ipchain.report.progress import periodic_lines
 
 Look = Callable[[Standing], None]
 
@@ -38,7 +38,7 @@ def bar(stream: TextIO, name: str) -> Iterator[Look]:
         task = shown.add_task(name, total=None, told="")
 
         def look(standing: Standing) -> None:
-            shown.update(task, completed=standing.over, total=standing.total, told=_told(standing, _gone(begun_ns)))
+            shown.update(task, completed=standing.over, total=standing.total, told=_describe(standing, _gone(begun_ns)))
 
         yield look
 
@@ -46,16 +46,16 @@ def bar(stream: TextIO, name: str) -> Iterator[Look]:
 @contextmanager
 def plain_lines(stream: TextIO, name: str) -> Iterator[Look]:
     """A line after two seconds, and then ever more rarely."""
-    yield lines_now_and_then(stream, name, _told, first_us=2 * SECOND)
+    yield periodic_lines(stream, name, _describe, first_us=2 * SECOND)
 
 
 def _gone(begun_ns: int) -> Micros:
     return (time.monotonic_ns() - begun_ns) // 1000
 
 
-def _told(standing: Standing, gone_us: Micros) -> str:
+def _describe(standing: Standing, elapsed_us: Micros) -> str:
     there = f" ({standing.from_shelf} were there)" if standing.from_shelf else ""
     made = standing.over - standing.from_shelf
-    left_us = gone_us * (standing.total - standing.over) // made if made else 0
+    left_us = elapsed_us * (standing.total - standing.over) // made if made else 0
     left = f" · about {wall(left_us)} left" if left_us else ""
-    return f"{standing.over} of {standing.total} runs{there} · {wall(gone_us)}{left}"
+    return f"{standing.over} of {standing.total} runs{there} · {wall(elapsed_us)}{left}"

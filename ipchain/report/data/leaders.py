@@ -13,7 +13,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.report.data.series import Band, Point, Series, bands_of, thinned
 from ipchain.trace import LeaderChosen, RoundEntered
 
-REIGNS: Final = 400
+MOST_PERIODS: Final = 400
 """The most periods of leadership to draw and list. Later ones are only counted."""
 
 ROUND_SLOTS: Final = 600
@@ -72,9 +72,9 @@ def gather_leaders(result: Result) -> Leaders:
         ended_us=end,
         round_word=MODELS[result.scenario.consensus.model].round_word,
         offices=offices,
-        reigns=tuple(reigns[:REIGNS]),
+        reigns=tuple(reigns[:MOST_PERIODS]),
         reigns_of=len(reigns),
-        vacancies=vacancies[:REIGNS],
+        vacancies=vacancies[:MOST_PERIODS],
         vacancies_of=len(vacancies),
         led_us=tuple(
             sum(reign.until_us - reign.since_us for reign in reigns if reign.office == office) for office in offices

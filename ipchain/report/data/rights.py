@@ -10,7 +10,7 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.checkers.lifecycle import HAPPENINGS, LifeCycles, by_the_calendar
+from ipchain.checkers.lifecycle import TRANSITIONS, LifeCycles, by_the_calendar
 from ipchain.experiment.runner import Result
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import NON_RIGHT_VERBS
@@ -67,7 +67,7 @@ def _happenings(verb: str, *, accepted: bool) -> tuple[Event, ...]:
         return (Event.DECLINE,)
     if verb == "decide":
         return (Event.DECIDE_FOR, Event.GRANT) if accepted else (Event.DECIDE_AGAINST,)
-    return HAPPENINGS.get(verb, ())
+    return TRANSITIONS.get(verb, ())
 
 
 def _is_state(word: str) -> bool:

@@ -135,7 +135,7 @@ class Refused:
 
 
 @dataclass(frozen=True, slots=True)
-class Shows:
+class View:
     """The constitution and the motions."""
 
     model: str
@@ -146,12 +146,12 @@ class Shows:
     refused: tuple[Refused, ...]
 
 
-def shows(dossier: RunData, words: Words) -> Shows:
+def shows(dossier: RunData, words: Words) -> View:
     """Every run has a constitution; motions are shown where there were any."""
     governance, called = dossier.governance, DisplayNames(dossier.head, words)
     columns = tuple(_column(house, words) for house in governance.houses)
     veto = governance.rules[0].veto if governance.rules else ()
-    return Shows(
+    return View(
         model=words.say(MODELS.get(governance.model, "governance.own-model")),
         columns=columns,
         voters=tuple(_voters(dossier, columns, veto, words, called)),
@@ -214,7 +214,7 @@ def _motion(motion: MotionShown, words: Words, called: DisplayNames) -> Motion:
         closes=words.time(motion.closes_at),
         tone=tone,
         result=words.say(key),
-        told=words.sentences(*_told(motion, words)),
+        told=words.sentences(*_describe(motion, words)),
         obstacle=motion.obstacle_said,
         ballots=tuple(
             Cast(
@@ -231,7 +231,7 @@ def _motion(motion: MotionShown, words: Words, called: DisplayNames) -> Motion:
     )
 
 
-def _told(motion: MotionShown, words: Words) -> Iterator[str]:
+def _describe(motion: MotionShown, words: Words) -> Iterator[str]:
     if motion.decided_at is None:
         yield words.say("governance.told-undecided")
         return

@@ -98,20 +98,20 @@ class Grid:
 
 
 @dataclass(frozen=True, slots=True)
-class InteropTold:
+class InteropView:
     """What the template shows."""
 
     finding: str
     grids: tuple[Grid, ...]
 
 
-def shows(dossier: RunData, words: Words) -> InteropTold | None:
+def shows(dossier: RunData, words: Words) -> InteropView | None:
     """The section; None for a dossier of a version that had none."""
     interop = dossier.interop
     if interop is None:
         return None
     names = DisplayNames(dossier.head, words)
-    return InteropTold(_finding(interop, words), tuple(_grids(interop, names, words)))
+    return InteropView(_finding(interop, words), tuple(_grids(interop, names, words)))
 
 
 def _finding(interop: InteropShown, words: Words) -> str:

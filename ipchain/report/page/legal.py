@@ -303,7 +303,7 @@ class Act:
 
 
 @dataclass(frozen=True, slots=True)
-class DealTold:
+class DealView:
     """A deal with its end, and its steps in one line each."""
 
     name: str
@@ -313,7 +313,7 @@ class DealTold:
 
 
 @dataclass(frozen=True, slots=True)
-class Told:
+class LegalView:
     """What the template shows."""
 
     finding: str
@@ -321,11 +321,11 @@ class Told:
     acts: tuple[Act, ...]
     left_out: int
     deals_finding: str
-    deals: tuple[DealTold, ...]
+    deals: tuple[DealView, ...]
     grids: tuple[Grid, ...]
 
 
-def shows(dossier: RunData, words: Words) -> Told | None:
+def shows(dossier: RunData, words: Words) -> LegalView | None:
     """The section; None where no act, no deal, no claim, no conflicting marks and no opposition was seen."""
     legal = dossier.legal
     if legal is None:
@@ -335,7 +335,7 @@ def shows(dossier: RunData, words: Words) -> Told | None:
         return None
     called = DisplayNames(dossier.head, words)
     least, acts = _least(legal), _in_order(legal)
-    return Told(
+    return LegalView(
         finding=_both_stand(legal, words) if legal.coexisting and least is None else _finding(least, words),
         matrix=_matrix(acts, words) if acts else None,
         acts=tuple(
@@ -501,9 +501,9 @@ def _whole(legal: LegalShown, words: Words) -> str:
     return words.say("legal.whole-deals", whole=whole, of=of, share=words.share(Fraction(whole, of)))
 
 
-def _deal(deal: DealShown, words: Words) -> DealTold:
+def _deal(deal: DealShown, words: Words) -> DealView:
     key, tone = ENDINGS[deal.ending]
-    return DealTold(deal.deal, tone, words.say(key), tuple(_step(step, words) for step in deal.steps))
+    return DealView(deal.deal, tone, words.say(key), tuple(_step(step, words) for step in deal.steps))
 
 
 def _step(step: tuple[str, str, LocalizedText | None], words: Words) -> str:

@@ -77,7 +77,7 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True)
-class Shows:
+class View:
     """The table, and what one must know to read it."""
 
     facts: tuple[tuple[str, str], ...]
@@ -87,9 +87,9 @@ class Shows:
     limits: tuple[str, ...]
 
 
-def shows(dossier: RunData, words: Words) -> Shows:
+def shows(dossier: RunData, words: Words) -> View:
     """Every metric of the closed list, also those that saw nothing."""
-    return Shows(
+    return View(
         facts=tuple(_facts(dossier, words)),
         paper=dossier.measured.assumed.paper,
         promise=dossier.head.promise,

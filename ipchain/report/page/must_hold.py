@@ -56,7 +56,7 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True)
-class Shows:
+class View:
     """Expectations in the order of the file; guarantees folded below, open when one of them needs to be seen."""
 
     rows: tuple[Row, ...]
@@ -65,7 +65,7 @@ class Shows:
     guarantees_open: bool
 
 
-def shows(dossier: RunData, words: Words) -> Shows:
+def shows(dossier: RunData, words: Words) -> View:
     """The tables."""
     held = dossier.must_hold
     guarantees = held.guarantees
@@ -77,7 +77,7 @@ def shows(dossier: RunData, words: Words) -> Shows:
         said = words.sentences(said, words.say("must-hold.guarantees-broken", count=broken))
     if idle:
         said = words.sentences(said, words.say("must-hold.guarantees-idle", count=idle))
-    return Shows(
+    return View(
         rows=tuple(_row(check, anchor(held, check), words) for check in held.expectations),
         guarantees=tuple(_row(check, anchor(held, check), words) for check in guarantees),
         guarantees_said=said,

@@ -19,7 +19,7 @@ MOST_LINES: Final = 12
 
 
 @dataclass(frozen=True, slots=True)
-class BodyTold:
+class BodyView:
     """One body that decides: which decisions, who can block alone, the members with votes and power."""
 
     title: str
@@ -39,7 +39,7 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True)
-class SharedTold:
+class ConcentrationView:
     """How one thing was shared: a finding, and the measures."""
 
     figure: Figure
@@ -47,23 +47,23 @@ class SharedTold:
 
 
 @dataclass(frozen=True, slots=True)
-class PowerTold:
+class PowerView:
     """What the template shows."""
 
     finding: str
-    bodies: tuple[BodyTold, ...]
+    bodies: tuple[BodyView, ...]
     enough: tuple[Row, ...]
     weak: tuple[str, ...]
-    shared: tuple[SharedTold, ...]
+    shared: tuple[ConcentrationView, ...]
 
 
-def shows(dossier: RunData, words: Words) -> PowerTold | None:
+def shows(dossier: RunData, words: Words) -> PowerView | None:
     """The section; None for a dossier of a version that had none."""
     power = dossier.power
     if power is None:
         return None
     names = DisplayNames(dossier.head, words)
-    return PowerTold(
+    return PowerView(
         finding=finding(power, names, words),
         bodies=tuple(_body(place, body, names, words) for place, body in enumerate(power.bodies, start=1)),
         enough=tuple(_enough(power.enough, words)),
@@ -82,7 +82,7 @@ def finding(power: PowerShown, names: DisplayNames, words: Words) -> str:
     return words.say("power.blocks-alone", count=len(power.blockers), members=power.enough.members, offices=who)
 
 
-def _body(place: int, body: Body, names: DisplayNames, words: Words) -> BodyTold:
+def _body(place: int, body: Body, names: DisplayNames, words: Words) -> BodyView:
     every = len(body.decisions) == len(KINDS)
     title = (
         words.say("power.all-decisions")
@@ -90,7 +90,7 @@ def _body(place: int, body: Body, names: DisplayNames, words: Words) -> BodyTold
         else words.list(words.word("decision", kind) for kind in body.decisions)
     )
     if not body.turns:
-        return BodyTold(title, (words.say("power.too-large"),))
+        return BodyView(title, (words.say("power.too-large"),))
     findings = [_turn_finding(turn, names, words) for turn in body.turns[:1]]
     if len(body.turns) > 1:
         findings = [words.say("power.chair-turns", count=len(body.turns))]
@@ -135,7 +135,7 @@ def _body(place: int, body: Body, names: DisplayNames, words: Words) -> BodyTold
         for member in turn.members
     ]
     figure = power_bars(f"power-bars-{place}", words.say("power.bars"), bars, words)
-    return BodyTold(title, tuple(findings), figure, Table(head, rows), minimal)
+    return BodyView(title, tuple(findings), figure, Table(head, rows), minimal)
 
 
 def _turn_finding(turn: Turn, names: DisplayNames, words: Words) -> str:
@@ -194,7 +194,7 @@ def _weak(weak: WeakSpots, enough: Enough, names: DisplayNames, words: Words) ->
 _TITLES = {"votes": "power.shared-votes", "blocks": "power.shared-blocks", "leading": "power.shared-leading"}
 
 
-def _shared(shared: Shared, names: DisplayNames, words: Words) -> SharedTold:
+def _shared(shared: Shared, names: DisplayNames, words: Words) -> ConcentrationView:
     amounts = [(names.office(office), amount) for office, amount in shared.amounts]
     parts = [Part(office, amount, _amount(shared.what, amount, words)) for office, amount in amounts]
     figure = share_bar(f"shared-{shared.what}", words.say(_TITLES[shared.what]), parts, words)
@@ -210,7 +210,7 @@ def _shared(shared: Shared, names: DisplayNames, words: Words) -> SharedTold:
             words.say("power.entropy-means"),
         ),
     )
-    return SharedTold(figure, rows)
+    return ConcentrationView(figure, rows)
 
 
 def _amount(what: str, amount: int, words: Words) -> str:

@@ -41,7 +41,7 @@ def page(dossier: RunData, language: Language, reader: Reader = "member") -> byt
     script = asset(SCRIPTS)
     live = {"banner": words.say("page.live"), "eyebrow": words.say("page.report-live")} if head.live else {}
     whole = templates.get_template("page.html.j2").render(
-        **_spoken(dossier, words),
+        **_context(dossier, words),
         language=language_tag(language),
         verdict_word=words.say(VERDICT_WORDS[dossier.must_hold.verdict]),
         facts=tuple(_facts(dossier, words)),
@@ -57,19 +57,19 @@ def page(dossier: RunData, language: Language, reader: Reader = "member") -> byt
 def _parts(templates: Environment, dossier: RunData, words: Words, reader: Reader) -> Iterator[Part]:
     there = [(section, it) for section in SECTIONS if (it := section.shows(dossier, words)) is not None]
     # So that a section can point to another one, where there is one.
-    spoken = {**_spoken(dossier, words), "sections": {section.id: section.title for section, _ in there}}
+    context = {**_context(dossier, words), "sections": {section.id: section.title for section, _ in there}}
     seen: list[str] = []
     for section, it in there:
-        body = Markup(templates.get_template(section.template).render(it=it, **spoken))  # noqa: S704 - escaped by its template
+        body = Markup(templates.get_template(section.template).render(it=it, **context))  # noqa: S704 - escaped by its template
         seen.append(body.striptags())
         title = words.say(section.title)
         yield Part(section.id, title, body, section.folds, reader in section.open_for)
     terms = glossary.terms(" ".join(seen), words.language)
-    body = Markup(templates.get_template("glossary.html.j2").render(it=terms, **spoken))  # noqa: S704 - the same
+    body = Markup(templates.get_template("glossary.html.j2").render(it=terms, **context))  # noqa: S704 - the same
     yield Part("glossary", words.say("glossary.title"), body, folds=True, is_open=reader == "member")
 
 
-def _spoken(dossier: RunData, words: Words) -> dict[str, object]:
+def _context(dossier: RunData, words: Words) -> dict[str, object]:
     """The variables of every template."""
     return {
         "head": dossier.head,

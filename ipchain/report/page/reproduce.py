@@ -7,7 +7,7 @@ from ipchain.report.page.words import Words
 
 
 @dataclass(frozen=True, slots=True)
-class Shows:
+class View:
     """What to know first, the command, the hashes by name, the citation, and the files beside this page."""
 
     lead: str
@@ -17,12 +17,12 @@ class Shows:
     files: tuple[tuple[str, str], ...]
 
 
-def shows(dossier: RunData, words: Words) -> Shows:
+def shows(dossier: RunData, words: Words) -> View:
     """The section on reproducing and citing the run."""
     made, head = dossier.reproduce, dossier.head
     origin = {"version": head.ipchain, "scenario": head.scenario, "seed": str(head.seed)}
     is_live = head.live is not None
-    return Shows(
+    return View(
         lead=words.say("reproduce.lead-live" if is_live else "reproduce.lead"),
         command=made.command,
         hashes=(

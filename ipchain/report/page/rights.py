@@ -138,7 +138,7 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True)
-class Told:
+class RightView:
     """One right. `facts` say what it is and how it stood at the end."""
 
     anchor: str
@@ -150,15 +150,15 @@ class Told:
 
 
 @dataclass(frozen=True, slots=True)
-class Shows:
+class View:
     """The rights of the story. `left_out` and `others` are counts of those that are not told."""
 
-    lives: tuple[Told, ...]
+    lives: tuple[RightView, ...]
     left_out: int
     others: int
 
 
-def shows(dossier: RunData, words: Words) -> Shows | None:
+def shows(dossier: RunData, words: Words) -> View | None:
     """The histories; None if no step names a right."""
     rights = dossier.rights
     if not rights.lives:
@@ -166,19 +166,19 @@ def shows(dossier: RunData, words: Words) -> Shows | None:
     called = DisplayNames(dossier.head, words)
     until = dossier.head.ended_at_us
     lives = tuple(
-        _told(life, f"right-{number}", strip_of(life, until, words, called), words, called)
+        _describe(life, f"right-{number}", strip_of(life, until, words, called), words, called)
         for number, life in enumerate(rights.lives, 1)
     )
-    return Shows(lives, rights.left_out, rights.others)
+    return View(lives, rights.left_out, rights.others)
 
 
-def _told(life: Life, anchor: str, strip: Strip, words: Words, called: DisplayNames) -> Told:
+def _describe(life: Life, anchor: str, strip: Strip, words: Words, called: DisplayNames) -> RightView:
     kind = KINDS.get(life.kind)
     title = life.words or life.id
     rows = [(entry.at_us, 0, entry.height, entry.index, _entry(entry, words, called)) for entry in life.entries]
     waiting = enumerate(life.waiting)
     rows += [(one.decided_us or one.due_us or 0, 1, 0, place, _waited(one, words, called)) for place, one in waiting]
-    return Told(
+    return RightView(
         anchor=anchor,
         title=title if kind is None else words.say("rights.called", kind=words.say(kind), name=title),
         facts=tuple(_facts(life, words, called)),
@@ -202,7 +202,7 @@ def _facts(life: Life, words: Words, called: DisplayNames) -> Iterator[tuple[str
 
 def _entry(entry: Entered, words: Words, called: DisplayNames) -> Row:
     key, tone = OUTCOMES.get(entry.outcome, OUTCOMES[""])
-    did = _did(entry.verb, entry.details, words, called)
+    did = _action_text(entry.verb, entry.details, words, called)
     if entry.details.readers:
         readers = called.offices(entry.details.readers)
         did = words.sentences(did, words.say("rights.with-confidential", offices=readers))
@@ -271,7 +271,7 @@ _PLAIN: Final[Mapping[str, str]] = {
 }
 
 
-def _did(verb: str, details: Details, words: Words, called: DisplayNames) -> str:
+def _action_text(verb: str, details: Details, words: Words, called: DisplayNames) -> str:
     """An entry as a short sentence, made from its facts."""
     by, to = called.party(details.by), called.party(details.to)
     match verb:

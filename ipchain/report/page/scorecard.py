@@ -64,7 +64,7 @@ class Line:
 
 
 @dataclass(frozen=True, slots=True)
-class StreamTold:
+class StreamView:
     """One stream and its lines."""
 
     name: str
@@ -72,14 +72,14 @@ class StreamTold:
 
 
 @dataclass(frozen=True, slots=True)
-class ScorecardTold:
+class ScorecardView:
     """What the template shows."""
 
     finding: str
-    streams: tuple[StreamTold, ...]
+    streams: tuple[StreamView, ...]
 
 
-def shows(dossier: RunData, words: Words) -> ScorecardTold | None:
+def shows(dossier: RunData, words: Words) -> ScorecardView | None:
     """The scorecard; None for a dossier of a version that had none."""
     indicators = dossier.scorecard
     if not indicators:
@@ -93,10 +93,10 @@ def shows(dossier: RunData, words: Words) -> ScorecardTold | None:
         unmeasured=counts["not-measured"],
         all=len(indicators),
     )
-    return ScorecardTold(
+    return ScorecardView(
         finding,
         tuple(
-            StreamTold(words.say(key), tuple(_line(one, words) for one in indicators if one.stream == stream))
+            StreamView(words.say(key), tuple(_line(one, words) for one in indicators if one.stream == stream))
             for stream, key in STREAMS.items()
         ),
     )

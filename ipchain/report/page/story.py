@@ -35,7 +35,7 @@ OUTCOMES: Final[Mapping[str, tuple[str, str]]] = {
 }
 """How a step can end: the key of its word, and the tone. A refusal is no failure: the law may ask for it."""
 
-MOST_BEATS: Final = 240
+MOST_CAPTIONS: Final = 240
 """Captions on a page; a longer story is in `scenario.yaml` and `data/events.jsonl`."""
 
 _LEFT, _RIGHT = 16, 944
@@ -44,7 +44,7 @@ _LABEL_SIZE, _SHORTEST_LABEL = 12, 90
 
 
 @dataclass(frozen=True, slots=True)
-class Beat:
+class Caption:
     """One caption. `kind`: step, fault-begins, fault-ends, key. `number` is that of its mark; 0 for all but steps."""
 
     kind: str
@@ -99,37 +99,37 @@ class Drawing:
 
 
 @dataclass(frozen=True, slots=True)
-class Shows:
+class View:
     """The story. `left_out`: captions for which there was no room."""
 
     drawing: Drawing
-    beats: tuple[Beat, ...]
+    beats: tuple[Caption, ...]
     left_out: int
     background: tuple[str, ...]
     until_us: Micros
 
 
-def shows(dossier: RunData, words: Words) -> Shows | None:
+def shows(dossier: RunData, words: Words) -> View | None:
     """The story; None without steps and faults."""
     story, called = dossier.story, DisplayNames(dossier.head, words)
-    beats = sorted(_beats(dossier, words, called), key=lambda beat: beat.at_us)
+    beats = sorted(_captions(dossier, words, called), key=lambda beat: beat.at_us)
     background = tuple(
         words.say("story.background", id=one.id, requests=one.requests, offices=called.offices(one.offices))
         for one in story.background
     )
     if not beats and not background:
         return None
-    numbered = tuple(_numbered(beats[:MOST_BEATS]))
-    return Shows(
+    numbered = tuple(_numbered(beats[:MOST_CAPTIONS]))
+    return View(
         drawing=_drawing(dossier, numbered, words),
         beats=numbered,
-        left_out=max(0, len(beats) - MOST_BEATS),
+        left_out=max(0, len(beats) - MOST_CAPTIONS),
         background=background,
         until_us=dossier.head.ended_at_us,
     )
 
 
-def _beats(dossier: RunData, words: Words, called: DisplayNames) -> Iterator[Beat]:
+def _captions(dossier: RunData, words: Words, called: DisplayNames) -> Iterator[Caption]:
     for step in dossier.story.steps:
         yield _step(step, dossier.head.ended_at_us, words, called)
     for fault in dossier.story.faults:
@@ -138,7 +138,7 @@ def _beats(dossier: RunData, words: Words, called: DisplayNames) -> Iterator[Bea
         yield _key(key, words, called)
 
 
-def _step(step: Taken, end: Micros, words: Words, called: DisplayNames) -> Beat:
+def _step(step: Taken, end: Micros, words: Words, called: DisplayNames) -> Caption:
     key, tone = OUTCOMES.get(step.outcome, OUTCOMES[""])
     at = end if step.due_us is None else step.due_us
     result = words.say(key)
@@ -146,7 +146,7 @@ def _step(step: Taken, end: Micros, words: Words, called: DisplayNames) -> Beat:
         result = words.say("story.never-due")
     elif step.decided_us is not None and step.decided_us > step.due_us:
         result = words.say("story.after", result=result, length=words.length(step.decided_us - step.due_us))
-    return Beat(
+    return Caption(
         kind="step",
         number=0,
         at_us=at,
@@ -179,7 +179,7 @@ _ANSWERS: Final[Mapping[str, str]] = {
 """The keys for an office's answer to an extension, a disclosure or a ballot. Other answers are refusal codes."""
 
 
-def _fault(fault: Struck, words: Words, called: DisplayNames) -> Iterator[Beat]:
+def _fault(fault: Struck, words: Words, called: DisplayNames) -> Iterator[Caption]:
     if fault.began_us is None:
         return
     length = "" if fault.ended_us is None else words.length(fault.ended_us - fault.began_us)
@@ -188,7 +188,7 @@ def _fault(fault: Struck, words: Words, called: DisplayNames) -> Iterator[Beat]:
         ("fault-ends", fault.ended_us, "story.fault-ends"),
     ):
         if at is not None:
-            yield Beat(
+            yield Caption(
                 kind=kind,
                 number=0,
                 at_us=at,
@@ -208,8 +208,8 @@ def _fault(fault: Struck, words: Words, called: DisplayNames) -> Iterator[Beat]:
             )
 
 
-def _key(key: KeyEnd, words: Words, called: DisplayNames) -> Beat:
-    return Beat(
+def _key(key: KeyEnd, words: Words, called: DisplayNames) -> Caption:
+    return Caption(
         kind="key",
         number=0,
         at_us=key.at_us,
@@ -225,14 +225,14 @@ def _key(key: KeyEnd, words: Words, called: DisplayNames) -> Beat:
     )
 
 
-def _numbered(beats: list[Beat]) -> Iterator[Beat]:
+def _numbered(beats: list[Caption]) -> Iterator[Caption]:
     number = 0
     for beat in beats:
         number += beat.kind == "step"
         yield replace(beat, number=number) if beat.kind == "step" else beat
 
 
-def _drawing(dossier: RunData, beats: tuple[Beat, ...], words: Words) -> Drawing:
+def _drawing(dossier: RunData, beats: tuple[Caption, ...], words: Words) -> Drawing:
     bar = Bar(_LEFT, _RIGHT, max(1, dossier.head.ended_at_us))
     bands = tuple(_bands(dossier, bar, words))
     top = max((band.top for band in bands), default=_TOP) + _MARK + 5
@@ -269,7 +269,7 @@ def _bands(dossier: RunData, bar: Bar, words: Words) -> Iterator[Band]:
         yield Band(left, max(2, right - left), name, language, _TOP + _LABEL * row + 12, top)
 
 
-def _marks(steps: list[Beat], bar: Bar, top: int) -> Iterator[Mark]:
+def _marks(steps: list[Caption], bar: Bar, top: int) -> Iterator[Mark]:
     places = [(bar.x(beat.at_us), bar.x(beat.until_us)) for beat in steps]
     rows = stacked([(left - _MARK, max(left, right) + _MARK) for left, right in places], 2)
     for beat, (left, right), row in zip(steps, places, rows, strict=True):

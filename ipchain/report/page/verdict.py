@@ -47,7 +47,7 @@ class First:
 
 
 @dataclass(frozen=True, slots=True)
-class Shows:
+class View:
     """What the section shows. `first` None: nothing went wrong, and `calm` says so."""
 
     tone: VerdictWord
@@ -60,18 +60,18 @@ class Shows:
     cautions: tuple[LocalizedText, ...]
 
 
-def shows(dossier: RunData, words: Words) -> Shows:
+def shows(dossier: RunData, words: Words) -> View:
     """The verdict and the answers."""
     held, called = dossier.must_hold, DisplayNames(dossier.head, words)
     first, broken = _first(dossier, words, called), _broken(held)
     holds_but = bool(broken) and held.verdict == "holds"
-    return Shows(
+    return View(
         tone="not-tested" if holds_but else held.verdict,
         word=words.say("verdict.holds-but" if holds_but else VERDICT_WORDS[held.verdict]),
         sentence=_sentence(held, words),
         remarks=(*_breaks(dossier, broken, words, called), *_remarks(dossier, words)),
         first=first,
-        calm=() if first is not None else tuple(_calm(dossier, words)),
+        calm=() if first is not None else tuple(_no_failure(dossier, words)),
         blocks=tuple(_blocks(dossier, words, called)),
         cautions=dossier.head.cautions,
     )
@@ -155,13 +155,13 @@ def _first(dossier: RunData, words: Words, called: DisplayNames) -> First | None
     failed = [check for check in held.checks if check.verdict == "does-not-hold" and check.needed]
     if failed:
         check = min(failed, key=lambda one: (one.first_bad_us is None, one.first_bad_us or 0))
-        return _told(dossier, check, _lead(dossier, check, words, called))
+        return _describe(dossier, check, _lead(dossier, check, words, called))
     broken = _broken(held)
     if broken:
-        return _told(dossier, broken[0], _lead(dossier, broken[0], words, called))
+        return _describe(dossier, broken[0], _lead(dossier, broken[0], words, called))
     untested = [check for check in held.checks if check.verdict == "not-tested" and check.needed and not check.idle]
     if untested and held.verdict == "not-tested":
-        return _told(dossier, untested[0], words.say("verdict.first-untested"))
+        return _describe(dossier, untested[0], words.say("verdict.first-untested"))
     return None
 
 
@@ -181,7 +181,7 @@ def _where(dossier: RunData, check: Shown) -> Iterator[str]:
     yield from dict.fromkeys(step.office for step in dossier.story.steps if step.id in shown and step.office)
 
 
-def _told(dossier: RunData, check: Shown, lead: str) -> First:
+def _describe(dossier: RunData, check: Shown, lead: str) -> First:
     at = check.first_bad_us
     during = tuple(
         fault.say
@@ -194,7 +194,7 @@ def _told(dossier: RunData, check: Shown, lead: str) -> First:
     return First(lead, check.required, check.observed, check.why, during, anchor(dossier.must_hold, check))
 
 
-def _calm(dossier: RunData, words: Words) -> Iterator[str]:
+def _no_failure(dossier: RunData, words: Words) -> Iterator[str]:
     if dossier.must_hold.verdict == "nothing-to-judge":
         yield words.say("verdict.calm-nothing")
         return
