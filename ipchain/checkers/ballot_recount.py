@@ -311,7 +311,7 @@ class DecisionsFollowFromBallots:
       because it counts for its signer.
     """
 
-    __slots__ = ("_recount", "_entered", "_height", "_held", "_is_open", "_seen", "_time", "_unseen", "tally")
+    __slots__ = ("_entered", "_height", "_held", "_is_open", "_recount", "_seen", "_time", "_unseen", "tally")
     name: Final = "decisions-follow-from-ballots"
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted,

@@ -31,7 +31,7 @@ class HotStuffOrder:
     The trace lacks a lying leader's proposals, so the tree cannot be rebuilt. `ledgers` still checks agreement.
     """
 
-    __slots__ = ("_timed_out", "_liars", "_voted", "tally")
+    __slots__ = ("_liars", "_timed_out", "_voted", "tally")
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (VoteCast,)
 
@@ -114,7 +114,16 @@ class HotStuffRules:
     """The predicates of chained HotStuff; `chain` certified nodes in a row make the first of them final."""
 
     __slots__ = (
-        "_began", "_by_view", "_chain", "_decided", "_final", "_timed_out", "_nodes", "_seats", "_voters", "tally",
+        "_began",
+        "_by_view",
+        "_chain",
+        "_decided",
+        "_final",
+        "_nodes",
+        "_seats",
+        "_timed_out",
+        "_voters",
+        "tally",
     )  # fmt: skip
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (NodeProposed, VoteCast, QuorumReached, DecisionEnacted)

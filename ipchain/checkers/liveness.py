@@ -143,7 +143,7 @@ class RegistersAgreeAfterFaults:
             return
         height = self._heights.greatest_at(since)
         asked = self._to_judge(since, end)
-        running = [office for office in self._heights.offices if self._is_running(office)]
+        running = [office for office in self._heights.offices if self._is_serving(office)]
         tally.checks = len(running) * (height > 0) + len(asked)
         if not tally.checks:
             tally.untested = say("agree.nothing-asked")
@@ -204,7 +204,7 @@ class RegistersAgreeAfterFaults:
     def _is_late(self, question: Question, bound: Micros) -> bool:
         """Whether it was not executed by then. An office that got the entry back from its disk has executed it."""
         office, request = question
-        if office in self._halted or not self._is_running(office):
+        if office in self._halted or not self._is_serving(office):
             return False
         done = self._done.get(question)
         if done is not None and done <= bound:
@@ -214,5 +214,5 @@ class RegistersAgreeAfterFaults:
             return False
         return height is None or self._heights.of_office(office, bound) < height
 
-    def _is_running(self, office: OfficeId) -> bool:
+    def _is_serving(self, office: OfficeId) -> bool:
         return office not in self._stopped and office not in self._quarantine

@@ -145,9 +145,9 @@ def _after(newest: str, told: _Reply) -> str | None:
     if told.read is not None:
         return newest if told.read == newest else None
     if told.refused:
-        return newest if _SHOWS.get(told.refused, _without_reply)(newest) else None
+        return newest if _SHOWS.get(told.refused, _in_any_state)(newest) else None
     return told.takes_effect
 
 
-def _without_reply(_newest: str) -> bool:
+def _in_any_state(_newest: str) -> bool:
     return True

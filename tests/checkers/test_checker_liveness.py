@@ -124,7 +124,7 @@ def test_a_run_in_which_nothing_happened_is_no_test():
     checker = RegistersAgreeAfterFaults()
     checker.close(600 * SECOND)
     assert checker.tally.checks == 0
-    assert "nothing was asked" in checker.tally.untested
+    assert wording("observed.agree.nothing-asked") == checker.tally.untested
 
 
 def test_a_run_without_a_fault_speaks_of_none():

@@ -184,7 +184,7 @@ def test_one_broken_run_breaks_the_cell_and_is_named():
     assert Outcome(29, 1, 0).look[0] == "cross"
     assert Outcome(0, 0, 3).look[0] == "ring"
     assert Outcome(1, 0, 29).look[0] == "square"
-    assert pattern("charts.matrix_broken", count=1, of=6, name="registers-agree-again").match(figure.finding)
+    assert pattern("charts.matrix_broken", count=1, of=6, name="registers-agree-again " * 6).match(figure.finding)
     assert "28 of 30" in figure.table.rows[1][2]
 
 

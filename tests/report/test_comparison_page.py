@@ -73,7 +73,10 @@ def test_the_page_says_the_verdict_and_every_cell():
 def test_counts_have_their_exact_bounds():
     text = text_of(html())
     assert "at most 52.7 %" in text, "0 of 4"
-    assert wording("comparison.room", runs=4, bound=wording("comparison.at-most", share="52.7 %")) in text
+    assert (
+        wording("comparison.room", runs=4, bound=wording("comparison.at-most", share="52.7 %")).replace("\xa0", " ")
+        in text
+    )
 
 
 def test_where_all_holds_it_says_how_sure_that_is():
@@ -88,7 +91,7 @@ def test_differences_have_intervals_and_p_values_and_nothing_is_ranked():
     assert wording("comparison.differences-caption", figure="", baseline="qqraft+near") in text
     assert "p, adjusted" in text
     assert "qqpbft+far less qqraft+near" in text
-    assert "Nothing is ranked" in text
+    assert wording("comparison.rests-order") in text
     for word in ("winner", "best cell", "rank 1"):
         assert word not in text
 

@@ -142,7 +142,7 @@ def test_claims_that_survive_are_counted(dossier):
 def test_copies_that_differ_are_told_with_the_offices_behind(dossier):
     assert pattern("interop.agreed").match(grid(dossier, "copies").finding)
     apart = grid(dossier, "copies", diverged=1, behind=("RU",))
-    assert apart.finding.startswith("On 1 of 1 rights (100.0")
+    assert apart.finding.startswith("For 1 of 1 rights (100.0")
     assert "Behind: Rospatent." in apart.finding
 
 

@@ -34,7 +34,7 @@ FAULTS = {
     "garble: {share: 5 %, office: EM}": "5 % of the messages from and to EM arrives changed, and is refused",
     "clog: {link: [EM, AU]}": "Messages between EM and AU stop on their way",
     "clog: {office: random 3, in_turns: yes}": "3 offices drawn by lot stop on their way in turns",
-    "insist: {office: EM, every: 500 ms}": "Whoever filed at EM files again there, every 500 ms",
+    "insist: {office: EM, every: 500 ms}": "Each applicant at EM files again there, every 500 ms",
     "insist: {office: all, every: 2 s, elsewhere: yes}": "and everywhere else, every 2 s",
     "skew: {office: EM, frozen: yes}": "The clock of EM stands still",
     "skew: {office: EM, coarse: 1 s}": "The clock of EM shows whole steps of 1 s only",
