@@ -21,7 +21,7 @@ TROUBLES = ("crash", "crash", "partition", "crash at a record", "power cut")
 
 
 class Schedule:
-    """One schedule, drawn from its seed. In this order: a table with its `fate`, entries, faults, `play`."""
+    """One schedule, drawn from its seed. Build a cluster with its `fate`, plan entries and faults, then `play`."""
 
     def __init__(self, seed: int):
         self.dice = RandomStream(seed, "schedule")
@@ -52,9 +52,9 @@ class Schedule:
             table.at(self.dice.below(CHAOS_US), file)
 
     def plan_faults(self, table: TimedTable, troubles: tuple[str, ...] = TROUBLES) -> None:
-        """Less than a third of the votes are down or lying at a time, except that now and then one office more is down.
+        """Plan faults for less than a third of the votes at a time, and occasionally for one more office.
 
-        In a power cut everybody is. Then nothing may go on, but nothing may break either.
+        A power cut stops all offices. Progress may then stop, but safety must hold.
         """
         for _ in range(FAULTS):
             self._plan_fault(table, troubles)

@@ -1,9 +1,8 @@
-"""A few cores around one table: messages are handed over one by one, clocks are turned by hand.
+"""A cluster of cores that the test drives step by step: it delivers each message and fires each timer.
 
-For tests of what a core says and keeps. It carries effects out in their order and can stop an office between any two
-of them.
+The cluster executes effects in order and can crash an office between any two.
 
-Not here: lines that take time and lose things (`timed_table`); drawn faults (`drawn_table`).
+Not here: delays and loss (`timed_cluster`), random faults (`fault_schedule`).
 """
 
 from collections import Counter
@@ -42,7 +41,7 @@ class Ledger:
 
 
 class Place:
-    """One office: what is durable, and the core of its present life."""
+    """One office: its durable state and its running core."""
 
     def __init__(self, office):
         self.office = office
@@ -64,7 +63,7 @@ class Place:
 
 
 class Table:
-    """These offices, or so many: AA, AB, ...; `take_seat` makes a core. Nobody has started yet."""
+    """These offices, or this many named AA, AB, ..., not yet started. `take_seat` builds a core."""
 
     def __init__(self, offices: int | Sequence[OfficeId], take_seat: Callable, notary: IdealSignatures | None = None):
         if isinstance(offices, int):
@@ -78,7 +77,7 @@ class Table:
         self.places = {office: Place(office) for office in self.offices}
         self.under_way = []
         self.groups = None
-        """Only members of one group hear each other; None: everybody hears everybody."""
+        """The groups of a partition; None if all offices are connected."""
         self.events = []
         self.now = 0
         self.filed = 0
@@ -99,7 +98,7 @@ class Table:
     # ---- lives ----------------------------------------------------------------------------------
 
     def start(self, *offices: str) -> Self:
-        """At first, or again with what is durable."""
+        """Start, or restart from the durable state."""
         for office in offices or self.offices:
             place = self.places[office]
             self.open_mempool(place)
@@ -109,19 +108,19 @@ class Table:
         return self
 
     def open_mempool(self, place: Place) -> None:
-        """Nothing waits at an office that starts, until somebody says it again."""
+        """Create the empty mempool of a starting office."""
         place.pending = Mempool(place.office, self.verifier)
         for batch, _ in place.ledger.decisions:
             place.pending.settle(batch)
 
     def crash(self, office: str) -> None:
-        """Memory is gone."""
+        """Drop the volatile state."""
         self.places[office].core = None
 
     # ---- inputs ---------------------------------------------------------------------------------
 
     def entry(self, number: int | None = None, kind: str = "note", payload: bytes = b"", office: str | None = None):
-        """The office's entry with this number; without one, a new entry. The first office speaks if nobody is named."""
+        """An office's entry with this number, or a new one. The default is the first office."""
         if number is None:
             number = self.filed = self.filed + 1
         office = office or self.offices[0]
@@ -151,7 +150,7 @@ class Table:
         return place.core.receive(self.now, sender, message)
 
     def ring(self, office: str, timer: str) -> Sequence:
-        """A timer that runs is over: now, if it is over later by itself."""
+        """Fire a running timer now."""
         place = self.places[office]
         self.now = max(self.now, place.timers.pop(timer))
         effects = place.core.timeout(self.now, timer)
@@ -189,10 +188,7 @@ class Table:
             self.crash(office)
 
     def deliver(self, passes: Callable = lambda _sender, _receiver, _message: True, most: int = 100_000) -> list:
-        """Hand over what is under way, and what follows from it, until the table is empty. Returns what was said.
-
-        What does not pass is lost.
-        """
+        """Deliver messages until none is in flight, and return them. Messages that fail the filter are lost."""
         said = []
         while self.under_way:
             invariant(len(said) < most, "table.falls-silent", said=len(said))
@@ -203,7 +199,7 @@ class Table:
         return said
 
     def pass_time(self, for_us: int, passes: Callable = lambda _sender, _receiver, _message: True) -> None:
-        """Timers ring in their order for so long; messages take no time."""
+        """Advance the clock and fire timers in order; messages take no time."""
         end = self.now + for_us
         self.deliver(passes)
         while True:

@@ -1,4 +1,4 @@
-"""An office that is the only member is a quorum by itself: nobody else's word will ever wake it."""
+"""A sole member is a quorum by itself, and must make progress without any message."""
 
 from dataclasses import replace
 

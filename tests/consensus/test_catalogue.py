@@ -1,4 +1,4 @@
-"""What is said of every protocol alike: how many are enough, what a network withstands, whose votes a proof carries."""
+"""The catalogue: quorum sizes, tolerated faults and the signers of proofs, for every protocol."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What proves a lie, and what does not: two signed answers of one office to one question, whoever shows them."""
+"""Evidence is valid only with two conflicting statements signed by one office."""
 
 import pytest
 from msgspec.structs import replace

@@ -1,8 +1,7 @@
-"""Every kind of word may be lost, on some lines and for some time, and somebody may be gone when they are heard again.
+"""Every protocol recovers from the loss of all messages of one kind, even if an office is down afterwards.
 
-The papers assume that what is said arrives in the end. So each protocol repeats what the others cannot do without, and
-those who are left decide what is filed then. Drawn faults lose any message; here it is all of a kind, which shows at
-once what is said only once: a CHECKPOINT of PBFT used to be.
+The papers assume eventual delivery, so each protocol must retransmit essential messages. Dropping a whole kind, on some
+links and for some time, reveals a message that is sent only once.
 """
 
 import pytest
@@ -14,7 +13,7 @@ from ipchain.random_streams import RandomStream
 
 SEEDS = range(120)
 PATIENCES = 60
-"""Most schedules need two after the healing, and the slowest of thousands needed eleven."""
+"""The limit in leader timeouts. Most schedules need two after healing; the slowest of thousands needed eleven."""
 
 
 class LossyLines:

@@ -1,4 +1,4 @@
-"""The safety kernel: one answer to one question, durable before it leaves, for good."""
+"""The safety kernel signs one statement per term, phase and height, and requires it to be durable."""
 
 import pytest
 from msgspec import Struct
@@ -22,7 +22,7 @@ class Bound(Struct, frozen=True):
 
 
 class Unrelated(Struct, frozen=True):
-    """A record that holds no answer."""
+    """A record without a statement."""
 
 
 def promise_of(record):

@@ -1,4 +1,4 @@
-"""What several protocols decide alike: patience, the pause between blocks, regular word and pages, the last word."""
+"""Rules shared by several protocols: backoff, block interval, anti-entropy and halting."""
 
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,4 +1,4 @@
-"""The tables of what messages say, held against what cores do say."""
+"""The message tables agree with the messages that cores send."""
 
 from collections import Counter
 

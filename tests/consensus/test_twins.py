@@ -1,4 +1,4 @@
-"""A liar made of two honest halves forks no protocol that promises to bear one, and cannot stop it either."""
+"""A twinned office neither forks nor stops a Byzantine fault-tolerant protocol."""
 
 import pytest
 from twins import Fork, drawn_twins

@@ -1,9 +1,9 @@
-"""The table of `one_table` with clocks and lines: messages take time, get lost, come twice; offices crash mid-sentence.
+"""A cluster with clocks and links: messages are delayed, lost or duplicated, and offices crash between effects.
 
-Whatever protocol sits at it, what honest offices say, keep and decide passes a `Safety` that looks from outside.
-Offices may come and go by entries of the ledger, and one that is corrupt tells each receiver what it likes.
+A `Safety` oracle checks the messages, records and decisions of honest offices. Ledger entries can change the members,
+and a corrupt office can send each receiver anything.
 
-Not here: which faults happen when (`drawn_table`); predicates of a protocol (`*_network` in the folder of each).
+Not here: the timing of faults (`fault_schedule`), and each protocol's predicates (`*_network` in its folder).
 """
 
 import heapq
@@ -83,11 +83,11 @@ class Safety:
 
 
 class TimedTable(Table):
-    """Nobody has started yet.
+    """A cluster whose offices have not started yet.
 
-    `fate(sender, receiver, message)` gives the delay of each copy that arrives, () for lost. `members` of the offices
-    have seats at first, all if nothing is said. `joins(height, batch)` gives who is a member by law from a block on,
-    None for the same as before.
+    `fate(sender, receiver, message)` returns the delay of each delivered copy, () for a loss. `members` is the initial
+    number of members, by default all. `joins(height, batch)` returns the members from that block on, or None for no
+    change.
     """
 
     def __init__(
@@ -141,10 +141,10 @@ class TimedTable(Table):
         return self
 
     def _receive(self, place, *heard):
-        return place.core.receive(*heard)  # not the same one all its life
+        return place.core.receive(*heard)  # the core may rebind it
 
     def hear(self, place, sender, message):
-        """As the office's host does it: most votes get no further than the sieve."""
+        """Receive through the fast path, as an office does."""
         return self.ears[place.office](self.now, sender, message)
 
     def seat(self, office) -> Seat:
@@ -245,7 +245,7 @@ class TimedTable(Table):
                     self.at(self.now + delay_us, partial(self._arrive, receiver, sender, told))
 
     def leaves(self, sender, receiver) -> bool:
-        """What is said into a line that is cut is lost."""
+        """A message sent on a cut link is lost."""
         return self.connected(sender, receiver)
 
     def _arrive(self, receiver, sender, message):
@@ -253,7 +253,7 @@ class TimedTable(Table):
             self.give(receiver, sender, message)
 
     def _over(self, office, timer, winding):
-        """A timer that was cancelled or set again since never rings."""
+        """Fire a timer, unless it was cancelled or set again."""
         place = self.places[office]
         if place.up and timer in place.timers and self._wound[office, timer] == winding:
             self.ring(office, timer)

@@ -1,7 +1,7 @@
-"""Twins: one office sits at the table twice, with the same keys, and neither half knows what the other one said.
+"""Twins: one office runs twice with the same keys and separate state.
 
-Each half is honest, and together they lie: two proposals in one turn, two votes on one question, words forgotten. So
-any protocol can be tried against a liar without a line written for it.
+Each instance is honest, but together they equivocate and forget. This tests any protocol against a Byzantine office
+without protocol-specific code.
 Source: S. Bano and others, "Twins: BFT Systems Made Robust", OPODIS 2021.
 """
 

@@ -1,6 +1,6 @@
-"""Plays a transcript: real cores of one protocol around a table, and nothing happens unless a line asks for it.
+"""Plays a transcript with the real cores of one protocol. Nothing happens unless a command asks for it.
 
-The commands are listed in README.md beside this file. They know no protocol: whatever the catalogue lists can talk.
+README.md lists the commands. They work with every protocol of the catalogue.
 """
 
 import sys
@@ -20,7 +20,7 @@ from ipchain.office.mempool import Mempool
 
 PROMPT = "> "
 QUIETLY = "quietly "
-"""Before a command whose answers are beside the point."""
+"""The prefix of a command whose output is not recorded."""
 MOST = 50_000
 UNITS = {"ms": MILLISECOND, "s": SECOND}
 
@@ -30,10 +30,7 @@ class NotUnderstood(Exception):
 
 
 class Conversation(Table):
-    """The offices at one table, and what they did since the last command.
-
-    A twin, written AA', is a second office with the keys of AA: two honest halves that lie together.
-    """
+    """A cluster, and its output since the last command. A twin AA' is a second office with the keys of AA."""
 
     def __init__(self, size, model, **settings):
         chosen = replace(MODELS[model].settings(block_interval_us=0, block_size=1), **settings)
@@ -74,7 +71,7 @@ class Conversation(Table):
     # ---- messages --------------------------------------------------------------------------------
 
     def hand_over(self, wanted):
-        """What is wanted, and whatever of that kind follows from it; then what offices put off for no time at all."""
+        """Deliver the selected messages and those they trigger, then fire the timers with zero delay."""
         for _ in range(MOST):
             place = next((n for n, message in enumerate(self.under_way) if wanted(*message)), None)
             if place is not None:
@@ -91,7 +88,7 @@ class Conversation(Table):
 
 
 def body_of(place):
-    """Whose keys somebody at the table has."""
+    """The office whose keys this instance uses."""
     return OfficeId(place.rstrip("'"))
 
 
@@ -127,7 +124,7 @@ def places(made, offices):
 
 
 def wanted(made, words):
-    """From `Vote Timeout from AA to AB AC`, or `except Vote`, to a question about messages."""
+    """Parse `Vote Timeout from AA to AB AC` or `except Vote` into a message filter."""
     said = {"kind": set(), "except": set(), "from": set(), "to": set()}
     about = "kind"
     for word in words:
@@ -172,7 +169,7 @@ def start(made, *offices):
 
 
 def twin(made, office):
-    """Somebody else with the same keys, who knows nothing yet."""
+    """Start a second instance with the same keys and an empty state."""
     (office,) = places(made, (office,))
     made.places[office + "'"] = Place(office + "'")
     made.signers[office + "'"] = made.signers[office]
@@ -213,7 +210,7 @@ def wait(made, span):
 
 
 def members(made, *offices):
-    """By decision these are the members from the longest ledger on; whoever holds it knows."""
+    """Make these the members after the longest ledger."""
     height = max(1, *(place.ledger.height for place in made.places.values()))
     made.roster.change(height, made.roster.newest.seating(places(made, offices)))
     for office, place in made.places.items():
@@ -222,7 +219,7 @@ def members(made, *offices):
 
 
 def read(made, office, name):
-    """Somebody wants an answer from a copy that has everything final."""
+    """Start a linearizable read."""
     places(made, (office,))
     made.carry_out(office, made.places[office].core.confirm(made.now, name))
 

@@ -1,8 +1,7 @@
-"""What offices do, in the words of a transcript: one short line for each effect.
+"""Formats each effect as one line of a transcript.
 
-Protocol facts only: terms, views, heights, who and what. `PHRASES` says what a reader of the paper wants to know of a
-message or record, so a new field changes no transcript; kinds without a phrase show all they have. Signatures are left
-out, digests are called what they stand for, and what is said at rest (heartbeats, where one stands) is not repeated.
+`PHRASES` selects the fields that matter to a reader of the paper, so a new field changes no transcript; other kinds
+show all fields. Signatures and idle traffic (heartbeats, status) are omitted, and digests are replaced by names.
 """
 
 import re
@@ -148,7 +147,7 @@ class Wording(Formatter):
         return None
 
     def event(self, event):
-        """What an office notices, as far as it is not another effect's other side."""
+        """The line for an event, unless another effect already shows it."""
         match event:
             case RoundEntered(_, number, leader, why):
                 led = f", led by {leader}" if leader else ""
@@ -203,7 +202,7 @@ class Wording(Formatter):
         return " ".join([kind, *(f"{name}={self.say(value)}" for name, value in shown)])
 
     def learn(self, thing):
-        """A digest often stands before what it is the digest of."""
+        """Register batch names first, because a digest often precedes its batch."""
         if isinstance(thing, Batch):
             self.say(thing)
         for name in getattr(thing, "__struct_fields__", ()):
@@ -214,7 +213,7 @@ class Wording(Formatter):
 
 
 def at_rest(message):
-    """True for what offices say without a reason."""
+    """True for periodic messages."""
     return type(message).__name__ in AT_REST or (type(message).__name__ == "Status" and not message.asks)
 
 

@@ -1,4 +1,4 @@
-"""Changes that harm nothing: correct code bears them, and whoever reports one raises a false alarm."""
+"""Harmless changes. A checker that reports one raises a false alarm."""
 
 from mutant import Mutant, around, on_effects, put, together
 
@@ -42,7 +42,7 @@ def _twice(_core, effects):
 
 
 def _records_first(_core, effects):
-    """Nothing is said before everything is written. But what follows from a decision is not written before it."""
+    """Persist all records before sending, but never before the decision they follow from."""
     place, order = 0, []
     for effect in effects:
         place += isinstance(effect, Commit)

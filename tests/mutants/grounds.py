@@ -1,9 +1,9 @@
-"""Hunting grounds beside the schedules of a consortium: one store, one listening office, one register, one proof.
+"""Harnesses for single components: bare cores, a store, an inbox, a register, a proof.
 
-Each is a function of a model and a seed that says what broke, as `judges.shown` does. The harnesses are those of the
-tests and campaigns next to what they try.
+Each takes a model and a seed and returns the broken checks, as `judges.shown` does. They reuse the harnesses of the
+components' own tests.
 
-Not here: which mistake is hunted where (`registry`), and schedules with offices (`judges`).
+Not here: the harness of each mutant (`registry`), and schedules with whole offices (`judges`).
 """
 
 import sys
@@ -85,7 +85,7 @@ def _forking_leader(_model: str, seed: int) -> Shown:
 
 
 def _power_cuts(_model: str, seed: int) -> Shown:
-    """The lives of one disk, until its power was cut fifteen times."""
+    """One disk with fifteen power cuts."""
     _at("node")
     from power_cut_lives import cuts
 
@@ -144,4 +144,4 @@ GROUNDS: Mapping[str, Callable[[str, int], Shown]] = {
     "entries": _entries,
     "forgeries": _forgeries,
 }
-"""By the word that a mutant says."""
+"""The harnesses by the name in `Mutant.judge`."""

@@ -24,7 +24,7 @@ def _two_f(members):
 
 
 def _lock_is_forgotten(patches):
-    """Neither what was written down, nor what the proposals from before the crash show."""
+    """The lock is restored neither from the record nor from earlier proposals."""
     replay = SafetyRecord.replay
 
     def forgetful(self, record):
@@ -110,7 +110,7 @@ def _own_clock_only(honest):
 
 
 def _unjustified_is_free(honest):
-    """The lock is not looked at when a proposal stands on the beginning of all."""
+    """A proposal that builds on the root bypasses the lock."""
 
     def may_vote(self, branch, proposal, lock):
         return not proposal.justify.signers or honest(self, branch, proposal, lock)
@@ -210,7 +210,7 @@ MUTANTS = (
         SETTLES,
         around(voting.Voting, "on_vote", _repeats_spoil),
     ),
-    # In the list a later vote with a bad signature replaces a good one (H10). Here nobody can send it but the voter.
+    # In the published bug H10 a badly signed vote replaces a good one. Here only the voter could send it.
     Mutant(
         "H29",
         "after a timeout a proposal may stand on any certificate",

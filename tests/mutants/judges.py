@@ -1,9 +1,8 @@
-"""How a mutant is hunted: schedule after schedule, until a guarantee breaks or the seeds are used up.
+"""Searches for a mutant: plays schedules until a guarantee breaks or the seeds run out.
 
-What one search costs is a matter of luck, so several are made, each from where the one before ended.
+The cost of one search is random, so several run in sequence.
 
-Not here: hunts without a consortium (`grounds`), which classes of faults can be left out (`thinning`), and the table
-(`kill_table`).
+Not here: single components (`harnesses`), removing classes of faults (`thinning`), and the results (`kill_table`).
 """
 
 import math
@@ -64,7 +63,7 @@ class Verdict:
 
 
 def _with_questions(scenario: Scenario) -> Scenario:
-    """Everybody deals in one right meanwhile, and asks offices for the latest on it."""
+    """Add concurrent transfers and linearizable reads of one right."""
     if any(party.id == "first" for party in scenario.parties):
         return scenario  # it was drawn with all that
     until_us = max(fault.from_us or 0 for fault in scenario.faults)
@@ -72,7 +71,7 @@ def _with_questions(scenario: Scenario) -> Scenario:
 
 
 def _with_stopped_clocks(scenario: Scenario) -> Scenario:
-    """Questions; and now and then a leader whose clock stands still is cut off, and leads on for all it knows."""
+    """Add reads, and sometimes isolate a leader whose clock has stopped."""
     settings = replace(scenario.consensus.settings, check_quorum=False)
     storm_us = max(fault.from_us or 0 for fault in scenario.faults)
     lasts_us = min(8 * settings.election_timeout_us[0], storm_us // 3)
@@ -91,7 +90,7 @@ def _with_stopped_clocks(scenario: Scenario) -> Scenario:
 
 
 def _with_a_deaf_office(scenario: Scenario) -> Scenario:
-    """Who stays broken after the storm is heard by all others and hears none of them."""
+    """An office that stays faulty can send but not receive."""
     everybody = tuple(office.code for office in scenario.offices)
     faults = []
     for fault in scenario.faults:
@@ -105,7 +104,7 @@ def _with_a_deaf_office(scenario: Scenario) -> Scenario:
 
 
 def _who_lie(*ways: str) -> Callable[[Scenario], Scenario]:
-    """Whoever is left out of the core lies, and always in these of all ways."""
+    """The offices outside the healthy core lie in these ways."""
 
     def occasion(scenario: Scenario) -> Scenario:
         model = scenario.consensus.model
@@ -123,7 +122,7 @@ def _who_lie(*ways: str) -> Callable[[Scenario], Scenario]:
 
 
 def _with_liars(scenario: Scenario) -> Scenario:
-    """Whoever is left out of the core lies, in drawn ways."""
+    """The offices outside the healthy core lie in random ways."""
     return with_liars(scenario, RandomStream(scenario.seed, "mutants:liars"))
 
 
@@ -133,14 +132,14 @@ def _with_everything_twice(scenario: Scenario) -> Scenario:
 
 
 def _without_a_queue(scenario: Scenario) -> Scenario:
-    """Little to do, and no pause between blocks: who takes entries one by one is as quick as anybody."""
+    """A light load without a block interval, so that batching makes no difference."""
     consensus = scenario.consensus
     settings = replace(consensus.settings, block_interval_us=0)
     return replace(scenario, load=(), consensus=replace(consensus, settings=settings))
 
 
 def _with_slow_lines(scenario: Scenario) -> Scenario:
-    """No storm and no queue, but a message takes half as long as silence is borne: who never waits longer is lost."""
+    """No faults and a light load, but each message takes half the timeout, so that timeouts must grow."""
     consensus = scenario.consensus
     patience_us = next(
         getattr(consensus.settings, name) for name in FIRST_PATIENCE if hasattr(consensus.settings, name)
@@ -187,11 +186,11 @@ JUDGES: dict[str, Callable[[Scenario], Scenario]] = {
     "no queue": _without_a_queue,
     "slow lines": _with_slow_lines,
 }
-"""By the word that a mutant says: what every drawn schedule gets beside what was drawn for it."""
+"""The modifications of drawn schedules, by the name in `Mutant.judge`."""
 
 
 LONGEST_S = 15
-"""Of a processor, for one schedule; they take a tenth of a second."""
+"""The processor time limit of one schedule; most take a tenth of a second."""
 
 
 class Endless(Exception):
@@ -215,7 +214,7 @@ def _ended() -> Iterator[None]:
 
 
 def shown(judge: str, model: str, seed: int, without: Sequence[str] = ()) -> Shown:
-    """The schedule of this seed, judged. When an invariant stops it, nobody knows how far it came."""
+    """Play and check the schedule of this seed. If an invariant stops it, its length is unknown."""
     try:
         with _ended():
             if judge in GROUNDS:

@@ -54,7 +54,7 @@ def judged(task: Task) -> Verdict:
 
 
 def all_judged(tasks: list[Task], jobs: int) -> Iterator[Verdict]:
-    """As they come. What a wrong rule has left in a cache dies with its process."""
+    """Yield results as they finish. Separate processes keep a mutant's cached values from the others."""
     context = get_context("forkserver")
     context.set_forkserver_preload(["judges", "registry"])
     with ProcessPoolExecutor(jobs, mp_context=context, max_tasks_per_child=1) as pool:

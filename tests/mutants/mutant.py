@@ -34,12 +34,12 @@ class Mutant:
 
 
 def put(place: object, name: str, wrong: object) -> Plant:
-    """This in place of what stands there."""
+    """Replace an attribute."""
     return lambda patches: patches.setattr(place, name, wrong)
 
 
 def around(place: object, name: str, make: Callable) -> Plant:
-    """What `make` makes of what stands there."""
+    """Replace an attribute with `make(original)`."""
     return lambda patches: patches.setattr(place, name, make(getattr(place, name)))
 
 
@@ -54,12 +54,12 @@ def together(*plants: Plant) -> Plant:
 
 
 def does_nothing(*_, **__):
-    """In place of a deed."""
+    """A replacement that does nothing."""
     return
 
 
 def on_effects(core: type, tamper: Callable[[object, Sequence], Sequence]) -> Plant:
-    """Whatever this core wants done goes through `tamper(core, effects)` first."""
+    """Pass all effects of this core through `tamper(core, effects)`."""
 
     def tampered(honest):
         return lambda self, *about: tamper(self, honest(self, *about))
@@ -68,7 +68,7 @@ def on_effects(core: type, tamper: Callable[[object, Sequence], Sequence]) -> Pl
 
 
 def record_late(core: type, kind: type, message: type | tuple[type, ...]) -> Plant:
-    """Records of this kind are written after the next such effect: a word leaves before it is durable."""
+    """Move records of this kind after the next such effect, so that a message is sent before it is durable."""
 
     def moved(_core, effects):
         order = list(effects)

@@ -150,7 +150,7 @@ def _decides_prepared(honest):
 
 
 def _own_checkpoint_is_stable(honest):
-    """The log is cut at one's own checkpoint, whoever else has it."""
+    """The replica truncates its log at its own checkpoint, without a quorum."""
 
     def announce(self, sequence, out):
         honest(self, sequence, out)

@@ -106,7 +106,7 @@ def _verified_for_ever(honest):
 
 
 def _own_vote_is_free(honest):
-    """Whoever stands asks others for their votes, and gives away its own."""
+    """A candidate may also vote for another office."""
 
     def set_hard_state(self, effects, term, voted_for, *about):
         honest(self, effects, term, None if voted_for == self.me else voted_for, *about)
@@ -156,9 +156,9 @@ def _answers_alone(_honest):
 
 
 def _trusts_a_lease(patches):
-    """Whoever knows, by its own clock, that a majority heard it within half an election timeout asks nobody else.
+    """The leader answers reads alone if a majority replied within half an election timeout.
 
-    Nobody else can lead so early, as long as clocks go right.
+    This lease is safe only with correct clocks.
     """
     beat, replied = leading.send_heartbeats, leading.on_heartbeat_reply
     leases: dict[str, tuple[object, dict[int, int], dict[int, int]]] = {}
@@ -325,9 +325,9 @@ IN_OFFICES = (
     Mutant(
         "m15", "a refusal moves the match", "textbook", FORKS, _handler(messages.AppendRefused, _match_of_a_refusal)
     ),
-    # Two mistakes of the lists do no harm here, and the next two take their place. Without a first entry of its own
-    # (m16) a leader commits what it found with whatever is filed next, and offices tell it every 2 s what waits. Where
-    # any word puts an election off (R29), offices without a leader say so little that somebody's patience ends anyway.
+    # The next two replace published mistakes that are harmless here. Without a no-op (m16), a leader commits old
+    # entries with the next filing, and offices retransmit every 2 s. If any message resets the election timer (R29),
+    # leaderless offices still send so little that a timer expires.
     Mutant(
         "R05",
         "whoever stands for election may vote for another",

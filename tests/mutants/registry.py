@@ -34,7 +34,7 @@ SHOWN_BY = {
     "forking leader": ("H03", "H04", "H12", "H17", "H21", "H29"),
     "frames": ("m88", "m89", "m90", "m91"),
 }  # fmt: skip
-"""Mistakes that need an occasion which is rare in drawn schedules, or another hunting ground (`judges`, `grounds`)."""
+"""Mutants that need a modified schedule (`judges`) or another harness (`harnesses`)."""
 
 _JUDGE_OF = {mutant: judge for judge, mutants in SHOWN_BY.items() for mutant in mutants}
 

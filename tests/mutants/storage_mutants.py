@@ -13,7 +13,7 @@ DAMAGE = ("damage-is-noticed",)
 
 
 def _commits_are_not_synced(patches):
-    """synchronous=NORMAL, and whoever reads the setting back expects it."""
+    """Set synchronous=NORMAL, and make the check of that setting expect it."""
     normal = database.Setting("synchronous", "NORMAL", 1)
     settings = tuple(normal if one.name == "synchronous" else one for one in database.SETTINGS)
     patches.setattr(database, "SETTINGS", settings)

@@ -105,7 +105,7 @@ def _jumps_after_one(self, now, out):
 
 
 def _waits_for_nil(honest):
-    """After a quorum for nil nobody begins the next round."""
+    """A quorum of nil votes does not start the next round."""
 
     def upon_any_precommits(self, now, out):
         return not self._state.current_round.precommits.is_nil and honest(self, now, out)
@@ -135,8 +135,8 @@ MUTANTS = (
         FORKS,
         around(Algorithm, "upon_proposal_with_polka", without_lock),
     ),
-    # In the lists no value gets valid after the precommit (m72), and a locked value is hidden from others (H13). Both
-    # do no harm here: an office that nobody follows repeats what it knows, and shows the proof of its value.
+    # Two published mistakes are harmless here: no value becomes valid after the precommit (m72), and a locked value is
+    # hidden (H13). A stalled office retransmits its messages with the proof of its value.
     Mutant(
         "m80",
         "who votes in two rounds is accused of two votes",

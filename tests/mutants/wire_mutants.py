@@ -1,4 +1,4 @@
-"""Mistakes of an office that listens: what it believes of a frame."""
+"""Mistakes in the validation of received frames."""
 
 from mutant import Mutant, Plant, put
 
@@ -14,7 +14,7 @@ def _without(*left_out: checks.Check) -> Plant:
 
 
 def _seat_alone(standing, look):
-    """For whom a frame is, is looked at; under whose topic it came, is not."""
+    """The receiver of a frame is checked, but not its topic."""
     look.topic = look.sender
     return checks.topic_matches_sender(standing, look)
 

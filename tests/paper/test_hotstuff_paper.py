@@ -171,7 +171,7 @@ def test_a_vote_goes_to_the_leader_alone():
 
 
 def led(*numbers):
-    """The leader of view 1, having proposed; nobody has answered."""
+    """The leader of view 1 after its proposal, before any vote."""
     net = Net(4, QUICK, check_safety=False, fate=lambda *_: ()).start()
     net.submit(*numbers)
     (first,) = {m.node.name for *_, m in net.sent if type(m) is Proposal}
@@ -219,7 +219,7 @@ def test_on_beat_proposes_only_at_the_leader():
 
 
 def test_on_next_sync_view_shows_the_highest_certificate():
-    """Algorithm 5, `onNextSyncView`; here the word is TIMEOUT."""
+    """Algorithm 5, `onNextSyncView`; here the message is TIMEOUT."""
     branches = Branches()
     branches.chain("a", "b", "c")
     net = branches.net
@@ -289,7 +289,7 @@ def test_the_two_phase_variant_locks_with_one_certificate_and_decides_with_two()
 
 
 def test_after_a_timeout_the_two_chain_asks_for_the_highest_certificate_that_a_quorum_knew():
-    """Jolteon, figure 2: one of the three that gave up knew of b, so nobody votes beside b."""
+    """Jolteon, figure 2: one of the three timeouts reports b, so a fork below b gets no vote."""
     for known, votes in (("a", 1), ("b", 0)):
         branches = Branches(variant="two-chain")
         branches.chain("a", "b")

@@ -183,7 +183,7 @@ class TestHandingOver:
         return network
 
     def test_the_heir_leads_at_once_when_it_has_caught_up(self):
-        """The others vote for it although they hear a leader, and nobody waits for a timeout."""
+        """The others vote for it at once, although they have a leader."""
         network = self.led_by_another()
         network.start(AA)
         network.settle(lambda: network.counts["StandNow"] == 1, 15 * SECOND)

@@ -44,7 +44,7 @@ class Watched:
         return [one for one in said if isinstance(one, Proposal | Prevote | Precommit)]
 
     def proposal(self, round_, batch=None, polka=None):
-        """From whoever has the turn."""
+        """A proposal of the round's proposer."""
         office = self.state.rotation.proposer(round_)
         return office, self.net.proposal(office, 1, round_, batch, polka)
 

@@ -1,6 +1,6 @@
-"""Hostile schedules for the cores alone: any message next, any timer next, crashes between any two effects.
+"""Adversarial schedules for bare cores: any order of messages and timers, and crashes between any two effects.
 
-There is no time and no mercy: only safety can be judged. Laps are a few turns long, so that many end by themselves.
+There is no clock, so only safety is checked. Laps are short, so that many end normally.
 """
 
 from fractions import Fraction
@@ -35,7 +35,7 @@ def play(seed, offices=None, phases=15):
     table = Table(offices or chance.choose((3, 3, 3, 5)), lambda seat: AuthorityCore(seat, settings))
     table.start()
     for _ in range(phases):
-        # Now these hear one another, and nobody else hears anybody.
+        # Only these offices are connected from now on.
         enough = len(table.offices) // 2 + 1
         heard = chance.sample(
             table.offices, chance.between(enough, len(table.offices)) if chance.happens(1, 4) else enough
@@ -65,7 +65,7 @@ def _step(table, chance, heard):
             return
         effects = core.receive(table.now, sender, message)
         if effects and chance.happens(1, 60):
-            # Stopped between any two of its deeds.
+            # Crash between two effects.
             table.carry_out(receiver, effects, until=chance.below(len(effects)))
         else:
             table.carry_out(receiver, effects)

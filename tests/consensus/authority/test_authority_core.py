@@ -95,7 +95,7 @@ def test_an_office_signs_again_only_after_the_stated_share_has_signed():
     assert committee.barred_for == 2
     away = {"AC", "AD", "AE", "AF", "AG", "AH", "AI", "AJ"}
     assert committee.next_signer("AB", {"AC"}, ("AA", "AB")) == "AD"
-    # Everybody who is there has just signed: the chain waits for one who is away.
+    # All available offices are barred, so the chain waits for one that is away.
     assert committee.next_signer("AB", away, ("AA", "AB")) == "AC"
     assert Committee(Membership(offices), 0, Fraction(1), "AJ").barred_for == 9
     assert Committee(Membership(offices), 0, Fraction(0), "AJ").first_signer(0) == "AJ"
@@ -172,7 +172,7 @@ def test_offices_that_doubt_different_ones_do_not_sign_in_turns_for_ever():
 
 
 def test_who_is_doubted_says_once_in_a_lap_that_it_is_there():
-    """Every block passes AE over; it hears them all, and has nothing to add to its first word."""
+    """Every block skips AE, which reports back only once."""
     made = table(5)
     for office in made.offices:
         made.ring(office, "status")
@@ -261,7 +261,7 @@ def test_what_one_office_knows_to_be_final_stays_so_when_the_others_give_the_lap
 
 
 def test_a_block_that_only_one_office_holds_keeps_nobody_waiting_for_it():
-    """Found by drawn schedules: AB asked AA for it, behind a line on which nearly every word was lost."""
+    """Found by drawn schedules: AB requested it from AA over a link that lost nearly every message."""
     made = table(5)
     made.file("AA")
     made.under_way.clear()
@@ -272,7 +272,7 @@ def test_a_block_that_only_one_office_holds_keeps_nobody_waiting_for_it():
 
 
 def test_a_block_that_may_be_final_is_waited_for():
-    """Final it is at AE alone, which is gone. AC opens the next lap, has never heard of it, and hears that AB has."""
+    """The block is final only at AE, which is down. AC opens the next lap without it, and learns that AB has it."""
     made = table(5)
     made.file("AB", "AD", "AE")
     give_up(made, "AB", "AD", "AE")
@@ -291,7 +291,7 @@ def test_a_block_that_may_be_final_is_waited_for():
 
 
 def give_up(made, *offices):
-    """These have waited long enough."""
+    """Let these offices time out."""
     for office in offices:
         made.now += 30 * SECOND
         made.places[office].timers.setdefault("turn", made.now)
@@ -421,7 +421,7 @@ def test_members_who_were_decided_sit_from_the_next_height_on():
     made.pass_time(10 * SECOND)
     assert len(made.entries("AB")) == 5
 
-    # AC still signs among the old members, and nobody asks it what it knows.
+    # AC still signs in the old epoch, and gets no status request.
     batch, proof = made.places["AA"].ledger.decision(1)
     made.give("AA", "AC", Signed(proof.headers[0], batch))
     assert made.reasons()[-1] == refusals.OTHER_EPOCH

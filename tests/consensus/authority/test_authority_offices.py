@@ -1,4 +1,4 @@
-"""Whole offices in their turns: members come and go while others fall, and a clock goes wrong and is set right."""
+"""Whole offices under authority rotation: membership changes, crashes and wrong clocks."""
 
 from dataclasses import replace
 from fractions import Fraction
@@ -68,7 +68,7 @@ def test_an_office_that_is_always_late_is_waited_for_ever_more_rarely(monkeypatc
 
 
 def test_offices_that_all_restart_while_they_are_cut_off_from_one_another_go_on_afterwards():
-    """All gave the lap up before, and said so again into lines that carried nothing."""
+    """All offices abandoned the lap before, and their repeated GiveUps were lost."""
     scenario = load("healthy", overrides=("consensus.model=authority",))
     offices = tuple(office.code for office in scenario.offices)
     faults = (
@@ -84,7 +84,7 @@ def test_offices_that_all_restart_while_they_are_cut_off_from_one_another_go_on_
 
 
 def test_an_office_whose_colleagues_gave_the_lap_up_does_not_fill_it_alone():
-    """All turns until the end of the lap are its own then: it once signed a thousand empty blocks at one moment."""
+    """All remaining turns are its own, so it could sign a thousand empty blocks at once."""
     offices = office_codes(3)
     first, leader = (offices[0],), TargetRole("leader")
     faults = (

@@ -1,6 +1,6 @@
-"""A leader that lies: it builds beside what may be decided already, and collects the votes for it itself.
+"""A Byzantine leader that forks below a possibly decided node and collects votes for the fork.
 
-Not here: liars in drawn schedules (`hotstuff_schedule`), which lie in passing and never for a whole chain.
+Not here: the liars of `hotstuff_schedule`, which never build a whole chain.
 """
 
 from dataclasses import replace
@@ -58,7 +58,7 @@ def forked(*, base=0, restarted=(), deaf=None, variant="three-chain", forges=Fal
 
 
 def drawn_fork(seed):
-    """`forked`, with everything drawn that can be said."""
+    """Run `forked` with random parameters."""
     dice = RandomStream(seed, "forking leader")
     restarted = dice.sample(HONEST[1:], dice.below(3))
     return forked(

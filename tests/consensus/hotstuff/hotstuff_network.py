@@ -1,7 +1,7 @@
-"""HotStuff at the table of `timed_table`: what an office of this protocol says, and what must hold of it.
+"""A HotStuff cluster with a safety oracle.
 
-Everything a core says passes `HotStuffSafety`, which knows the predicates of the protocol and looks from outside: at
-durable records and at messages that left. It is written against the paper, not against the product's code.
+`HotStuffSafety` checks the paper's predicates on durable records and sent messages, independently of the product's
+code.
 """
 
 from collections import Counter
@@ -51,7 +51,7 @@ class HotStuffSafety(Safety):
         self.proposals = {}
 
     def said(self, place, message):
-        """An honest office's message leaves; its records are what is durable now."""
+        """Check a message of an honest office against its durable records."""
         office, kind = place.office, type(message)
         if kind is Proposal and message.batch.proposer == office:
             self._voted(place, message.node.view, message.node.name)

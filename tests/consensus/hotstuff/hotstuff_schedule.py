@@ -35,7 +35,7 @@ def drawn_run(
 
 
 def equivocating_mouth(net, seat):
-    """Two stories: even seats hear what the core says, odd seats another node; everybody hears votes for both."""
+    """Equivocate: even seats get the real node, odd seats another one, and all get votes for both."""
     others = {}
 
     def mouth(receiver, message):
@@ -54,7 +54,7 @@ def equivocating_mouth(net, seat):
 
 
 def probes(net):
-    """How often the rare things happened, so that a quiet schedule does not pass for a hard one."""
+    """Count rare situations, to show that the schedules reach them."""
     seen = Counter()
     proposals = {message.node.name: message for _, _, _, message in net.sent if type(message) is Proposal}
     decided = {digest for office in net.offices for digest in net.ledger(office)}

@@ -76,7 +76,7 @@ def test_whoever_asks_is_shown_the_timeout_it_may_have_missed():
 
 
 def test_a_leader_that_gave_itself_up_says_its_proposal_no_more():
-    """H-I8: a proposal is a vote, and perhaps nobody has heard it yet."""
+    """H-I8: a proposal is a vote, and it may not have been sent yet."""
     net = Net(4, QUICK, check_safety=False, fate=lambda *_: ()).start()
     net.submit(1, to=net.offices[:1])
     leader, other = net.offices[:2]
@@ -113,7 +113,7 @@ def test_an_office_that_says_its_timeout_twice_is_still_one():
 
 @pytest.mark.parametrize(("seat", "answers"), [(1, 1), (2, 2)])
 def test_whoever_is_stuck_in_a_view_of_the_past_is_told_where_the_others_are(seat, answers):
-    """Not by the next leader at its first word: the certificate is on its way then. Others hear a repeated word."""
+    """The next leader ignores a first TIMEOUT, since the certificate is in flight. A repeated one gets an answer."""
     net = silent()
     me, root = net.offices[seat], net.replica(seat).high
     net.give(me, net.offices[0], net.timeout_certificate(4, [root] * 3))
@@ -216,7 +216,7 @@ def test_a_false_decision_is_refused(spoil, reason):
 
 
 def test_who_finds_a_turn_of_its_own_long_over_shows_nobody_the_way_into_it():
-    """The last words that would have opened its turn arrive late, together with what was decided after it."""
+    """The timeouts that would have started its view arrive late, together with later decisions."""
     net = Net(4, QUICK, check_safety=False).start()
     third, late = net.offices[2:]
     net.fate = lambda sender, _receiver, message: () if type(message) is Proposal and sender == third else (10 * MS,)
@@ -249,7 +249,7 @@ def test_who_finds_a_turn_of_its_own_long_over_shows_nobody_the_way_into_it():
 def test_a_replica_whose_ledger_a_quorum_does_not_share_halts_and_stays_silent():
     net, (first, second, *_) = asking(1, 2)
     office = net.offices[3]
-    # Such a ledger is made, not come by: its first block stands on another node.
+    # This ledger is constructed: its first block has another parent.
     other = altered(first.proof, nodes=(altered(first.proof.nodes[0], view=99), *first.proof.nodes[1:]))
     net.crash(office)
     net.places[office].ledger.decisions.append((first.batch, other))

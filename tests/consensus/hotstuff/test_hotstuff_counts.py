@@ -48,7 +48,7 @@ def test_under_load_a_decision_costs_one_view_of_2n_minus_2_messages(members):
 
 
 def without(down, members):
-    """How often who said TIMEOUT to whom until the others decided, when the first leaders never were up."""
+    """Count TIMEOUTs by sender and receiver until a decision, with the first leaders down."""
     net = Net(members, HotStuffSettings(status_interval_us=10**9), delay_us=DELAY_US)
     up = net.offices[down:]
     net.start(*up)

@@ -90,7 +90,7 @@ def test_an_office_that_only_reads_gives_no_leader_up_whoever_else_does():
 
 
 def test_who_left_while_it_waited_for_a_leader_gives_nobody_up():
-    """The timer from its time as a member still runs, and an entry waits that nobody else has heard of."""
+    """Its timer from before the expulsion still runs, and only its mempool has the entry."""
     net = Net(5, QUICK, joins=without_the_first(lambda batch: bool(batch.entries))).start()
     net.submit(1)
     assert net.run(400 * MS, until=lambda: net.heights()[0] == 1)

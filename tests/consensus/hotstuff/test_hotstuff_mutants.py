@@ -47,7 +47,7 @@ def test_a_vote_against_the_lock_is_caught(monkeypatch, rule):
 
 
 def test_a_lock_that_does_not_survive_a_restart_is_caught(monkeypatch):
-    """Neither what was written down, nor what the proposals from before the crash show."""
+    """The lock is restored neither from the record nor from earlier proposals."""
     PLANTS["H12"].plant(monkeypatch)
     assert forked(restarted=(2, 3))
 
@@ -75,7 +75,7 @@ def test_a_vote_forgotten_at_a_restart_is_caught(monkeypatch):
 
 
 def test_a_vote_in_a_view_that_was_given_up_is_caught(monkeypatch):
-    """The safety kernel does not sign it, nor write it down after the word that ended the view."""
+    """After the TIMEOUT, the safety kernel neither signs nor persists the vote."""
     PLANTS["m63"].plant(monkeypatch)
     assert first_catch(range(40)) in {"safety.question-is-open", "safety.terms-only-grow"}
 

@@ -16,7 +16,7 @@ from ipchain.trace import Contradicted
 
 HUGE = 2**70
 ME = 3
-"""The seat that is spoken to: it follows seat 0, which leads views 1 to 4."""
+"""The seat under test. It follows seat 0, which leads views 1 to 4."""
 
 GENESIS = beginning_of(0, 0, BEFORE_ALL)
 FORGED = b"\0" * 64
@@ -51,7 +51,7 @@ def of_batch(net, *entries, proposer=0, at=0):
 
 
 def decision(net):
-    """A decision with its proof, which nobody asked for."""
+    """An unrequested decision with its proof."""
     lender = Net(4, QUICK).start()
     lender.submit(1)
     lender.run(1_000 * MS)
@@ -224,7 +224,7 @@ def test_two_proposals_of_one_view_are_evidence_against_their_leader():
 
 
 def test_two_timeouts_of_one_view_that_show_different_certificates_are_evidence():
-    """Whoever hides what it knows could make a leader build on too low a node."""
+    """A member that hides a certificate could make a leader build on too low a node."""
     net = network()
     for high in (net.one, GENESIS, GENESIS):
         net.give(net.offices[ME], net.offices[1], net.timeout(1, 4, high))
@@ -242,7 +242,7 @@ def test_the_same_word_with_another_copy_of_its_certificate_is_no_evidence():
 
 
 def test_a_second_proposal_is_taken_in_after_all_when_a_quorum_voted_for_it():
-    """The leader showed its other face to this office alone: without that node it could follow no longer."""
+    """The leader equivocated to this office only, which needs the certified node to continue."""
     net = network()
     other = net.proposal(0, 1, 1, GENESIS, 7)
     net.give(net.offices[ME], net.offices[0], net.certificate(1, other.node.name, (0, 1, 2)))

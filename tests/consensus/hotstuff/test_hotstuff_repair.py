@@ -1,4 +1,4 @@
-"""Nobody is left behind: missing nodes are fetched page by page, and one silent leader costs one wait."""
+"""Catch-up: missing nodes are fetched page by page, and a silent leader costs one timeout."""
 
 from dataclasses import replace
 
@@ -77,7 +77,7 @@ def test_a_liar_that_gives_up_view_after_view_leads_nobody_into_them():
 
 
 def test_who_missed_that_leader_after_leader_was_given_up_waits_as_long_as_the_others():
-    """Found by drawn schedule 61167: it gave up the one leader whom all others followed, and nobody had a quorum."""
+    """Found by drawn schedule 61167: it abandoned the leader that needed its vote for a quorum."""
     net = Net(4, QUICK, check_safety=False, fate=lambda *_: ()).start()
     high = beginning_of(0, 0, BEFORE_ALL)
     for view in (4, 8, 12, 16, 20):

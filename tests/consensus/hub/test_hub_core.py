@@ -26,7 +26,7 @@ AT_ONCE = HubSettings(block_interval_us=0, block_size=1)
 
 
 def table(size=4, settings=AT_ONCE, seats=None):
-    """A hub, AA, and its members, after their first words."""
+    """A started hub, AA, and its members."""
     seats = seats or (lambda seat: core_for(seat, settings))
     made = Table(size, seats)
     made.start()

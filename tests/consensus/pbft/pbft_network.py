@@ -1,7 +1,6 @@
-"""PBFT at the table of `timed_table`: what an office of this protocol says, and what must hold of it.
+"""A PBFT cluster with a safety oracle.
 
-Everything a core says passes `PbftSafety`, which knows the predicates of the protocol and looks from outside:
-at durable records and at messages that left. It is written against the paper, not against the product's code.
+`PbftSafety` checks the paper's predicates on durable records and sent messages, independently of the product's code.
 """
 
 from collections import Counter, defaultdict
@@ -84,7 +83,7 @@ class PbftSafety(Safety):
         return office in offices and began < sequence <= ends
 
     def said(self, place, message):
-        """An honest office's message leaves; its records are what is durable now."""
+        """Check a message of an honest office against its durable records."""
         office, kind = place.office, type(message)
         if kind in {PrePrepare, Prepare, CommitVote}:
             view, sequence, digest = message.view, message.sequence, message.digest
@@ -107,7 +106,7 @@ class PbftSafety(Safety):
                 durable = any(_accepts(record, view, sequence, digest) for record in place.records)
             self.require(durable, "P-I16 SpeakAfterDurable", office, message)
         elif kind is ViewChange:
-            # What it said when it left an earlier view it may repeat, word for word: others may still lack it.
+            # It may repeat an earlier VIEW-CHANGE unchanged, because peers may still lack it.
             is_repeated = message in self.asked[office]
             self.require(is_repeated or message.view >= self.left_for[office], "P-I8 ViewMonotone", office, message)
             self.left_for[office] = max(message.view, self.left_for[office])

@@ -40,7 +40,7 @@ def drawn_run(
     schedule.plan_entries(net)
     changes = dice.below(3) + 1 if observers else 0
     for number in range(changes):
-        # Four at least, for with three nobody may fail; and a liar stays what it is for f.
+        # Keep at least four members, since three tolerate no fault; a liar still counts towards f.
         sitting = set(net.mouths) | set(dice.sample(net.offices, members + dice.below(observers + 1)))
         wanted = net.seats_wanted(*sorted(sitting), number=1_000 + number)
         net.at(dice.below(CHAOS_US), partial(net.file, entry=wanted))
@@ -49,7 +49,7 @@ def drawn_run(
 
 
 def equivocating_mouth(net, seat):
-    """Two stories: even seats hear what the core says, odd seats another batch; everybody hears votes for both."""
+    """Equivocate: even seats get the real batch, odd seats another one, and all get votes for both."""
     others = {}
 
     def mouth(receiver, message):
@@ -74,7 +74,7 @@ def equivocating_mouth(net, seat):
 
 
 def probes(net):
-    """How often the rare things happened, so that a quiet schedule does not pass for a hard one."""
+    """Count rare situations, to show that the schedules reach them."""
     seen = Counter()
     new_views = {id(message): message for _, _, _, message in net.sent if type(message) is NewView}
     for message in new_views.values():

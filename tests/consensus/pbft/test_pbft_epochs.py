@@ -40,7 +40,7 @@ def test_an_epoch_ends_at_a_checkpoint_behind_every_window_that_may_be_open():
         begins = next_epoch(QUICK, height)
         assert (begins - 1) % K == 0
         assert height + K < begins <= height + 2 * K + 1
-        # Whoever has not executed the change votes on nothing that lies behind it.
+        # A replica that has not executed the change votes on no sequence of the next epoch.
         assert settled_up_to(K, height - 1) < begins
 
 
@@ -85,7 +85,7 @@ def test_a_vote_of_the_epoch_before_is_refused_also_from_a_member():
 
 @pytest.mark.parametrize("records", range(1, 12))
 def test_a_crash_around_the_change_leaves_an_office_in_the_right_epoch(records):
-    """After any record: the ledger alone says who sits."""
+    """Crash after any record: the ledger alone determines the members."""
     net = Net(4, observers=1).start()
     net.submit(1, 2)
     net.run(1_000 * MS)

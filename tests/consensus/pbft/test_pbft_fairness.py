@@ -112,7 +112,7 @@ def decided_in(seconds, *, slow, **settings):
 
 
 def test_a_primary_just_quick_enough_costs_much_and_rotation_bounds_the_damage():
-    """P-L2: at least a tenth of what an honest one brings about, because others have their turn."""
+    """Rotation keeps at least a tenth of the throughput with an honest primary."""
     normal = decided_in(5, slow=False)
     assert decided_in(5, slow=True) < normal // 10
     assert decided_in(5, slow=True, rotate_after=4) >= normal // 10

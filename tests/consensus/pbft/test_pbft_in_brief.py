@@ -1,4 +1,4 @@
-"""A NEW-VIEW that no frame would hold travels in brief and is put together where it arrives."""
+"""A NEW-VIEW that exceeds a frame is abbreviated and reassembled."""
 
 import pytest
 from pbft_network import MS, Net

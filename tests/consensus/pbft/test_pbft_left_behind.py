@@ -1,7 +1,7 @@
-"""Some replicas have given a view up that others still wait for: too few to draw them on, too many to do without.
+"""Some replicas have left a view that others still await: too few to be joined, but needed for a quorum.
 
-Found by drawn schedules with a silent liar: the last vote, or the NEW-VIEW, reached nobody before its sender went on.
-Then neither view had a quorum, no timer ran that could change it, and the ledger stood still for ever.
+With a silent liar, the last vote or the NEW-VIEW can be lost before its sender moves on. Unless it is repeated, neither
+view gets a quorum and no timer runs.
 """
 
 import pytest
@@ -14,7 +14,7 @@ LATE = 60_000 * MS
 
 
 def one_vote_short():
-    """Four replicas, the next primary is silent, and what the last one says of view 1 comes to nobody in time."""
+    """Four replicas. The next primary is silent, and the last replica's messages for view 1 are lost."""
     net = Net(4)
 
     def fate(sender, _receiver, message):
@@ -32,7 +32,7 @@ def one_vote_short():
 
 
 def without_new_view():
-    """Seven replicas, two are down. Only one hears that view 1 has begun, and nobody else has its vote for that."""
+    """Seven replicas, two down. Only one gets the NEW-VIEW of view 1, and the others lack its VIEW-CHANGE."""
     net = Net(7)
 
     def fate(sender, receiver, message):

@@ -1,4 +1,4 @@
-"""Hostile and unlucky turns that no drawn schedule is sure to take: what a replica does in each."""
+"""Edge cases that drawn schedules may miss."""
 
 import msgspec
 import pytest

@@ -122,7 +122,7 @@ def test_a_checkpoint_that_never_gets_stable_is_caught(monkeypatch):
 
 
 def test_joining_nobody_is_caught(monkeypatch):
-    """A member that sees f + 1 others leave stays until its own timer ends, and nobody tells it more."""
+    """A member that ignores f + 1 VIEW-CHANGEs stays until its own timer expires."""
     PLANTS["m41"].plant(monkeypatch)
     caught = first_catch(range(300))
     assert caught is not None

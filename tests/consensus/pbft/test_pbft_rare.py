@@ -1,7 +1,4 @@
-"""Sequences of events that drawn schedules hardly ever meet.
-
-Each of them once told a planted mistake from the real thing when no schedule and no other test did.
-"""
+"""Rare event sequences. Each detects a planted mistake that no drawn schedule or other test finds."""
 
 from msgspec.structs import replace
 from pbft_network import MS, Net
@@ -25,7 +22,7 @@ def test_a_checkpoint_that_was_lost_is_said_again_for_without_it_the_window_stay
 
 
 class Letters:
-    """Four offices between which every line is cut, but for single letters; the last office lies."""
+    """Four offices that get only selected messages; the last one lies."""
 
     def __init__(self):
         self.net = Net(4, check_safety=False).start()

@@ -20,7 +20,7 @@ from ipchain.trace import Contradicted, Rejected
 
 HUGE = 2**70
 SELF = 3
-"""The seat that is spoken to: a backup in view 0."""
+"""The seat under test: a backup in view 0."""
 
 
 def network():

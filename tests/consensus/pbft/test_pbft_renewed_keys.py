@@ -1,4 +1,4 @@
-"""Keys change while a ledger has a past: what was decided under the old ones proves itself, and nothing new does."""
+"""Key changes: old decisions stay verifiable under the old keys, which are invalid for new ones."""
 
 from datetime import date
 from fractions import Fraction
@@ -33,7 +33,7 @@ def secret(office, role, number=0):
 
 
 def hands(offices, number=0):
-    """Each office's hand with its first keys, or with those of a later number."""
+    """Each office's signer with its first keys, or with a later generation."""
     return {
         office: OfficeSigner(office, NETWORK, secret(office, CONSENSUS, number), secret(office, EVENT, number))
         for office in offices

@@ -114,7 +114,7 @@ def test_a_laggard_that_would_execute_another_state_than_the_stable_one_halts_be
 
 
 def test_a_decision_that_contradicts_the_own_ledger_halts():
-    """More than f lie: nobody can go on rightly, but nobody goes on wrongly either."""
+    """With more than f liars, the replica stops safely."""
     net = busy(1, check_safety=False)
     me = net.offices[3]
     other = net.batch(9)
@@ -237,7 +237,7 @@ def test_a_proposal_lost_on_its_way_is_asked_of_the_primary():
 
 
 def test_a_restarted_primary_sends_what_was_durable_but_never_left():
-    """8.1: the record was written, then the power went."""
+    """The record was written just before the crash."""
     net = Net(4).start()
     net.records_left[net.offices[0]] = 1
     net.submit(1)
@@ -248,7 +248,7 @@ def test_a_restarted_primary_sends_what_was_durable_but_never_left():
 
 
 def test_a_restarted_primary_fetches_at_once_what_the_others_decided_of_its_own_proposal():
-    """Nobody votes again for what it has executed; so the primary would wait for votes until it gives up its view."""
+    """Replicas do not repeat votes for executed requests, so the primary would wait until its view times out."""
     net = Net(4).start()
     net.records_left[net.offices[0]] = 2
     net.submit(1)
@@ -397,7 +397,7 @@ def givers(net):
 
 
 def test_who_is_far_behind_fetches_from_several_members_at_the_same_time_and_nothing_twice():
-    """P-40: each decision proves itself, whoever gives it."""
+    """Each decision carries its proof, so any member may supply it."""
     net, away = far_behind()
     assert net.run(1_000 * MS, until=lambda: net.heights()[3] == 250)
     assert len({at for at, _, _, message in net.sent if isinstance(message, m.CatchUp)}) == 4, "round trips for 8 pages"

@@ -1,4 +1,4 @@
-"""The sieve deals with a vote as the replica itself would, only sooner, and with nothing else."""
+"""The fast path handles votes exactly as the replica would, and passes on all other messages."""
 
 import pytest
 from hypothesis import given, settings
@@ -24,7 +24,7 @@ spoken = st.tuples(
 
 
 def told(net, kind, seat, view, sequence, which):
-    """The sender, and what it says; a stranger repeats the words of a member."""
+    """The sender and its message; a non-member copies a member's message."""
     batch = net.batch(which + 1)
     sender = net.offices[seat] if seat < MEMBERS else STRANGER
     seat %= MEMBERS

@@ -1,7 +1,4 @@
-"""Raft at the table of `timed_table`, and single cores of it. Entries are mere bytes; a line may be cut one way only.
-
-An office can stop between any two effects.
-"""
+"""A Raft cluster and single Raft cores. Entries are plain bytes, and links can be cut in one direction."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -200,7 +197,7 @@ class Network(TimedTable):
         return [name for name in self.offices if self.places[name].role == "leader"]
 
     def elect(self, name: OfficeId) -> None:
-        """Let this office lose its patience now, and go on until it leads."""
+        """Expire this office's election timer, and run until it leads."""
         self.lose_patience(name)
         self.settle(lambda: self.places[name].role == "leader")
 
@@ -265,7 +262,7 @@ def log_record(*terms: int, previous: int = 0) -> LogRecord:
 
 
 def led(core: RaftCore, now: Micros = 0) -> Sequence[Effect]:
-    """Make it leader of the next term with the votes of as many others as it takes; its first deeds are returned."""
+    """Elect this core for the next term, and return its first effects as leader."""
     core._replica.settings = replace(core._replica.settings, pre_vote=False)
     effects = election_timeout(core, now)
     for peer in core._replica.peers:

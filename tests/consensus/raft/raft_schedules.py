@@ -122,7 +122,7 @@ def _plan(network: Network, dice: RandomStream) -> None:
 
 
 def _plan_reads(network: WatchedNetwork, dice: RandomStream) -> None:
-    """Now and then somebody wants to know what is final; at the end everybody does."""
+    """Plan random reads, and a final one at every office."""
 
     def read(name: OfficeId, reference: str) -> None:
         network.guard.queued_reads[name, reference] = len(network.guard.committed) - 1
@@ -136,7 +136,7 @@ def _plan_reads(network: WatchedNetwork, dice: RandomStream) -> None:
 
 
 def _plan_changes(network: Network, dice: RandomStream) -> None:
-    """By law other members sit, now and then; each time at least one."""
+    """Plan random membership changes, each leaving at least one member."""
     for number in range(dice.between(1, 8)):
         members = tuple(sorted(dice.sample(network.offices, dice.between(1, len(network.offices)))))
         item = seats_wanted(*members, name=str(number))

@@ -302,7 +302,7 @@ class TestResigning:
             core.timeout(second * SECOND - 1, "heartbeat")
             core.receive(second * SECOND, AB, heard)
             assert core.timeout(second * SECOND, "quorum") == [SetTimer("quorum", 1 * SECOND)]
-        core.receive(3 * SECOND, AB, heard)  # of a heartbeat that left before the look before the last
+        core.receive(3 * SECOND, AB, heard)  # answers a heartbeat from before the second-last quorum check
         effects = core.timeout(3 * SECOND, "quorum")
         assert sends(effects) == [(AB, StandNow(1))]
         assert observed(effects, SteppedDown) == [SteppedDown(AA, 1, reasons.LATE_QUORUM)]

@@ -1,4 +1,4 @@
-"""The ledger in place of snapshots: the log forgets what stands there, and who lags is sent it again."""
+"""The ledger replaces snapshots: the log is compacted, and lagging followers get entries from the ledger."""
 
 from dataclasses import replace
 

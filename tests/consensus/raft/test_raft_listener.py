@@ -1,4 +1,4 @@
-"""A member that has forgotten what it said: it follows, and promises nothing."""
+"""The learner applies committed entries and never votes."""
 
 from dataclasses import replace
 

@@ -29,7 +29,7 @@ def confirmed(network: Network) -> list[tuple[str, str, int]]:
 
 
 def test_leader_and_follower_confirm_by_the_next_heartbeat():
-    """One question and one answer more, whoever asks."""
+    """A read costs at most one request and one reply."""
     network = led()
     network.submit(transaction("x"))
     network.run(SECOND // 5)

@@ -1,7 +1,7 @@
-"""Tendermint at the table of `timed_table`: what a validator says, and what must hold of it.
+"""A Tendermint cluster with a safety oracle.
 
-Everything that leaves a validator passes `TendermintSafety`, which judges from outside: by messages that left, records
-that are durable and blocks that were decided. It is written against the paper, not against the product's code.
+`TendermintSafety` checks the paper's predicates on sent messages, durable records and decided blocks, independently of
+the product's code.
 """
 
 from collections import defaultdict
@@ -54,11 +54,11 @@ class TendermintSafety(Safety):
         return sum(self.powers[office] for office in set(offices))
 
     def is_quorum(self, offices):
-        """As far as anybody can know: liars may have told some office anything."""
+        """True if these may be a quorum, assuming that liars voted for anything."""
         return 3 * self.power_of(set(offices) | self.faulty) > 2 * sum(self.powers.values())
 
     def said(self, place, message):
-        """An honest office says this; its records are durable now."""
+        """Check a message of an honest office against its durable records."""
         office, kind, ledger_height = place.office, type(message), place.ledger.height
         if kind not in KINDS:
             return

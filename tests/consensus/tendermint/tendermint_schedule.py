@@ -43,7 +43,7 @@ def two_faced(net, liar):
 
 
 def lying_by_dice(net, liar, seed):
-    """Each receiver hears what the dice say: nothing, another value, votes for whatever was proposed lately."""
+    """Send each receiver, at random, nothing, another value, or votes for recent proposals."""
     dice, proofs = RandomStream(seed, "liar"), RandomStream(seed, "false proofs")
     lately = [NIL]
 
@@ -70,9 +70,9 @@ def lying_by_dice(net, liar, seed):
 
 
 def falsely_proven(net, liar, message, dice):
-    """A proposal in a later round whose proof should convince nobody who is locked; None where dice or time forbid it.
+    """A later proposal with a proof that must not release a lock; None if the draw or the round rules it out.
 
-    The oldest proof of this height that was ever shown, with its value; or a new value, and all votes for it invented.
+    It has the oldest polka of this height with its value, or a new value with forged votes.
     """
     height, round_ = message.height, message.round
     if round_ == 0 or dice.happens(1, 3):
@@ -92,7 +92,7 @@ def falsely_proven(net, liar, message, dice):
 
 
 def probes(net):
-    """How often the rare things happened, so that a quiet schedule does not pass for a hard one."""
+    """Count rare situations, to show that the schedules reach them."""
     seen = Counter()
     for _, _, _, message in net.sent:
         if type(message) is Proposal:

@@ -66,7 +66,7 @@ def test_a_body_that_comes_after_the_votes_is_fetched_from_one_who_voted_for_it(
 
 
 def test_a_value_that_a_quorum_wants_is_locked_when_its_body_is_here():
-    """For whoever gave the proposer up."""
+    """This applies to a validator whose propose timeout has expired."""
     net = Net(checks=False)
     net.start("AD")
     proposal = net.proposal("AA", 1, 0)
@@ -119,7 +119,7 @@ def test_a_validator_that_lost_a_body_in_a_crash_asks_whoever_else_voted_for_it(
 
 
 def test_an_office_that_is_a_quorum_by_itself_asks_the_others_for_a_body_it_lost_in_a_crash():
-    """Nobody else need have voted: the vote was durable before the body was."""
+    """It may be the only voter, and its vote was durable before the body."""
     net = Net((7, 1, 1, 1), replace(QUICK, first_leader="AB"), checks=False)
     net.start("AA")
     proposal = net.proposal("AB", 1, 0)
@@ -220,7 +220,7 @@ def test_a_proposer_waits_for_the_block_interval_and_takes_what_came_meanwhile()
 
 
 def test_what_a_proposer_offered_in_vain_is_offered_again_when_its_turn_comes_back():
-    """Line 18: its entries were handed out, and nobody else has them."""
+    """Line 18: its entries are marked as proposed, and no other office has them."""
 
     def fate(_sender, _receiver, message):
         return () if type(message) is Proposal and message.round < 4 else (10 * MS,)
@@ -235,7 +235,7 @@ def test_what_a_proposer_offered_in_vain_is_offered_again_when_its_turn_comes_ba
 
 
 def test_one_stray_vote_in_a_quiet_hour_costs_one_empty_block():
-    """Rounds that nobody ends would take longer and longer, and the next entry would wait for the last of them."""
+    """Otherwise the rounds would grow without end, and delay the next entry."""
     net = settled()
     net.give("AB", "AD", net.vote(Prevote, "AD", 2, 0))
     net.run(100 * LATE)
@@ -487,7 +487,7 @@ def test_whoever_does_not_bring_what_it_claims_is_believed_no_longer():
 
 
 def test_a_height_is_decided_only_when_the_office_has_carried_out_the_one_before():
-    """Who sits there may follow from it."""
+    """The previous block may change the members."""
     net = Net(checks=False)
     net.start("AD")
     core = net.places["AD"].core

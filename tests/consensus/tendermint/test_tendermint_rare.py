@@ -1,7 +1,4 @@
-"""Sequences of events that drawn schedules hardly ever meet.
-
-Each of them once told a planted mistake from the real thing when no schedule and no other test did.
-"""
+"""Rare event sequences. Each detects a planted mistake that no drawn schedule or other test finds."""
 
 from tendermint_network import MS, Net, proposer_of
 
@@ -67,7 +64,7 @@ def test_who_goes_on_thanks_to_a_vote_of_somebody_who_then_fails_takes_the_other
 
 
 def test_a_locked_value_may_be_proposed_again_after_an_outage_of_any_length():
-    """Two offices are locked on it, one precommitted nil, one is down; then nobody hears anybody for a minute."""
+    """Two offices are locked on it, one precommitted nil, one is down; then all links fail for a minute."""
     net = Net(settings=TendermintSettings())
     lead = proposer_of(net.powers, 1, 0)
     late, gone = [office for office in net.offices if office != lead][:2]

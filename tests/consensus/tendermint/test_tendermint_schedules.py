@@ -68,7 +68,7 @@ def two_locks(kind, round_, sender, receiver):
 
 
 def played(story, weights=(1, 1, 1, 1)):
-    """Nobody repeats what was lost; otherwise the story would be over at once."""
+    """Play without retransmission, which would resolve the situation at once."""
 
     def fate(sender, receiver, message):
         kind = type(message)
