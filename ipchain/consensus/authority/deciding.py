@@ -90,9 +90,7 @@ class Finalizer:
         """Switch to the valid branch with the latest turn."""
         replica, chain = self._replica, self._replica.chain
         while (branch := chain.better()) is not None:
-            fork = next(
-                (place for place, block in enumerate(chain.blocks) if branch[place] is not block), len(chain.blocks)
-            )
+            fork = chain.shared_with(branch)
             wrong = next((place for place in range(fork, len(branch)) if not self._is_valid_at(branch, place)), None)
             if wrong is not None:
                 chain.drop(branch[wrong])

@@ -18,7 +18,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from ipchain.consensus.authority.messages import LARGEST, Built, Header
-from ipchain.consensus.authority.rotation import committee_name, first_of, lap_of
+from ipchain.consensus.authority.rotation import committee_name, first_of, lap_of, turns_of
 from ipchain.consensus.authority.statements import PURPOSE, statement_of
 from ipchain.consensus.quorum import majority
 from ipchain.identity.keys import Verifier
@@ -29,10 +29,10 @@ from ipchain.names import Digest, Height, OfficeId
 def made_final_by(headers: Sequence[Header], needed: int) -> int | None:
     """The index of the header that makes the first block of this chain final; None if none does."""
     signers: set[OfficeId] = set()
-    lap = None
+    turns = range(0)
     for place, header in enumerate(headers):
-        if lap_of(header.turn) != lap:
-            lap = lap_of(header.turn)
+        if header.turn not in turns:
+            turns = turns_of(lap_of(header.turn))
             signers.clear()
         signers.add(header.signer)
         if len(signers) >= needed:
@@ -42,8 +42,8 @@ def made_final_by(headers: Sequence[Header], needed: int) -> int | None:
 
 def builders_of(proof: Built) -> tuple[OfficeId, ...]:
     """The offices whose signatures make a decision final: those of the last lap, in the order of their codes."""
-    lap = lap_of(proof.headers[-1].turn)
-    return tuple(sorted({header.signer for header in proof.headers if lap_of(header.turn) == lap}))
+    turns = turns_of(lap_of(proof.headers[-1].turn))
+    return tuple(sorted({header.signer for header in proof.headers if header.turn in turns}))
 
 
 def built_holds(proof: Built, height: Height, batch: Digest, membership: Membership, verifier: Verifier) -> bool:

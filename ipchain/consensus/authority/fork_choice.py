@@ -96,8 +96,19 @@ class ForkChoice:
 
     def follow(self, branch: Sequence[Signed]) -> None:
         """This is the branch from now on."""
-        self.blocks = list(branch)
-        self.loaded = sum(1 for block in branch if block.batch.entries)
+        shared = self.shared_with(branch)
+        while len(self.blocks) > shared:
+            self.loaded -= bool(self.blocks.pop().batch.entries)
+        for block in branch[shared:]:
+            self.blocks.append(block)
+            self.loaded += bool(block.batch.entries)
+
+    def shared_with(self, branch: Sequence[Signed]) -> int:
+        """The length of the common prefix of this branch and the followed one."""
+        shared = min(len(self.blocks), len(branch))
+        while shared and branch[shared - 1] is not self.blocks[shared - 1]:
+            shared -= 1
+        return shared
 
     def _down_from(self, end: Signed, unrooted: set[Digest]) -> list[Signed] | None:
         """The branch from the root to this block. `unrooted` caches the blocks that do not reach the root."""

@@ -14,7 +14,7 @@ from ipchain.consensus.authority.rotation import Committee, first_of, lap_of, tu
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.core import Effect, Message, Observe, Seat
 from ipchain.encoding import digest_of
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.trace import OfficeHalted, Rejected, RoundEntered
 
 BEFORE_ALL = digest_of(("ipchain", "authority", "what lies before the first block"))
@@ -36,7 +36,7 @@ class Replica:
     """
 
     __slots__ = (
-        "_signed_last",
+        "_in_turn", "_position", "_signed_last",
         "chain",
         "committee",
         "executed",
@@ -70,6 +70,8 @@ class Replica:
         self.loaded_at: Micros | None = None
         self.wants_help_of: OfficeId | None = None
         self.halted = False
+        self._position: tuple[Digest, int, Committee] | None = None
+        self._in_turn: OfficeId | None = None
         self._signed_last: list[OfficeId] = []
         self.load_recent_signers()
 
@@ -96,7 +98,11 @@ class Replica:
     @property
     def in_turn(self) -> OfficeId | None:
         """The signer of the next block; None if that office has signed too recently."""
-        return self.signer_of(self.chain.blocks, self.next_turn)
+        # Several parts ask this for every input, and the answer depends on these three only.
+        position = (self.chain.head, self.lap, self.committee)
+        if position != self._position:
+            self._position, self._in_turn = position, self.signer_of(self.chain.blocks, self.next_turn)
+        return self._in_turn
 
     def signer_of(self, before: Sequence[Signed], turn: int) -> OfficeId | None:
         """The signer of a turn, given the blocks after the last decided one."""

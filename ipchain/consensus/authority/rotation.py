@@ -40,6 +40,11 @@ def last_of(lap: int) -> int:
     return (lap + 1) * LAP
 
 
+def turns_of(lap: int) -> range:
+    """All turns of a lap."""
+    return range(first_of(lap), last_of(lap) + 1)
+
+
 def turn_after(turn: int, lap: int) -> int:
     """The turn of the next block of this lap, when the last block has that turn."""
     return turn + 1 if lap_of(turn) == lap else first_of(lap)
