@@ -71,11 +71,11 @@ class AttackContext:
 
     def kind_of(self, message: Message) -> MessageKind:
         """The row of the message table for this message."""
-        return self.message_table.words.get(type(message), UNKNOWN_KIND)
+        return self.message_table.kinds.get(type(message), UNKNOWN_KIND)
 
     def is_for(self, message: Message, *roles: Role) -> bool:
         """True when the message has one of these uses."""
-        kind = self.message_table.words.get(type(message))
+        kind = self.message_table.kinds.get(type(message))
         return kind is not None and kind.role in roles and (kind.role != "proposal" or kind.batch(message) is not None)
 
     def is_own(self, message: Message) -> bool:

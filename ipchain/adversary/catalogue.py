@@ -42,21 +42,21 @@ class Behaviour:
 
 
 def _has(*roles: Role) -> Callable[[MessageTable], bool]:
-    return lambda message_table: any(kind.role in roles for kind in message_table.words.values())
+    return lambda message_table: any(kind.role in roles for kind in message_table.kinds.values())
 
 
 def _chooses(*roles: Role) -> Callable[[MessageTable], bool]:
     """Tests whether the protocol's messages of this use carry a choice."""
-    return lambda message_table: any(kind.role in roles and kind.choice for kind in message_table.words.values())
+    return lambda message_table: any(kind.role in roles and kind.choice for kind in message_table.kinds.values())
 
 
 def _proves(message_table: MessageTable) -> bool:
     """Votes are signed, so that there are certificates."""
-    return any(kind.role == "vote" and kind.signature for kind in message_table.words.values())
+    return any(kind.role == "vote" and kind.signature for kind in message_table.kinds.values())
 
 
 def _signs(message_table: MessageTable) -> bool:
-    return any(kind.signature for kind in message_table.words.values())
+    return any(kind.signature for kind in message_table.kinds.values())
 
 
 def _always(_message_table: MessageTable) -> bool:
@@ -185,7 +185,7 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         ),
         "no-proof": Behaviour(
             "it keeps silent about what it has prepared",
-            lambda message_table: any(kind.bare for kind in message_table.words.values()),
+            lambda message_table: any(kind.bare for kind in message_table.kinds.values()),
             says=instead(false_proofs.without_proof, "proposal", "change"),
         ),
         "accuse": Behaviour(

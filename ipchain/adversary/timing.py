@@ -15,7 +15,7 @@ PAUSE_US: Micros = 300 * MILLISECOND
 
 def just_in_time(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
     """Proposals and votes leave so late that they arrive about when the others give up."""
-    wait_us = context.message_table.patience_us(context.settings) * 9 // 10
+    wait_us = context.message_table.leader_timeout_us(context.settings) * 9 // 10
     return [
         outgoing._replace(after_us=outgoing.after_us + wait_us, is_false=True)
         if context.is_for(outgoing.message, "proposal", "vote")

@@ -69,11 +69,11 @@ class MessageTable(NamedTuple):
     """
 
     purpose: str
-    words: Mapping[type[Message], MessageKind]
+    kinds: Mapping[type[Message], MessageKind]
     questions: Mapping[str, Question]
-    among: Callable[[Any, Any], Digest]
+    members_digest: Callable[[Any, Any], Digest]
     campaign: Callable[[CoreStatus, OfficeId, MembersRef], Message] | None
-    patience_us: Callable[[Any], Micros]
+    leader_timeout_us: Callable[[Any], Micros]
 
 
 MessageT = TypeVar("MessageT", bound=Message)

@@ -35,7 +35,9 @@ from ipchain.office.config import OfficeConfig
 from ipchain.office.state import KeyChangeApplied, Occurrence
 from ipchain.trace import VotesCounted
 
-_MESSAGE_KINDS: Final = {kind: kind for model in MODELS.values() for kind, kind in model.message_table.words.items()}
+_MESSAGE_KINDS: Final = {
+    struct: kind for model in MODELS.values() for struct, kind in model.message_table.kinds.items()
+}
 
 
 class ConsensusKeys:

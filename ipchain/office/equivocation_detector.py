@@ -46,7 +46,9 @@ class Notes(Struct, frozen=True, array_like=True, gc=False, tag=17):
 def current_members(settings: Settings, office: Office) -> MembersRef:
     """Return the members that decide this office's next block, as signed statements refer to them."""
     roster, height = office.roster, office.height
-    return MembersRef(roster.epoch_at(height), model_of(settings).message_table.among(settings, roster.at(height)))
+    return MembersRef(
+        roster.epoch_at(height), model_of(settings).message_table.members_digest(settings, roster.at(height))
+    )
 
 
 class EquivocationDetector:
@@ -95,7 +97,7 @@ class EquivocationDetector:
     # ---- notes -----------------------------------------------------------------------------------
 
     def _inspect(self, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        kind = self._message_table.words.get(type(message))
+        kind = self._message_table.kinds.get(type(message))
         if kind is None or kind.signs is None:
             return NOTHING
         try:

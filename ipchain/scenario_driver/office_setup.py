@@ -104,7 +104,9 @@ def office_configs(
     next_epoch = next_epoch_of(scenario.consensus.settings)
     make_core = core_factory(scenario.consensus.settings)
     # A word that was lost costs no more than a leader that was: quick consortia repeat theirs quickly.
-    retransmit_after_us = min(RETRANSMIT_AFTER_US, 2 * model.message_table.patience_us(scenario.consensus.settings))
+    retransmit_after_us = min(
+        RETRANSMIT_AFTER_US, 2 * model.message_table.leader_timeout_us(scenario.consensus.settings)
+    )
     history = simulated_keys(scenario) if changes_keys(scenario) else None
     start = _start_under(scenario, scenario.law)
     return {

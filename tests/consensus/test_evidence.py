@@ -51,7 +51,7 @@ def test_near_misses_prove_nothing(first, second):
     assert proven(evidence(first, second), NOTARY) is None
 
 
-def test_nobody_can_be_accused_with_the_hand_of_another():
+def test_no_office_can_be_accused_with_the_hand_of_another():
     said = vote_statement(PREPARE, 3, 7, ONE), vote_statement(PREPARE, 3, 7, OTHER)
     assert proven(evidence(*said, hand=QM), NOTARY) is None
     half = evidence(*said)
@@ -71,7 +71,7 @@ def test_evidence_stands_alone_with_real_keys():
 def test_every_protocol_that_signs_says_which_statements_ask_the_same():
     for model in MODELS.values():
         message_table = model.message_table
-        assert bool(message_table.questions) == any(word.signs for word in message_table.words.values())
+        assert bool(message_table.questions) == any(word.signs for word in message_table.kinds.values())
         for kind, question in message_table.questions.items():
             parts = tuple(range(max(question.fields) + 2))
             found = asked(message_table.purpose, encode((kind, *parts[1:])))

@@ -2,7 +2,7 @@
 
 from hypothesis import given
 from hypothesis import strategies as st
-from one_table import Ledger
+from stepped_cluster import Ledger
 
 from ipchain.consensus.anti_entropy import PAGE, next_status, page
 from ipchain.consensus.backoff import TimeoutStep, next_step
@@ -60,7 +60,7 @@ def test_a_page_ends_with_the_ledger():
     assert not list(page(ledger, PAGE + 4))
 
 
-def test_nothing_follows_an_offices_last_word():
+def test_nothing_follows_an_offices_last_message():
     out = [SetTimer("a", 1), Observe(OfficeHalted("AA", "why")), SetTimer("b", 1)]
     drop_effects_after_halt(out, ("a", "b"))
     assert out == [SetTimer("a", 1), Observe(OfficeHalted("AA", "why")), CancelTimer("a"), CancelTimer("b")]

@@ -9,8 +9,8 @@ BEARS_A_LIAR = [("pbft", {}), ("hotstuff", {}), ("hotstuff", {"variant": "two-ch
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize(("model", "settings"), BEARS_A_LIAR, ids=["pbft", "hotstuff", "two-chain", "tendermint"])
 def test_with_a_twin_among_four_the_others_agree_and_go_on(model, settings, seed):
-    table, done = drawn_twins(model, seed, **settings)
-    assert done, table.heights()
+    cluster, done = drawn_twins(model, seed, **settings)
+    assert done, cluster.heights()
 
 
 def first_fork(model, seeds, offices=4):
@@ -35,5 +35,5 @@ def test_a_quorum_of_half_the_offices_is_forked_by_a_twin(monkeypatch, model, mo
     assert first_fork(model, range(30)) is not None
 
 
-def test_who_promises_nothing_against_liars_is_forked_by_a_twin():
+def test_an_office_that_promises_nothing_against_liars_is_forked_by_a_twin():
     assert first_fork("raft", range(30), offices=3) is not None

@@ -22,47 +22,47 @@ class Fork(AssertionError):
 
 
 def drawn_twins(model, seed, offices=4, **settings):
-    """Play one schedule, with a twin of every third office. Returns the table, and whether all was decided at last.
+    """Play one schedule, with a twin of every third office. Returns the cluster, and whether all was decided at last.
 
     In each round the places fall into drawn groups, some messages inside a group are lost as well, and time passes.
     """
     dice = RandomStream(seed, "twins")
-    table = Conversation(offices, model, **settings)
-    liars = dice.sample(table.offices, max(1, (offices - 1) // 3))
-    honest = [office for office in table.offices if office not in liars]
-    table.start()
+    cluster = Conversation(offices, model, **settings)
+    liars = dice.sample(cluster.offices, max(1, (offices - 1) // 3))
+    honest = [office for office in cluster.offices if office not in liars]
+    cluster.start()
     for liar in liars:
-        twin(table, liar)
+        twin(cluster, liar)
     filed = []
     for number in range(ROUNDS):
         groups = [set(), set(), set()][: 1 + dice.below(3)]
-        for place in table.places:
+        for place in cluster.places:
             dice.choose(groups).add(place)
-        table.groups = groups
+        cluster.groups = groups
         for name in (f"x{number}", f"y{number}")[: 1 + dice.below(2)]:
             filed.append(name)
-            file(table, name, *dice.sample(tuple(table.places), 1 + dice.below(offices)))
+            file(cluster, name, *dice.sample(tuple(cluster.places), 1 + dice.below(offices)))
         loss = dice.choose((0, 0, 10, 40))
-        table.under_way = [one for one in table.under_way if not dice.happens(loss, 100)]
-        wait(table, f"{dice.choose((0, 50, 400, 2_000, 6_000))}ms")
-        agree(table, honest)
-    table.groups = None
+        cluster.in_flight = [one for one in cluster.in_flight if not dice.happens(loss, 100)]
+        wait(cluster, f"{dice.choose((0, 50, 400, 2_000, 6_000))}ms")
+        agree(cluster, honest)
+    cluster.groups = None
     for name in filed:
-        file(table, name)
+        file(cluster, name)
     for _ in range(40):
-        wait(table, "5s")
-        agree(table, honest)
-        if all(set(filed) <= names(table, office) for office in honest):
-            return table, True
-    return table, False
+        wait(cluster, "5s")
+        agree(cluster, honest)
+        if all(set(filed) <= names(cluster, office) for office in honest):
+            return cluster, True
+    return cluster, False
 
 
-def agree(table, honest):
-    ledgers = [table.ledger(office) for office in honest]
+def agree(cluster, honest):
+    ledgers = [cluster.ledger(office) for office in honest]
     shortest = min(map(len, ledgers))
     if len({tuple(ledger[:shortest]) for ledger in ledgers}) > 1:
-        raise Fork([table.places[office].ledger.height for office in honest])
+        raise Fork([cluster.places[office].ledger.height for office in honest])
 
 
-def names(table, office):
-    return {entry.content.reference for batch, _ in table.places[office].ledger.decisions for entry in batch.entries}
+def names(cluster, office):
+    return {entry.content.reference for batch, _ in cluster.places[office].ledger.decisions for entry in batch.entries}

@@ -169,7 +169,7 @@ def test_offices_that_vote_for_shorter_logs_elect_too_quickly_to_pass(monkeypatc
 
 def test_a_majority_one_too_small_splits_too_few_votes_to_pass(monkeypatch):
     """One vote less is enough: two leaders in a term, and hardly a split vote."""
-    monkeypatch.setattr(rules, "is_quorum", lambda seats, voters: seats.bit_count() >= voters.of_all - 1)
+    monkeypatch.setattr(rules, "is_quorum", lambda seats, voters: seats.bit_count() >= voters.simple_quorum - 1)
 
     assert Rerun(MEASUREMENTS["V3"], tuple(split_votes.rerun("quick"))).finding is Finding.DOES_NOT_HOLD
 

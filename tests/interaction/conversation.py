@@ -9,7 +9,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "consensus"))
 
-from one_table import Place, Table
+from stepped_cluster import Cluster, OfficeState
 from wording import Wording
 
 from ipchain.consensus.catalogue import MODELS, core_factory
@@ -29,7 +29,7 @@ class NotUnderstood(Exception):
     """A line of a script that is no command."""
 
 
-class Conversation(Table):
+class Conversation(Cluster):
     """A cluster, and its output since the last command. A twin AA' is a second office with the keys of AA."""
 
     def __init__(self, size, model, **settings):
@@ -58,7 +58,7 @@ class Conversation(Table):
                 self.lines.append(f"{office:<3} {said}")
             if isinstance(effect, Send | Broadcast):
                 receivers = (effect.to,) if isinstance(effect, Send) else self.offices
-                self.under_way += [
+                self.in_flight += [
                     (office, place, effect.message)
                     for place in self.places
                     if body_of(place) in receivers and body_of(place) != body_of(office)
@@ -73,9 +73,9 @@ class Conversation(Table):
     def hand_over(self, wanted):
         """Deliver the selected messages and those they trigger, then fire the timers with zero delay."""
         for _ in range(MOST):
-            place = next((n for n, message in enumerate(self.under_way) if wanted(*message)), None)
+            place = next((n for n, message in enumerate(self.in_flight) if wanted(*message)), None)
             if place is not None:
-                sender, receiver, message = self.under_way.pop(place)
+                sender, receiver, message = self.in_flight.pop(place)
                 if self.connected(sender, receiver):
                     self.give(receiver, body_of(sender), message)
                 continue
@@ -83,7 +83,7 @@ class Conversation(Table):
                 return
             office, timer = self.at_once.pop(0)
             if timer in self.places[office].timers:
-                self.ring(office, timer)
+                self.fire(office, timer)
         raise NotUnderstood("the offices never stop talking")
 
 
@@ -147,7 +147,7 @@ def deliver(made, *words):
 
 def lose(made, *words):
     lost = wanted(made, words)
-    made.under_way = [message for message in made.under_way if not lost(*message)]
+    made.in_flight = [message for message in made.in_flight if not lost(*message)]
 
 
 def cut(made, *words):
@@ -171,7 +171,7 @@ def start(made, *offices):
 def twin(made, office):
     """Start a second instance with the same keys and an empty state."""
     (office,) = places(made, (office,))
-    made.places[office + "'"] = Place(office + "'")
+    made.places[office + "'"] = OfficeState(office + "'")
     made.signers[office + "'"] = made.signers[office]
     made.start(office + "'")
 
@@ -182,7 +182,7 @@ def timeout(made, office, timer):
     for _ in range(10):
         if timer not in made.places[office].timers:
             raise NotUnderstood(f"{office} has no such timer; these run: {sorted(made.places[office].timers)}")
-        said = made.ring(office, timer)
+        said = made.fire(office, timer)
         if any(not isinstance(effect, SetTimer) for effect in said):
             return
 
@@ -204,7 +204,7 @@ def wait(made, span):
         )
         if due is None or due[0] > end:
             break
-        made.ring(due[1], due[2])
+        made.fire(due[1], due[2])
         made.hand_over(lambda *_: True)
     made.now = end
 

@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 
 import pytest
-from grounds import GROUNDS, Shown
+from harnesses import HARNESSES, Shown
 from mutant import Mutant
 from thinning import thinned
 
@@ -217,8 +217,8 @@ def shown(judge: str, model: str, seed: int, without: Sequence[str] = ()) -> Sho
     """Play and check the schedule of this seed. If an invariant stops it, its length is unknown."""
     try:
         with _ended():
-            if judge in GROUNDS:
-                return GROUNDS[judge](model, seed)
+            if judge in HARNESSES:
+                return HARNESSES[judge](model, seed)
             played = play(thinned(JUDGES[judge](drawn(model, seed)), without))
     except InvariantViolation as broken:
         return (f"invariant {broken.code}",), 0, 0

@@ -5,7 +5,7 @@ import re
 from pathlib import Path
 
 import pytest
-from grounds import GROUNDS
+from harnesses import HARNESSES
 from judges import JUDGES, hunted, shown
 from kill_table import HARMLESS, RECORD, totals
 from registry import ALL, BY_ID, CONTROLS
@@ -34,7 +34,7 @@ def test_a_harmless_change_is_not_reported(control, model):
     assert hunted(control, model, most=4, finds=1).finds == ()
 
 
-@pytest.mark.parametrize("judge", [*JUDGES, *GROUNDS])
+@pytest.mark.parametrize("judge", [*JUDGES, *HARNESSES])
 def test_where_nothing_is_planted_no_judge_sees_anything(judge):
     model = "raft" if judge in {"deaf", "questions", "questions and clocks"} else "pbft"
 

@@ -430,7 +430,7 @@ def test_the_timer_of_the_next_view_starts_with_2f_plus_1_view_changes():
 # ---- 4.2 replies, 5.1.3 read-only requests --------------------------------------------------------
 
 
-def test_what_a_client_is_shown_carries_more_than_f_plus_1_equal_words():
+def test_what_a_client_is_shown_carries_more_than_f_plus_1_equal_messages():
     """Section 4: the client waits for f + 1 replies with the same result. A decision bears 2f + 1 signatures."""
     net = fresh()
     net.submit(1)

@@ -121,7 +121,7 @@ class TestJointConsensus:
         assert network.leaders()[0] in {AB, AC}
         assert network.places[AA].role == "observer"
 
-    def test_an_expelled_office_that_knows_nothing_of_it_disturbs_nobody(self):
+    def test_an_expelled_office_that_knows_nothing_of_it_disturbs_no_office(self):
         """Dissertation 4.2.3."""
         network = network_of(4)
         network.isolate((AD,), (AA, AB, AC, AE))
@@ -137,7 +137,7 @@ class TestJointConsensus:
 class TestLearners:
     """Dissertation 4.2.1: who is to vote first catches up."""
 
-    def test_one_that_lags_is_waited_for_and_holds_nobody_up(self):
+    def test_one_that_lags_is_waited_for_and_holds_no_office_up(self):
         network = network_of(3)
         network.crash(AD)
         network.submit(transaction("while AD is away"))
@@ -152,7 +152,7 @@ class TestLearners:
         network.run(3 * SECOND)
         assert voters(network, AD) == ((AA, AB, AC, AD), ())
 
-    def test_their_word_counts_nowhere_although_they_are_sent_everything(self):
+    def test_their_message_counts_nowhere_although_they_are_sent_everything(self):
         network = network_of(3)
         network.isolate((AA, AD, AE), (AB, AC))
         network.submit(transaction("x"), [AA])
@@ -182,7 +182,7 @@ class TestHandingOver:
         assert network.leaders()[0] in {AB, AC}
         return network
 
-    def test_the_heir_leads_at_once_when_it_has_caught_up(self):
+    def test_the_transferee_leads_at_once_when_it_has_caught_up(self):
         """The others vote for it at once, although they have a leader."""
         network = self.led_by_another()
         network.start(AA)
@@ -210,7 +210,7 @@ class TestHandingOver:
         assert network.now - began == self.RETURNS.election_timeout_us[0] + 100_000
         assert network.leaders() == [leader]
 
-    def test_the_heir_is_told_to_stand_when_it_holds_the_whole_log(self):
+    def test_the_transferee_is_told_to_stand_when_it_holds_the_whole_log(self):
         """Step 2: what was ordered just before still has to reach it."""
         network = self.led_by_another()
         (leader,) = network.leaders()

@@ -83,7 +83,7 @@ class TestTerms:
         """5.1: "immediately reverts to follower state"."""
         network = led_by("AA") if role == "leader" else started()
         if role == "candidate":
-            network.lose_patience("AA")
+            network.expire_election_timer("AA")
         assert network.places["AA"].role == role
         network.give("AA", "AB", Heartbeat(9, 1, 0, 0))
         assert network.places["AA"].role == "follower"
@@ -138,7 +138,7 @@ class TestElection:
         assert network.leaders() == [leader]
         assert len(events(network, LeaderChosen)) == elections
 
-    def test_without_a_word_over_the_election_timeout_an_office_votes_for_itself_in_the_next_term_and_asks_all(self):
+    def test_without_a_message_over_the_election_timeout_an_office_votes_for_itself_in_the_next_term_and_asks_all(self):
         network = started(3, PLAIN)
         network.settle(lambda: bool(events(network, VoteCast)))
         first = events(network, VoteCast)[0]
@@ -149,14 +149,14 @@ class TestElection:
     def test_a_majority_of_votes_of_the_same_term_wins(self):
         network = started(5)
         network.cut = {(AD, AA), (AE, AA)}
-        network.lose_patience("AA")
+        network.expire_election_timer("AA")
         network.run(1 * SECOND)
         assert network.leaders() == [AA]
 
     def test_a_minority_does_not_win(self):
         network = started(5)
         network.cut = {(AC, AA), (AD, AA), (AE, AA)}
-        network.lose_patience("AA")
+        network.expire_election_timer("AA")
         network.run(1 * SECOND)
         assert network.places["AA"].role == "candidate"
 
@@ -165,8 +165,8 @@ class TestElection:
         network = started(5)
         slow = {(AC, AA)}
         network.fate = lambda sender, receiver, _: ((300 if (sender, receiver) in slow else 50) * MILLISECOND,)
-        network.lose_patience("AB")
-        network.lose_patience("AC")
+        network.expire_election_timer("AB")
+        network.expire_election_timer("AC")
         network.run(60 * MILLISECOND)
         network.crash(AA)
         network.start(AA)
@@ -177,21 +177,21 @@ class TestElection:
 
     def test_a_candidate_that_hears_a_leader_of_its_term_returns_to_follower(self):
         network = started()
-        network.lose_patience("AA")
+        network.expire_election_timer("AA")
         network.give("AA", "AB", AppendEntries(1, 0, 0, (), 0))
         assert (network.places["AA"].role, network.places["AA"].core.status.leader) == ("follower", AB)
 
     def test_a_candidate_ignores_a_leader_of_an_earlier_term_and_stays_candidate(self):
         network = started()
-        network.lose_patience("AA")
-        network.lose_patience("AA")
+        network.expire_election_timer("AA")
+        network.expire_election_timer("AA")
         network.give("AA", "AB", AppendEntries(1, 0, 0, (), 0))
         assert (network.places["AA"].role, network.places["AA"].core.status.round) == ("candidate", 2)
 
     def test_a_split_vote_is_resolved_by_a_new_election_in_a_later_term(self):
         network = started(4, PLAIN)
         for name in ("AA", "AB", "AC", "AD"):
-            network.lose_patience(name)
+            network.expire_election_timer(name)
         network.run(500 * MILLISECOND)
         assert network.leaders() == []
         network.settle(lambda: bool(network.leaders()))
@@ -369,7 +369,7 @@ class TestSafety:
         network.run(1 * SECOND)
         assert network.places["AA"].ledger.height == 2
         network.crash(AA)
-        network.lose_patience("AC")
+        network.expire_election_timer("AC")
         network.run(1 * SECOND)
         assert network.leaders() == []
         assert network.reasons().count("log-behind") == 1
@@ -434,7 +434,7 @@ class TestFigure8:
         self.crash(network, guard, AE)
         network.start(AA)
         self.only_these_appends(network, {(AA, AC), (AA, AD)}, without_term=4)
-        network.lose_patience("AA")
+        network.expire_election_timer("AA")
         network.run(1 * SECOND)
         network.elect("AA")
         network.run(1 * SECOND)
@@ -475,9 +475,9 @@ class TestFigure8:
         assert network.places["AA"].ledger.height == 3
         self.crash(network, guard, AA)
         network.start(AE)
-        network.lose_patience("AE")
+        network.expire_election_timer("AE")
         network.run(1 * SECOND)
-        network.lose_patience("AE")
+        network.expire_election_timer("AE")
         network.run(1 * SECOND)
         assert network.leaders() == []
 
@@ -485,7 +485,7 @@ class TestFigure8:
         self.crash(network, guard, AA)
         network.start(AE)
         network.fate = lambda *_: (50 * MILLISECOND,)
-        network.lose_patience("AE")
+        network.expire_election_timer("AE")
         network.run(1 * SECOND)
         network.elect("AE")
         network.run(2 * SECOND)

@@ -96,7 +96,7 @@ def test_a_proposer_proposes_the_valid_value_with_its_round():
     assert (proposal.round, proposal.valid_round, proposal.batch) == (3, 0, batch)
 
 
-def test_whoever_does_not_propose_waits_for_the_proposal_and_longer_in_later_rounds():
+def test_an_office_that_does_not_propose_waits_for_the_proposal_and_longer_in_later_rounds():
     """Line 21 and section 3.1: timeoutPropose(round) grows."""
     me = Watched()
     me.jumps(1)
@@ -108,7 +108,7 @@ def test_whoever_does_not_propose_waits_for_the_proposal_and_longer_in_later_rou
 # ---- lines 22 to 33: the prevote ----------------------------------------------------------------
 
 
-def test_a_valid_fresh_value_gets_the_prevote_of_whoever_is_not_locked():
+def test_a_valid_fresh_value_gets_the_prevote_of_an_office_that_is_not_locked():
     """Lines 22 to 24."""
     me = Watched()
     proposal = me.proposal(0)
@@ -125,7 +125,7 @@ def test_a_value_that_is_not_valid_gets_a_prevote_for_nil():
     assert me.net.reasons() == [refusals.WRONG_SIZE]
 
 
-def test_whoever_is_locked_prevotes_nil_for_another_fresh_value_and_votes_for_its_own():
+def test_an_office_that_is_locked_prevotes_nil_for_another_fresh_value_and_votes_for_its_own():
     """Lines 23 to 26."""
     me = Watched()
     batch = me.locks()

@@ -41,7 +41,7 @@ class AuthorityLearner(ProofLearner):
 
 MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
-    words={
+    kinds={
         Signed: MessageKind(
             "proposal", ("header", "turn"), ("header", "height"), ("header", "batch"), ("header", "signature"),
             lambda m, among: statement_of(among.name, m.header),
@@ -55,9 +55,9 @@ MESSAGE_TABLE: Final = MessageTable(
         ),
     },
     questions={SIGN: Question((1, 4), "equivocation")},
-    among=lambda _settings, members: committee_name(members),
+    members_digest=lambda _settings, members: committee_name(members),
     campaign=lambda status, _me, among: GiveUp(among.epoch, status.round, 0, NOT_NAMED),
-    patience_us=lambda settings: settings.turn_timeout_us,
+    leader_timeout_us=lambda settings: settings.turn_timeout_us,
 )  # fmt: skip
 
 

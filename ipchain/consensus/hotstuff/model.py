@@ -62,7 +62,7 @@ _SIGNATURE: Final = ("signature",)
 
 MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
-    words={
+    kinds={
         Proposal: MessageKind(
             "proposal", ("node", "view"), ("node", "height"), ("node", "batch"), _SIGNATURE,
             lambda m, among: vote_statement(among.name, m.node.view, m.node.name),
@@ -84,12 +84,12 @@ MESSAGE_TABLE: Final = MessageTable(
         ),
     },
     questions={VOTE: Question((1, 2), "double-vote"), TIMEOUT: Question((1, 2), "double-vote")},
-    among=lambda settings, members: committee_name(members, RULES[settings.variant].chain),
+    members_digest=lambda settings, members: committee_name(members, RULES[settings.variant].chain),
     # Claim no certificate, like a new replica.
     campaign=lambda status, _me, among: Timeout(
         among.epoch, status.round, beginning_of(among.epoch, 0, BEFORE_ALL), Signature(bytes(64))
     ),
-    patience_us=lambda settings: settings.pacemaker_timeout_us,
+    leader_timeout_us=lambda settings: settings.pacemaker_timeout_us,
 )  # fmt: skip
 
 

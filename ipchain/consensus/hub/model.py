@@ -15,7 +15,7 @@ _ORDERED: Final = "ordered"
 
 MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
-    words={
+    kinds={
         Ordered: MessageKind(
             "proposal", (), ("seal", "height"), ("seal", "digest"), ("seal", "signature"),
             lambda m, _: statement(m.seal.height, m.seal.digest),
@@ -26,9 +26,9 @@ MESSAGE_TABLE: Final = MessageTable(
         Standing: MessageKind("certificate", (), ("height",)),
     },
     questions={_ORDERED: Question((1,), "equivocation")},
-    among=lambda _settings, _members: NOT_NAMED,
+    members_digest=lambda _settings, _members: NOT_NAMED,
     campaign=None,
-    patience_us=lambda settings: settings.reminder_us,
+    leader_timeout_us=lambda settings: settings.reminder_us,
 )  # fmt: skip
 
 HUB: Final = Model(

@@ -55,7 +55,7 @@ def _vote(kind: str) -> MessageKind:
 
 MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
-    words={
+    kinds={
         PrePrepare: _vote(PRE_PREPARE)._replace(
             role="proposal",
             batch=lambda m: m.batch,
@@ -93,10 +93,10 @@ MESSAGE_TABLE: Final = MessageTable(
         VIEW_CHANGE: Question((1, 2), "double-vote"),
         CHECKPOINT: Question((1, 2), "double-vote"),
     },
-    among=lambda _settings, _members: NOT_NAMED,
+    members_digest=lambda _settings, _members: NOT_NAMED,
     # Claim no prepared request and no stable checkpoint, like a new replica.
     campaign=lambda status, me, _: ViewChange(status.round + 1, me, NO_CHECKPOINT, (), Signature(bytes(64))),
-    patience_us=lambda settings: settings.view_change_timeout_us,
+    leader_timeout_us=lambda settings: settings.view_change_timeout_us,
 )  # fmt: skip
 
 

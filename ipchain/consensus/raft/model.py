@@ -40,7 +40,7 @@ def _with_last_batch(message: AppendEntries, batch: Batch) -> AppendEntries:
 
 MESSAGE_TABLE: Final = MessageTable(
     purpose="raft",
-    words={
+    kinds={
         AppendEntries: MessageKind(
             "proposal", _TERM, ("previous_index",), batch=_last_batch, with_batch=_with_last_batch
         ),
@@ -54,10 +54,10 @@ MESSAGE_TABLE: Final = MessageTable(
         ReadIndexReply: MessageKind("reply", _TERM, ("index",)),
     },
     questions={},
-    among=lambda _settings, _members: NOT_NAMED,
+    members_digest=lambda _settings, _members: NOT_NAMED,
     # The candidate claims a longer log than any other office has.
     campaign=lambda status, _me, _: RequestVote(status.round + 1, status.committed + 1_000, status.round),
-    patience_us=lambda settings: settings.election_timeout_us[0],
+    leader_timeout_us=lambda settings: settings.election_timeout_us[0],
 )  # fmt: skip
 
 RAFT: Final = Model(

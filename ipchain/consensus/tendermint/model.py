@@ -71,7 +71,7 @@ def _vote(kind: str) -> MessageKind:
 
 MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
-    words={
+    kinds={
         Proposal: MessageKind(
             "proposal", _ROUND, _HEIGHT, _DIGEST, _SIGNATURE,
             lambda m, _: proposal_statement(m.height, m.round, m.valid_round, m.digest),
@@ -95,10 +95,10 @@ MESSAGE_TABLE: Final = MessageTable(
         PREVOTE: Question((1, 2), "double-vote"),
         PRECOMMIT: Question((1, 2), "double-vote"),
     },
-    among=lambda _settings, _members: NOT_NAMED,
+    members_digest=lambda _settings, _members: NOT_NAMED,
     # A nil vote in the second round; enough of them move all validators there.
     campaign=lambda status, _me, _: Precommit(status.committed + 1, 1, NIL, Signature(bytes(64))),
-    patience_us=lambda settings: settings.propose_timeout_us,
+    leader_timeout_us=lambda settings: settings.propose_timeout_us,
 )  # fmt: skip
 
 

@@ -3,7 +3,7 @@
 from fractions import Fraction
 
 import pytest
-from one_table import Table
+from stepped_cluster import Cluster
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.authority import deciding, refusals, rotation
@@ -36,9 +36,9 @@ AT_ONCE = AuthoritySettings(block_interval_us=0, block_size=1)
 EVERYBODY = AuthoritySettings(block_interval_us=0, block_size=1, spacing=Fraction(1))
 
 
-def table(size=3, settings=AT_ONCE, notary=None):
+def cluster(size=3, settings=AT_ONCE, notary=None):
     """Offices AA, AB, ...; AA has the first turn."""
-    made = Table(size, lambda seat: AuthorityCore(seat, settings), notary).start()
+    made = Cluster(size, lambda seat: AuthorityCore(seat, settings), notary).start()
     made.deliver()
     return made
 
@@ -57,7 +57,7 @@ def without(*offices):
 
 
 def test_a_block_is_final_when_more_than_half_have_built_on_it():
-    made = table(5)
+    made = cluster(5)
     entry = made.file()
     said = made.deliver()
 
@@ -72,7 +72,7 @@ def test_a_block_is_final_when_more_than_half_have_built_on_it():
 
 
 def test_the_offices_take_turns_and_fall_silent_when_everything_is_final():
-    made = table(3)
+    made = cluster(3)
     for _ in range(9):
         made.file()
         made.deliver()
@@ -81,8 +81,8 @@ def test_the_offices_take_turns_and_fall_silent_when_everything_is_final():
     assert made.deliver() == []
 
 
-def test_no_block_is_sieved_out_since_each_changes_whose_turn_it_is():
-    core = table().places["AB"].core
+def test_no_block_takes_a_fast_path_since_each_changes_whose_turn_it_is():
+    core = cluster().places["AB"].core
 
     assert with_fast_path(core, core.receive) == core.receive
 
@@ -103,7 +103,7 @@ def test_an_office_signs_again_only_after_the_stated_share_has_signed():
 
 @pytest.mark.parametrize(("settings", "decided"), [(AT_ONCE, True), (EVERYBODY, False)])
 def test_the_spacing_decides_how_many_may_be_away(settings, decided):
-    made = table(3, settings)
+    made = cluster(3, settings)
     made.crash("AC")
     entries = [made.file() for _ in range(4)]
     made.pass_time(60 * SECOND)
@@ -116,7 +116,7 @@ def test_the_spacing_decides_how_many_may_be_away(settings, decided):
 
 
 def test_a_silent_office_is_passed_over_and_taken_in_again_when_it_returns():
-    made = table(3)
+    made = cluster(3)
     made.crash("AA")
     made.file()
     made.pass_time(10 * SECOND)
@@ -136,7 +136,7 @@ def test_a_silent_office_is_passed_over_and_taken_in_again_when_it_returns():
 
 
 def test_an_office_that_is_alone_decides_for_itself():
-    made = table(1)
+    made = cluster(1)
     for _ in range(3):
         made.file()
     made.pass_time(SECOND)
@@ -144,9 +144,9 @@ def test_an_office_that_is_alone_decides_for_itself():
     assert len(made.entries("AA")) == 3
 
 
-def test_who_was_silent_when_a_lap_was_given_up_is_not_waited_for_long():
+def test_an_office_that_was_silent_when_a_lap_was_given_up_is_not_waited_for_long():
     """AA has the first turn and AB begins the next lap; both are down."""
-    made = table(5)
+    made = cluster(5)
     made.crash("AA")
     made.crash("AB")
     made.file()
@@ -157,9 +157,9 @@ def test_who_was_silent_when_a_lap_was_given_up_is_not_waited_for_long():
 
 def test_offices_that_doubt_different_ones_do_not_sign_in_turns_for_ever():
     """Found by drawn schedules: AA passed over AB and AC, AD passed over AE, and two of five make nothing final."""
-    made = table(5)
+    made = cluster(5)
     for office in made.offices:
-        made.ring(office, "status")
+        made.fire(office, "status")
     made.deliver()
     made.places["AA"].core._replica.penalties = {"AB": (2, 99), "AC": (2, 99)}
     made.places["AD"].core._replica.penalties = {"AE": (2, 99)}
@@ -171,11 +171,11 @@ def test_offices_that_doubt_different_ones_do_not_sign_in_turns_for_ever():
     assert made.heights() == [1] * 5
 
 
-def test_who_is_doubted_says_once_in_a_lap_that_it_is_there():
+def test_an_office_that_is_doubted_says_once_in_a_lap_that_it_is_there():
     """Every block skips AE, which reports back only once."""
-    made = table(5)
+    made = cluster(5)
     for office in made.offices:
-        made.ring(office, "status")
+        made.fire(office, "status")
     made.deliver()
     for office in made.offices:
         made.places[office].core._replica.penalties = {"AE": (2, 99)}
@@ -189,7 +189,7 @@ def test_who_is_doubted_says_once_in_a_lap_that_it_is_there():
 
 
 def test_what_comes_within_the_block_interval_goes_into_one_block():
-    made = table(3, AuthoritySettings(block_interval_us=SECOND))
+    made = cluster(3, AuthoritySettings(block_interval_us=SECOND))
     for _ in range(4):
         made.file()
         made.deliver()
@@ -200,9 +200,9 @@ def test_what_comes_within_the_block_interval_goes_into_one_block():
     assert [size for size in sizes if size] == [1, 3]
 
 
-def test_laps_that_end_by_themselves_hand_over_without_a_word(monkeypatch):
+def test_laps_that_end_by_themselves_hand_over_without_a_message(monkeypatch):
     monkeypatch.setattr(rotation, "LAP", 4)
-    made = table(3)
+    made = cluster(3)
     for _ in range(12):
         made.file()
         made.deliver()
@@ -215,7 +215,7 @@ def test_laps_that_end_by_themselves_hand_over_without_a_word(monkeypatch):
 
 
 def test_a_block_of_the_smaller_side_dies_and_its_entries_are_signed_again():
-    made = table(5)
+    made = cluster(5)
     made.file(*made.offices)
     lonely = made.deliver(without("AB", "AC", "AD", "AE"))
     assert {type(message) for _, _, message in lonely} == {Signed}
@@ -232,9 +232,9 @@ def test_a_block_of_the_smaller_side_dies_and_its_entries_are_signed_again():
 
 def test_what_was_in_a_dead_block_is_signed_again_also_when_its_office_learns_only_the_decision():
     """Found by drawn schedules: the entry waited until its office, the only one that might sign, had another one."""
-    made = table(3, EVERYBODY)
+    made = cluster(3, EVERYBODY)
     entry = made.file("AA")
-    made.under_way.clear()
+    made.in_flight.clear()
     made.file("AB", "AC")
     made.pass_time(20 * SECOND, without("AA"))
     assert made.heights() == [0, 1, 1]
@@ -247,7 +247,7 @@ def test_what_was_in_a_dead_block_is_signed_again_also_when_its_office_learns_on
 
 def test_what_one_office_knows_to_be_final_stays_so_when_the_others_give_the_lap_up():
     """AB alone has seen that AA's block is final, and is gone. AA and AC must come to the same."""
-    made = table(3)
+    made = cluster(3)
     entry = made.file()
     made.deliver(lambda _sender, receiver, _message: receiver == "AB")
     assert made.heights() == [0, 1, 0]
@@ -260,11 +260,11 @@ def test_what_one_office_knows_to_be_final_stays_so_when_the_others_give_the_lap
     assert made.entries("AC") == [entry.digest, other.digest]
 
 
-def test_a_block_that_only_one_office_holds_keeps_nobody_waiting_for_it():
+def test_a_block_that_only_one_office_holds_keeps_no_office_waiting_for_it():
     """Found by drawn schedules: AB requested it from AA over a link that lost nearly every message."""
-    made = table(5)
+    made = cluster(5)
     made.file("AA")
-    made.under_way.clear()
+    made.in_flight.clear()
     made.file("AB", "AC", "AD")
     give_up(made, "AA", "AC", "AD")
     made.deliver(lambda _s, _r, message: type(message) is GiveUp)
@@ -273,7 +273,7 @@ def test_a_block_that_only_one_office_holds_keeps_nobody_waiting_for_it():
 
 def test_a_block_that_may_be_final_is_waited_for():
     """The block is final only at AE, which is down. AC opens the next lap without it, and learns that AB has it."""
-    made = table(5)
+    made = cluster(5)
     made.file("AB", "AD", "AE")
     give_up(made, "AB", "AD", "AE")
     made.deliver(lambda s, receiver, message: receiver not in {"AA", "AC"} and (s != "AE" or type(message) is GiveUp))
@@ -295,12 +295,12 @@ def give_up(made, *offices):
     for office in offices:
         made.now += 30 * SECOND
         made.places[office].timers.setdefault("turn", made.now)
-        made.ring(office, "turn")
+        made.fire(office, "turn")
 
 
 def test_blocks_of_two_laps_do_not_add_up_to_more_than_half():
     """The trap of counting over any chain (figure 8 of the Raft paper shows the same one)."""
-    made = table(3)
+    made = cluster(3)
     block = Batch("AA", 0, (made.entry(),))
     first = header(made, 1, 1, "AA", block, parent=None)
     second = header(made, 2, 1_001, "AB", Batch("AB", 0, ()), parent=first)
@@ -325,9 +325,9 @@ def test_counting_over_any_chain_would_let_a_final_block_die(monkeypatch, plante
     """
     if planted:
         monkeypatch.setattr(deciding, "made_final_by", count_over_any_chain)
-    made = table(3)
+    made = cluster(3)
     made.file("AA")
-    made.under_way.clear()
+    made.in_flight.clear()
     made.file("AB", "AC")
     give_up(made, "AB", "AC")
     made.deliver(lambda _s, _r, message: type(message) is GiveUp)
@@ -338,7 +338,7 @@ def test_counting_over_any_chain_would_let_a_final_block_die(monkeypatch, plante
     )
     assert signed(made) == ["AA", "AB", "AC"]
     made.crash("AC")
-    made.under_way.clear()
+    made.in_flight.clear()
     made.pass_time(60 * SECOND)
 
     assert made.heights()[0] == made.heights()[1] > 0
@@ -355,7 +355,7 @@ def signed(made):
 
 
 def test_a_block_is_durable_with_all_it_rests_on_before_anybody_hears_of_it():
-    made = table(3)
+    made = cluster(3)
     made.places["AA"].pending.admit(0, made.entry())
     effects = made.places["AA"].core.request(0)
     kinds = [type(effect) for effect in effects]
@@ -370,20 +370,20 @@ def test_a_block_is_durable_with_all_it_rests_on_before_anybody_hears_of_it():
 
 
 def test_an_office_that_gave_up_a_lap_keeps_to_it_after_a_crash():
-    made = table(3)
+    made = cluster(3)
     made.file("AB")
     give_up(made, "AB")
-    made.under_way.clear()
+    made.in_flight.clear()
     made.crash("AB")
     made.start("AB")
 
     assert made.places["AB"].core.status.role == "waiting"
-    said = [message for sender, _, message in made.under_way if sender == "AB" and type(message) is GiveUp]
+    said = [message for sender, _, message in made.in_flight if sender == "AB" and type(message) is GiveUp]
     assert said[0] == GiveUp(0, 1_000, 0, said[0].head)
 
 
 def test_a_disk_that_holds_something_else_is_refused():
-    made = table(3)
+    made = cluster(3)
     made.file()
     made.deliver()
     place = made.places["AB"]
@@ -399,10 +399,10 @@ def test_a_disk_that_holds_something_else_is_refused():
 
 
 def test_members_who_were_decided_sit_from_the_next_height_on():
-    made = table(4)
+    made = cluster(4)
     everyone = made.roster.at(0)
     made.file()
-    made.deliver(lambda _s, _r, _m: made.heights() != [1] * 4 or bool(made.under_way))
+    made.deliver(lambda _s, _r, _m: made.heights() != [1] * 4 or bool(made.in_flight))
     made.roster.change(max(made.heights()), everyone.seating(("AA", "AB", "AC")))
     height = made.places["AA"].ledger.height
     for _ in range(3):
@@ -425,15 +425,15 @@ def test_members_who_were_decided_sit_from_the_next_height_on():
     batch, proof = made.places["AA"].ledger.decision(1)
     made.give("AA", "AC", Signed(proof.headers[0], batch))
     assert made.reasons()[-1] == refusals.OTHER_EPOCH
-    assert made.under_way == []
+    assert made.in_flight == []
 
     # It gives up a lap of theirs: it is told where the others are.
     made.give("AA", "AC", GiveUp(0, 1_000, 0, bytes(32)))
-    assert [(receiver, type(message)) for _, receiver, message in made.under_way] == [("AC", Status)]
+    assert [(receiver, type(message)) for _, receiver, message in made.in_flight] == [("AC", Status)]
 
 
 def test_an_office_that_returns_right_after_the_members_changed_sits_among_the_new_ones():
-    made = table(3)
+    made = cluster(3)
     made.file()
     made.deliver()
     made.crash("AB")
@@ -453,7 +453,7 @@ def test_an_office_that_returns_right_after_the_members_changed_sits_among_the_n
 
 
 def test_an_office_that_was_away_for_long_fetches_page_after_page():
-    made = table(3)
+    made = cluster(3)
     made.crash("AC")
     for _ in range(PAGE + 5):
         made.file()
@@ -465,26 +465,26 @@ def test_an_office_that_was_away_for_long_fetches_page_after_page():
     assert len(made.entries("AC")) == PAGE + 5
 
 
-def test_a_listener_follows_proven_decisions_and_signs_nothing():
-    made = table(3)
+def test_a_learner_follows_proven_decisions_and_signs_nothing():
+    made = cluster(3)
     for _ in range(3):
         made.file()
         made.deliver()
     made.crash("AC")
     made.places["AC"].ledger.decisions.clear()
-    made.take_seat = AuthorityLearner
+    made.make_core = AuthorityLearner
     made.start("AC")
     said = made.deliver()
 
     assert made.ledger("AC") == made.ledger("AA")
     assert {type(message) for sender, _, message in said if sender == "AC"} == {CatchUp}
     made.give("AC", "AB", CatchUp(1))
-    assert {type(message) for _, _, message in made.under_way} == {Decided}
+    assert {type(message) for _, _, message in made.in_flight} == {Decided}
 
 
 def test_an_office_whose_ledger_the_others_do_not_share_stops():
-    made = table(3)
-    other = table(3, notary=made.notary)
+    made = cluster(3)
+    other = cluster(3, notary=made.notary)
     other.entry()
     for network in (made, other, other):
         network.file()
@@ -533,9 +533,9 @@ def bad_blocks(made):
     }
 
 
-@pytest.mark.parametrize("reason", sorted(bad_blocks(table())))
+@pytest.mark.parametrize("reason", sorted(bad_blocks(cluster())))
 def test_a_block_that_is_not_to_be_taken_in_is_refused_with_its_reason(reason):
-    made = table()
+    made = cluster()
     made.give("AC", "AB", bad_blocks(made)[reason])
 
     assert made.reasons() == [reason]
@@ -543,7 +543,7 @@ def test_a_block_that_is_not_to_be_taken_in_is_refused_with_its_reason(reason):
 
 
 def test_blocks_that_hang_in_the_air_are_kept_in_a_bounded_number():
-    made = table()
+    made = cluster()
     parent = header(made, 1, 1, "AA", Batch("AA", 0, ()), parent=None)
     for turn in range(2, MOST_STRAY + 10):
         batch = Batch("AA", 0, ())
@@ -557,7 +557,7 @@ def test_blocks_that_hang_in_the_air_are_kept_in_a_bounded_number():
 
 
 def test_a_second_block_of_one_turn_is_evidence():
-    made = table()
+    made = cluster()
     blocks = [Batch("AA", 0, (made.entry(),)) for _ in range(2)]
     for batch in blocks:
         made.give("AC", "AA", Signed(header(made, 1, 1, "AA", batch, parent=None), batch))
@@ -573,8 +573,8 @@ def test_a_second_block_of_one_turn_is_evidence():
     assert len(made.seen(Contradicted)) == 1
 
 
-def test_words_that_make_no_sense_are_refused():
-    made = table()
+def test_messages_that_make_no_sense_are_refused():
+    made = cluster()
     made.file()
     made.deliver()
     batch, proof = made.places["AA"].ledger.decision(1)
@@ -599,7 +599,7 @@ def test_words_that_make_no_sense_are_refused():
     made.places["AC"].records.clear()
     made.start("AC")
     made.give("AC", "AA", Status(LARGEST, LARGEST, 0, 1, asks=False))
-    made.under_way.clear()
+    made.in_flight.clear()
     made.pass_time(SECOND, lambda *_: False)
     for wrong, reason in (
         (Decided(1, batch, cut), refusals.BAD_PROOF),
@@ -611,7 +611,7 @@ def test_words_that_make_no_sense_are_refused():
 
 
 def test_a_proof_proves_its_own_decision_and_nothing_else():
-    made = table(5)
+    made = cluster(5)
     made.file()
     made.deliver()
     batch, proof = made.places["AE"].ledger.decision(1)
@@ -640,3 +640,21 @@ def test_a_proof_proves_its_own_decision_and_nothing_else():
 def test_settings_that_make_no_sense_are_refused(wrong):
     with pytest.raises(InvariantViolation):
         AuthoritySettings(**wrong)
+
+
+def test_finding_the_next_signer_stops_at_the_first_available_office():
+    class Counted(list):
+        lookups = 0
+
+        def __getitem__(self, _part):
+            return self
+
+        def __contains__(self, office):
+            self.lookups += 1
+            return super().__contains__(office)
+
+    committee = cluster(10).places["AA"].core._replica.committee
+    recent = Counted(["AA", "AB"])
+
+    assert committee.next_signer("AB", ("AC",), recent) == "AD"
+    assert recent.lookups == 2

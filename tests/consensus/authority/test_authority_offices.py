@@ -31,7 +31,7 @@ def test_epochs_begin_also_while_offices_fall():
     assert len({event.round for event in entered if event.why == "given up"}) >= 5
 
 
-def test_a_clock_that_is_a_minute_ahead_and_then_set_right_holds_nobody_up():
+def test_a_clock_that_is_a_minute_ahead_and_then_set_right_holds_no_office_up():
     scenario = load("healthy", overrides=("consensus.model=authority",))
     wrong = Fault("wrong", "skew", Skew((scenario.offices[1].code,), MINUTE), 20 * SECOND, None, 30 * SECOND, "", 0)
     result = run(replace(scenario, faults=(wrong,), duration_us=90 * SECOND, steps=(), expect=()), keep_messages=False)
@@ -83,7 +83,7 @@ def test_offices_that_all_restart_while_they_are_cut_off_from_one_another_go_on_
     assert {event.office for event in healed if event.entries} == set(offices)
 
 
-def test_an_office_whose_colleagues_gave_the_lap_up_does_not_fill_it_alone():
+def test_an_office_whose_peers_gave_the_lap_up_does_not_fill_it_alone():
     """All remaining turns are its own, so it could sign a thousand empty blocks at once."""
     offices = office_codes(3)
     first, leader = (offices[0],), TargetRole("leader")

@@ -13,8 +13,8 @@ def test_hostile_schedules_never_make_two_ledgers_differ():
     played = [play(seed) for seed in range(SCHEDULES)]
 
     assert all(map(ledgers_agree, played))
-    assert not any(table.seen(OfficeHalted) for table in played)
-    assert sum(max(table.heights()) >= 5 for table in played) >= SCHEDULES // 3
+    assert not any(cluster.seen(OfficeHalted) for cluster in played)
+    assert sum(max(cluster.heights()) >= 5 for cluster in played) >= SCHEDULES // 3
 
 
 def test_an_office_that_opens_a_lap_on_its_own_chain_alone_is_found_out(monkeypatch):

@@ -7,7 +7,7 @@ code.
 from collections import Counter
 from itertools import pairwise
 
-from timed_table import MS, OFFICES, Safety, TimedTable
+from timed_cluster import MS, OFFICES, Safety, TimedCluster
 
 from ipchain.consensus.core import Broadcast, Send
 from ipchain.consensus.hotstuff.messages import (
@@ -128,7 +128,7 @@ def quorum_of(members):
     return (members + (members - 1) // 3 + 2) // 2
 
 
-class Net(TimedTable):
+class Net(TimedCluster):
     """`members` offices, of whom `joins` may unseat some."""
 
     def __init__(self, members=4, settings=QUICK, *, check_safety=True, **options):

@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from drawn_table import Schedule
+from fault_schedule import Schedule
 from hotstuff_network import MS, QUICK, Net
 
 from ipchain.consensus.hotstuff.messages import Proposal, TimeoutCertificate, Vote
@@ -20,7 +20,7 @@ def drawn_run(
     schedule = Schedule(seed)
     net = Net(members, settings, seed=seed, fate=schedule.fate, real_keys=real_keys)
     if liar is not None:
-        net.corrupt(net.offices[liar], equivocating_mouth(net, liar))
+        net.corrupt(net.offices[liar], equivocator(net, liar))
     net.start()
 
     def entry_of(number):
@@ -34,11 +34,11 @@ def drawn_run(
     return net, *schedule.play(net, patience_us)
 
 
-def equivocating_mouth(net, seat):
+def equivocator(net, seat):
     """Equivocate: even seats get the real node, odd seats another one, and all get votes for both."""
     others = {}
 
-    def mouth(receiver, message):
+    def rewrite(receiver, message):
         odd = net.offices.index(receiver) % 2 == 1
         if type(message) is Proposal and message.batch.proposer == net.offices[seat]:
             batch, node = message.batch, message.node
@@ -50,7 +50,7 @@ def equivocating_mouth(net, seat):
             return (message, net.vote(seat, message.view, bytes(32)))
         return (message,)
 
-    return mouth
+    return rewrite
 
 
 def probes(net):

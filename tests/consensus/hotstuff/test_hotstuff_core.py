@@ -69,7 +69,7 @@ def given_up():
     return net, net.replica(3).safety.timeout
 
 
-def test_whoever_asks_is_shown_the_timeout_it_may_have_missed():
+def test_an_office_that_asks_is_shown_the_timeout_it_may_have_missed():
     net, timeout = given_up()
 
     assert said(net.give(net.offices[3], net.offices[2], Status(1, 0, 0, asks=True)), Timeout) == [timeout]
@@ -112,7 +112,7 @@ def test_an_office_that_says_its_timeout_twice_is_still_one():
 
 
 @pytest.mark.parametrize(("seat", "answers"), [(1, 1), (2, 2)])
-def test_whoever_is_stuck_in_a_view_of_the_past_is_told_where_the_others_are(seat, answers):
+def test_an_office_that_is_stuck_in_a_view_of_the_past_is_told_where_the_others_are(seat, answers):
     """The next leader ignores a first TIMEOUT, since the certificate is in flight. A repeated one gets an answer."""
     net = silent()
     me, root = net.offices[seat], net.replica(seat).high
@@ -152,7 +152,7 @@ def test_an_office_that_gave_up_alone_repeats_it_only_while_something_waits():
 def test_an_office_that_forgot_its_votes_follows_and_says_nothing_that_counts():
     net = Net(4, QUICK)
     net.start(*net.offices[:3])
-    net.take_seat = HotStuffLearner
+    net.make_core = HotStuffLearner
     net.start(net.offices[3])
     net.submit(1, 2)
 
@@ -215,7 +215,7 @@ def test_a_false_decision_is_refused(spoil, reason):
     assert net.heights() == [1, 1, 1, 0]
 
 
-def test_who_finds_a_turn_of_its_own_long_over_shows_nobody_the_way_into_it():
+def test_an_office_that_finds_a_turn_of_its_own_long_over_shows_no_office_the_way_into_it():
     """The timeouts that would have started its view arrive late, together with later decisions."""
     net = Net(4, QUICK, check_safety=False).start()
     third, late = net.offices[2:]

@@ -75,7 +75,7 @@ def test_an_office_that_only_reads_catches_up_after_an_absence():
     assert FIVE[0] not in net.replica(0).committee.offices
 
 
-def test_an_office_that_only_reads_gives_no_leader_up_whoever_else_does():
+def test_an_office_that_only_reads_gives_no_leader_up_an_office_that_else_does():
     net = Net(5, QUICK, joins=without_the_first(lambda batch: bool(batch.entries))).start()
     net.submit(1)
     net.run(400 * MS)
@@ -89,7 +89,7 @@ def test_an_office_that_only_reads_gives_no_leader_up_whoever_else_does():
     assert gave_up == others - {FIVE[0]}
 
 
-def test_who_left_while_it_waited_for_a_leader_gives_nobody_up():
+def test_an_office_that_left_while_it_waited_for_a_leader_gives_no_office_up():
     """Its timer from before the expulsion still runs, and only its mempool has the entry."""
     net = Net(5, QUICK, joins=without_the_first(lambda batch: bool(batch.entries))).start()
     net.submit(1)

@@ -4,7 +4,7 @@ import pytest
 from forking_leader import drawn_fork, forked
 from hotstuff_mutants import MUTANTS
 from hotstuff_schedule import drawn_run
-from timed_table import SafetyBroken
+from timed_cluster import SafetyBroken
 
 from ipchain.errors import InvariantViolation
 

@@ -207,7 +207,7 @@ def test_a_second_vote_is_evidence_also_when_the_certificate_is_made():
     assert accusations(net, 0) == [(net.offices[1], "vote", 3)]
 
 
-def test_a_second_vote_nobody_signed_is_no_evidence():
+def test_a_second_vote_no_office_signed_is_no_evidence():
     net, first = collecting()
     net.give(net.offices[0], net.offices[1], net.vote(1, 1, first))
     net.give(net.offices[0], net.offices[1], altered(net.vote(1, 1, bytes(32)), signature=FORGED))
@@ -232,7 +232,7 @@ def test_two_timeouts_of_one_view_that_show_different_certificates_are_evidence(
     assert set(accusations(net, ME)) == {(net.offices[1], "timeout", 4)}
 
 
-def test_the_same_word_with_another_copy_of_its_certificate_is_no_evidence():
+def test_the_same_message_with_another_copy_of_its_certificate_is_no_evidence():
     """Any quorum of the votes for a node makes a certificate; what the sender signed is its view."""
     net = network()
     for signers in ((0, 1, 2), (0, 2, 3)):
@@ -277,7 +277,7 @@ def test_no_mutilated_message_makes_a_core_raise():
 
 
 def test_a_flood_of_one_member_fills_nothing_beyond_its_bounds():
-    """C-06: proposals without a parent, timeouts and decisions of one office."""
+    """Proposals without a parent, timeouts and decisions of one office."""
     net = network()
     for number in range(1, 200):
         unseen = net.certificate(1, number.to_bytes(32, "big"))

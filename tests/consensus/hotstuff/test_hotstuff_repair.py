@@ -29,7 +29,7 @@ def grown_without(net, absent, windows):
 
 
 @pytest.mark.parametrize("pages", [1, 3])
-def test_a_branch_of_any_length_is_fetched_by_whoever_missed_it(pages):
+def test_a_branch_of_any_length_is_fetched_by_an_office_that_missed_it(pages):
     """Without the laggard's vote nothing more is decided, so decisions cannot help it out."""
     net = Net(4, QUICK, check_safety=False).start()
     grown_without(net, 3, windows=pages * PAGE // 2)
@@ -64,7 +64,7 @@ def test_a_silent_leader_costs_one_wait_and_not_one_for_each_of_its_views():
     assert net.run(2 * QUICK.pacemaker_timeout_us, until=lambda: net.all_done(1, among=up))
 
 
-def test_a_liar_that_gives_up_view_after_view_leads_nobody_into_them():
+def test_a_liar_that_gives_up_view_after_view_leads_no_office_into_them():
     """Found by drawn schedules: who joined it gave up one view of a silent leader's window at a time."""
     net = Net(4, QUICK, check_safety=False, fate=lambda *_: ()).start()
     third = net.offices[3]
@@ -76,7 +76,7 @@ def test_a_liar_that_gives_up_view_after_view_leads_nobody_into_them():
     assert net.replica(3).safety.gave_up == 4
 
 
-def test_who_missed_that_leader_after_leader_was_given_up_waits_as_long_as_the_others():
+def test_an_office_that_missed_that_leader_after_leader_was_given_up_waits_as_long_as_the_others():
     """Found by drawn schedule 61167: it abandoned the leader that needed its vote for a quorum."""
     net = Net(4, QUICK, check_safety=False, fate=lambda *_: ()).start()
     high = beginning_of(0, 0, BEFORE_ALL)
@@ -113,7 +113,7 @@ def apart(*numbers):
     return Net(4, QUICK, check_safety=False, fate=lambda *_: ()).start().submit(*numbers)
 
 
-def test_whoever_claims_more_than_it_gives_is_believed_no_longer_and_the_next_one_is_asked():
+def test_an_office_that_claims_more_than_it_gives_is_believed_no_longer_and_the_next_one_is_asked():
     net = apart()
     net.run(100 * MS)
     for liar in net.offices[:2]:

@@ -4,7 +4,7 @@ Section numbers are those of RFC 3161 (time-stamp protocol).
 """
 
 import pytest
-from one_table import Table
+from stepped_cluster import Cluster
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send, with_fast_path
@@ -25,10 +25,10 @@ from ipchain.trace import Contradicted, LeaderChosen
 AT_ONCE = HubSettings(block_interval_us=0, block_size=1)
 
 
-def table(size=4, settings=AT_ONCE, seats=None):
+def cluster(size=4, settings=AT_ONCE, seats=None):
     """A started hub, AA, and its members."""
     seats = seats or (lambda seat: core_for(seat, settings))
-    made = Table(size, seats)
+    made = Cluster(size, seats)
     made.start()
     made.deliver()
     return made
@@ -43,8 +43,8 @@ def decision(made, height, entry=None, *, hub="AA"):
 # ---- ordering -----------------------------------------------------------------------------------
 
 
-def test_what_is_filed_anywhere_is_on_every_ledger_after_one_word_of_the_hub():
-    made = table()
+def test_what_is_filed_anywhere_is_on_every_ledger_after_one_message_of_the_hub():
+    made = cluster()
     entry = made.file()
     said = made.deliver()
 
@@ -54,7 +54,7 @@ def test_what_is_filed_anywhere_is_on_every_ledger_after_one_word_of_the_hub():
 
 def test_a_token_is_signed_by_the_authority_alone_and_names_what_was_stamped():
     """RFC 3161, section 2.2: the requester checks the signature, and that the token is about its own data."""
-    made = table()
+    made = cluster()
     made.file()
     made.deliver()
     batch, seal = made.places["AC"].ledger.decision(1)
@@ -71,7 +71,7 @@ def test_a_token_is_signed_by_the_authority_alone_and_names_what_was_stamped():
 
 
 def test_a_decision_is_durable_before_anybody_hears_of_it():
-    made = table()
+    made = cluster()
     hub = made.places["AA"]
     hub.pending.admit(0, made.entry())
     effects = hub.core.request(0)
@@ -88,7 +88,7 @@ def test_a_decision_is_durable_before_anybody_hears_of_it():
 
 
 def test_a_hub_whose_ledger_lost_what_it_said_does_not_go_on():
-    made = table()
+    made = cluster()
     made.file()
     made.file()
     hub = made.places["AA"]
@@ -102,7 +102,7 @@ def test_a_hub_whose_ledger_lost_what_it_said_does_not_go_on():
 
 
 def test_a_hub_with_a_block_interval_puts_what_came_meanwhile_into_one_block():
-    made = table(settings=HubSettings(block_interval_us=SECOND))
+    made = cluster(settings=HubSettings(block_interval_us=SECOND))
     for _ in range(3):
         made.file()
     made.deliver()
@@ -116,18 +116,18 @@ def test_a_hub_with_a_block_interval_puts_what_came_meanwhile_into_one_block():
 
 
 def test_a_hub_without_work_says_nothing():
-    made = table()
+    made = cluster()
     for office in ("AA", "AB"):
         assert with_fast_path(made.places[office].core, made.give) == made.give
 
     assert made.places["AA"].core.request(5) == ()
     assert made.places["AB"].core.request(5) == ()
     made.places["AA"].timers[BATCH] = 0
-    assert made.ring("AA", BATCH) == ()
+    assert made.fire("AA", BATCH) == ()
 
 
 def test_a_lone_hub_decides_for_itself():
-    made = table(size=1)
+    made = cluster(size=1)
     made.file()
 
     assert made.heights() == [1]
@@ -136,7 +136,7 @@ def test_a_lone_hub_decides_for_itself():
 
 
 def test_the_hub_is_the_named_office_or_the_first_seat():
-    founders = table().roster.at(0)
+    founders = cluster().roster.at(0)
 
     assert hub_of(founders, AT_ONCE) == "AA"
     assert hub_of(founders, HubSettings(first_leader="AC")) == "AC"
@@ -145,7 +145,7 @@ def test_the_hub_is_the_named_office_or_the_first_seat():
 
 
 def test_everybody_knows_who_leads():
-    made = table()
+    made = cluster()
 
     assert [event.office for event in made.seen(LeaderChosen)] == ["AA"]
     assert [made.places[office].core.status.leader for office in made.offices] == ["AA"] * 4
@@ -156,7 +156,7 @@ def test_everybody_knows_who_leads():
 
 
 def test_while_the_hub_is_down_nothing_is_decided_and_afterwards_everything_goes_on():
-    made = table()
+    made = cluster()
     made.file()
     made.deliver()
     made.crash("AA")
@@ -171,8 +171,8 @@ def test_while_the_hub_is_down_nothing_is_decided_and_afterwards_everything_goes
     assert made.entries("AD")[-1] == entry.digest
 
 
-def test_a_hub_that_lies_is_caught_by_whoever_heard_both_words_and_stopped_by_nobody():
-    made = table()
+def test_a_hub_that_lies_is_caught_by_an_office_that_heard_both_messages_and_stopped_by_no_office():
+    made = cluster()
     first, second = decision(made, 1), decision(made, 1)
     made.give("AB", "AA", first)
     made.give("AB", "AC", second)
@@ -187,7 +187,7 @@ def test_a_hub_that_lies_is_caught_by_whoever_heard_both_words_and_stopped_by_no
 
 
 def test_what_was_lost_on_its_way_is_fetched_after_a_reminder():
-    made = table()
+    made = cluster()
     made.file()
     made.deliver(lambda _sender, receiver, _message: receiver != "AC")
     assert made.heights() == [1, 1, 0, 1]
@@ -198,16 +198,16 @@ def test_what_was_lost_on_its_way_is_fetched_after_a_reminder():
 
 
 def test_a_reminder_goes_to_those_who_were_silent_only():
-    made = table()
+    made = cluster()
     made.file()
     made.deliver(lambda _sender, receiver, _message: receiver != "AC")
 
-    reminded = made.ring("AA", REMIND)
+    reminded = made.fire("AA", REMIND)
     assert [effect.to for effect in reminded if type(effect) is Send] == ["AC"]
 
 
 def test_a_lost_acknowledgement_is_said_again():
-    made = table()
+    made = cluster()
     made.file()
     made.deliver(lambda _sender, _receiver, message: type(message) is not Held)
     made.pass_time(2 * SECOND)
@@ -216,8 +216,8 @@ def test_a_lost_acknowledgement_is_said_again():
 
 
 def test_decisions_that_overtake_one_another_are_taken_in_their_order():
-    made = table()
-    made.ring("AB", ASK)
+    made = cluster()
+    made.fire("AB", ASK)
     first, second = decision(made, 1), decision(made, 2)
     made.give("AB", "AA", second)
     assert made.heights()[1] == 0
@@ -225,11 +225,11 @@ def test_decisions_that_overtake_one_another_are_taken_in_their_order():
 
     made.give("AB", "AA", first)
     assert made.heights()[1] == 2
-    assert made.ring("AB", ASK) == ()
+    assert made.fire("AB", ASK) == ()
 
 
 def test_a_member_that_was_away_fetches_page_after_page():
-    made = table()
+    made = cluster()
     made.crash("AD")
     for _ in range(2 * PAGE + 5):
         made.file()
@@ -241,7 +241,7 @@ def test_a_member_that_was_away_fetches_page_after_page():
 
 
 def test_another_member_helps_while_the_hub_is_down():
-    made = table()
+    made = cluster()
     for _ in range(2):
         made.file()
     made.deliver(lambda _sender, receiver, message: receiver != "AC" or message.seal.height == 2)
@@ -252,7 +252,7 @@ def test_another_member_helps_while_the_hub_is_down():
 
 
 def test_a_hub_that_comes_back_asks_everybody_how_far_they_are():
-    made = table()
+    made = cluster()
     made.file()
     made.deliver(lambda _sender, _receiver, _message: False)
     made.crash("AA")
@@ -280,9 +280,9 @@ def bad_decisions(made):
     }
 
 
-@pytest.mark.parametrize("reason", sorted(bad_decisions(table())))
+@pytest.mark.parametrize("reason", sorted(bad_decisions(cluster())))
 def test_a_decision_that_is_not_to_be_believed_is_refused_with_its_reason(reason):
-    made = table()
+    made = cluster()
     made.give("AB", "AA", bad_decisions(made)[reason])
 
     assert made.reasons() == [reason]
@@ -305,8 +305,8 @@ def test_a_decision_that_is_not_to_be_believed_is_refused_with_its_reason(reason
         ("AB", "AC", Held(1), refusals.UNKNOWN_KIND),
     ],
 )
-def test_a_word_out_of_place_is_refused_with_its_reason(receiver, sender, message, reason):
-    made = table()
+def test_a_message_out_of_place_is_refused_with_its_reason(receiver, sender, message, reason):
+    made = cluster()
     effects = made.give(receiver, sender, message)
 
     assert made.reasons() == [reason]
@@ -315,7 +315,7 @@ def test_a_word_out_of_place_is_refused_with_its_reason(receiver, sender, messag
 
 def test_every_reason_code_is_covered():
     said = {
-        *bad_decisions(table()),
+        *bad_decisions(cluster()),
         refusals.STRANGER,
         refusals.BEYOND_LEDGER,
         refusals.UNKNOWN_KIND,
@@ -327,14 +327,14 @@ def test_every_reason_code_is_covered():
 # ---- an office that forgot its words ------------------------------------------------------------
 
 
-def test_a_listener_copies_everything_and_says_nothing_that_counts():
-    made = table()
+def test_a_learner_copies_everything_and_says_nothing_that_counts():
+    made = cluster()
     for _ in range(PAGE + 3):
         made.file()
         made.deliver()
     made.crash("AD")
     made.places["AD"].ledger.decisions.clear()
-    made.take_seat = learner_core
+    made.make_core = learner_core
     made.start("AD")
     said = made.deliver()
 
@@ -345,13 +345,13 @@ def test_a_listener_copies_everything_and_says_nothing_that_counts():
     assert made.places["AD"].timers.keys() == {ASK}
 
 
-def test_a_hub_that_forgot_its_words_orders_nothing_and_learns_from_the_others():
-    made = table()
+def test_a_hub_that_forgot_its_messages_orders_nothing_and_learns_from_the_others():
+    made = cluster()
     made.file()
     made.deliver()
     made.crash("AA")
     made.places["AA"].ledger.decisions.clear()
-    made.take_seat = learner_core
+    made.make_core = learner_core
     made.start("AA")
     made.file()
     made.pass_time(10 * SECOND)
@@ -359,8 +359,8 @@ def test_a_hub_that_forgot_its_words_orders_nothing_and_learns_from_the_others()
     assert made.heights() == [1] * 4
 
 
-def test_a_lone_office_that_forgot_has_nobody_to_ask():
-    made = table(size=1, seats=learner_core)
+def test_a_lone_office_that_forgot_has_no_office_to_ask():
+    made = cluster(size=1, seats=learner_core)
 
     assert made.places["AA"].timers == {}
 
@@ -369,7 +369,7 @@ def test_a_lone_office_that_forgot_has_nobody_to_ask():
 
 
 def test_a_seal_counts_for_nothing_else():
-    made = table()
+    made = cluster()
     hand = made.notary.signer("AA")
     batch = Batch("AA", 1, (made.entry(),))
     for_another_purpose = Seal(1, batch.digest, "AA", hand.sign("transaction", statement(1, batch.digest)))
@@ -379,7 +379,7 @@ def test_a_seal_counts_for_nothing_else():
 
 
 def test_members_are_those_of_the_height_at_hand():
-    made = table()
+    made = cluster()
     made.file()
     made.deliver()
     made.roster.change(1, type(made.roster.at(0))((Member("AA"), Member("AB"))))

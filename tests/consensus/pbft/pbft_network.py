@@ -5,7 +5,7 @@
 
 from collections import Counter, defaultdict
 
-from timed_table import MS, OFFICES, Safety, TimedTable
+from timed_cluster import MS, OFFICES, Safety, TimedCluster
 
 from ipchain.consensus.pbft.committee import NO_CHECKPOINT
 from ipchain.consensus.pbft.epochs import next_epoch
@@ -76,7 +76,7 @@ class PbftSafety(Safety):
         return offices[(first + view % 1_000_000_000) % len(offices)]
 
     def belongs(self, office, view, sequence):
-        """P-80: a vote is given by a member of the epoch in which both its view and its sequence lie."""
+        """A vote is given by a member of the epoch in which both its view and its sequence lie."""
         epoch = view // 1_000_000_000
         ends = self.epochs[epoch + 1][0] if epoch + 1 < len(self.epochs) else sequence
         began, offices = self.epochs[epoch]
@@ -178,7 +178,7 @@ def _accepts(record, view, sequence, digest):
     )
 
 
-class Net(TimedTable):
+class Net(TimedCluster):
     """`members` offices that agree, and some that only listen at first."""
 
     def __init__(self, members=4, settings=QUICK, *, observers=0, check_safety=True, **options):

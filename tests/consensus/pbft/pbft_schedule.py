@@ -3,7 +3,7 @@
 from collections import Counter
 from functools import partial
 
-from drawn_table import CHAOS_US, Schedule
+from fault_schedule import CHAOS_US, Schedule
 from pbft_network import MS, QUICK, Net
 
 from ipchain.consensus.pbft.messages import CommitVote, NewView, Prepare, PrePrepare
@@ -33,7 +33,7 @@ def drawn_run(
     dice = schedule.dice
     net = Net(members, settings, seed=seed, fate=schedule.fate, real_keys=real_keys, observers=observers)
     if liar is not None:
-        net.corrupt(net.offices[liar], equivocating_mouth(net, liar))
+        net.corrupt(net.offices[liar], equivocator(net, liar))
     net.start()
     if prepare is not None:
         prepare(net)
@@ -41,18 +41,18 @@ def drawn_run(
     changes = dice.below(3) + 1 if observers else 0
     for number in range(changes):
         # Keep at least four members, since three tolerate no fault; a liar still counts towards f.
-        sitting = set(net.mouths) | set(dice.sample(net.offices, members + dice.below(observers + 1)))
+        sitting = set(net.rewrites) | set(dice.sample(net.offices, members + dice.below(observers + 1)))
         wanted = net.seats_wanted(*sorted(sitting), number=1_000 + number)
         net.at(dice.below(CHAOS_US), partial(net.file, entry=wanted))
     schedule.plan_faults(net, TROUBLES)
     return net, *schedule.play(net, patience_us)
 
 
-def equivocating_mouth(net, seat):
+def equivocator(net, seat):
     """Equivocate: even seats get the real batch, odd seats another one, and all get votes for both."""
     others = {}
 
-    def mouth(receiver, message):
+    def rewrite(receiver, message):
         odd = net.offices.index(receiver) % 2 == 1
         kind = type(message)
         if kind is PrePrepare:
@@ -70,7 +70,7 @@ def equivocating_mouth(net, seat):
             return (message, make(seat, message.view, message.sequence, others[message.digest]))
         return (message,)
 
-    return mouth
+    return rewrite
 
 
 def probes(net):

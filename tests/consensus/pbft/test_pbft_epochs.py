@@ -101,7 +101,7 @@ def test_a_crash_around_the_change_leaves_an_office_in_the_right_epoch(records):
     assert net.core(2).status.round >= EPOCH_STRIDE
 
 
-def test_who_was_away_for_two_epochs_finds_its_way_from_one_to_the_next():
+def test_an_office_that_was_away_for_two_epochs_finds_its_way_from_one_to_the_next():
     net = Net(5, observers=1).start()
     away = net.offices[4]
     net.submit(1)
@@ -138,13 +138,13 @@ def nobody_stays_but_one_that_lags():
     return net
 
 
-def test_who_left_tells_the_remaining_members_that_there_is_more_to_fetch():
+def test_an_office_that_left_tells_the_remaining_members_that_there_is_more_to_fetch():
     """Found by a drawn schedule: the one member of the new epoch lacked the last block of the old, for ever."""
     net = nobody_stays_but_one_that_lags()
     assert net.run(5_000 * MS, until=lambda: net.all_done(4))
 
 
-def test_without_their_word_the_ledger_would_stand_still(monkeypatch):
+def test_without_their_message_the_ledger_would_stand_still(monkeypatch):
     monkeypatch.setattr(PbftLearner, "receive", ProofLearner.receive)
     net = nobody_stays_but_one_that_lags()
     assert not net.run(60_000 * MS, until=lambda: net.all_done(4))

@@ -119,7 +119,6 @@ def test_a_primary_just_quick_enough_costs_much_and_rotation_bounds_the_damage()
 
 
 def test_with_f_members_silent_the_others_go_on():
-    """P-L2."""
     net = Net(7)
     silent = net.offices[5:]
     net.start(*net.offices[:5])
@@ -128,7 +127,7 @@ def test_with_f_members_silent_the_others_go_on():
     assert not any(net.places[office].up for office in silent)
 
 
-def test_a_lone_member_has_nobody_to_take_turns_with():
+def test_a_lone_member_has_no_office_to_take_turns_with():
     net = Net(1, replace(QUICK, rotate_after=1))
     net.start()
     net.submit(1)

@@ -53,7 +53,7 @@ def without_new_view():
 
 
 @pytest.mark.parametrize("left_behind", [one_vote_short, without_new_view])
-def test_who_has_gone_on_shows_the_others_what_they_lack(left_behind):
+def test_an_office_that_has_gone_on_shows_the_others_what_they_lack(left_behind):
     """Section 4.4: a view change needs a quorum."""
     net, among = left_behind()
     assert net.run(LATE, until=lambda: net.all_done(1, among=among))

@@ -8,7 +8,7 @@ from mutant import does_nothing
 from pbft_mutants import MUTANTS
 from pbft_network import MS, Net, PbftSafety
 from pbft_schedule import drawn_run
-from timed_table import SafetyBroken
+from timed_cluster import SafetyBroken
 
 from ipchain.consensus.pbft.slots import Slots
 from ipchain.consensus.safety_kernel import SafetyKernel
@@ -121,7 +121,7 @@ def test_a_checkpoint_that_never_gets_stable_is_caught(monkeypatch):
     assert first_catch(range(3)) == (NOT_LIVE, 0)
 
 
-def test_joining_nobody_is_caught(monkeypatch):
+def test_joining_no_office_is_caught(monkeypatch):
     """A member that ignores f + 1 VIEW-CHANGEs stays until its own timer expires."""
     PLANTS["m41"].plant(monkeypatch)
     caught = first_catch(range(300))

@@ -21,7 +21,7 @@ def test_a_checkpoint_that_was_lost_is_said_again_for_without_it_the_window_stay
     assert net.run(5_000 * MS, until=lambda: min(net.heights()) > window)
 
 
-class Letters:
+class SelectedMessages:
     """Four offices that get only selected messages; the last one lies."""
 
     def __init__(self):
@@ -46,21 +46,21 @@ class Letters:
 
 def test_after_a_restart_the_latest_certificate_of_a_sequence_counts():
     """One value was prepared in view 0 at this office alone, and another one by a quorum in view 1."""
-    table = Letters()
-    net, liar, offices = table.net, 3, table.net.offices
+    cluster = SelectedMessages()
+    net, liar, offices = cluster.net, 3, cluster.net.offices
     net.submit(1, to=[offices[0]])
-    table.carry(PrePrepare, 0, 1, 2, view=0)
-    table.carry(Prepare, 1, 2, view=0)
+    cluster.carry(PrePrepare, 0, 1, 2, view=0)
+    cluster.carry(Prepare, 1, 2, view=0)
     first = net.replica(2).prepared[1]
     net.run(900 * MS)
-    table.carry(ViewChange, 0, 1, view=1)
-    table.lie(net.view_change(liar, 1), 1)
-    table.carry(NewView, 1, 0, 2, view=1)
+    cluster.carry(ViewChange, 0, 1, view=1)
+    cluster.lie(net.view_change(liar, 1), 1)
+    cluster.carry(NewView, 1, 0, 2, view=1)
     net.submit(2, to=[offices[1]])
-    table.carry(PrePrepare, 1, 2, view=1)
+    cluster.carry(PrePrepare, 1, 2, view=1)
     digest = net.replica(1).slots.by_sequence[1].digest
-    table.lie(net.prepare(liar, 1, 1, digest), 1, 2)
-    table.carry(Prepare, 1, 2, view=1)
+    cluster.lie(net.prepare(liar, 1, 1, digest), 1, 2)
+    cluster.carry(Prepare, 1, 2, view=1)
     later = net.replica(2).prepared[1]
     assert (first.view, later.view) == (0, 1)
     assert first.digest != later.digest

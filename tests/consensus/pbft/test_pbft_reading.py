@@ -54,7 +54,7 @@ def test_a_write_under_way_is_waited_for_and_not_ordered_again():
     assert confirmed(net, 3) == [1]
 
 
-def test_a_place_that_does_not_exist_holds_nobody_up():
+def test_a_place_that_does_not_exist_holds_no_office_up():
     net = Net(4).start()
     liar = net.offices[1]
     net.corrupt(liar, lambda _, said: (ReadReply(said.number, 2**40) if isinstance(said, ReadReply) else said,))

@@ -32,7 +32,7 @@ def secret(office, role, number=0):
     return Secret(f"{office}/{role.value}/{number}".encode().ljust(32, b"."))
 
 
-def hands(offices, number=0):
+def signers(offices, number=0):
     """Each office's signer with its first keys, or with a later generation."""
     return {
         office: OfficeSigner(office, NETWORK, secret(office, CONSENSUS, number), secret(office, EVENT, number))
@@ -76,10 +76,10 @@ def renewed():
     """Three of four offices decided six blocks under the old keys; then all got new ones."""
     members = OFFICES[:4]
     net = Net()
-    opened(net, beginning(members).verifier_at(0), hands(members))
+    opened(net, beginning(members).verifier_at(0), signers(members))
     net.start(*members[:3]).submit(*range(1, 7), to=members[:3])
     assert net.run(10_000 * MS, until=lambda: net.heights() == [6, 6, 6, 0])
-    opened(net, all_renewed(members, after=6).verifier_at(7), hands(members, 1))
+    opened(net, all_renewed(members, after=6).verifier_at(7), signers(members, 1))
     return net
 
 
@@ -92,7 +92,7 @@ def test_a_laggard_believes_what_was_decided_before_the_keys_changed(renewed):
 def test_an_office_that_still_signs_with_its_old_key_is_not_counted(renewed):
     """Three others are a quorum; with one of them away, nothing is decided by the help of an old key."""
     first, *_, last = renewed.offices
-    renewed.signers[last] = hands([last])[last]
+    renewed.signers[last] = signers([last])[last]
     renewed.start(*renewed.offices[1:]).submit(7, to=renewed.offices[1:])
     assert not renewed.run(10_000 * MS, until=lambda: max(renewed.heights()) > 6)
     assert "bad-signature" in renewed.reasons()
@@ -105,12 +105,12 @@ def test_a_view_of_before_the_keys_changed_is_left_when_somebody_is_missing():
     """A NEW-VIEW under the old keys convinces no laggard; the next one, under the new keys, does."""
     members = OFFICES[:5]
     net = Net(5)
-    opened(net, beginning(members).verifier_at(0), hands(members))
+    opened(net, beginning(members).verifier_at(0), signers(members))
     net.start(*members[1:]).submit(1, 2, to=members[1:])
     assert net.run(60_000 * MS, until=lambda: net.heights() == [0, 2, 2, 2, 2])
     assert net.replica(1).view > 0
 
-    opened(net, all_renewed(members, after=2).verifier_at(3), hands(members, 1))
+    opened(net, all_renewed(members, after=2).verifier_at(3), signers(members, 1))
     net.start().submit(3)
     assert net.run(60_000 * MS, until=lambda: net.heights() == [3] * 5)
     net.crash(members[4])
@@ -124,7 +124,7 @@ def test_a_thief_enters_nothing_with_a_replaced_event_key():
     verifier = all_renewed([office], after=6).verifier_at(7)
     pool = Mempool(OFFICES[1], verifier)
     old, new = (
-        sign(Transaction(office, 9, 739_000, "r", "note", b""), hands([office], number)[office]) for number in (0, 1)
+        sign(Transaction(office, 9, 739_000, "r", "note", b""), signers([office], number)[office]) for number in (0, 1)
     )
 
     assert [pool.admit(0, old), pool.admit(0, new)] == [NOT_SIGNED, NEW]
@@ -139,7 +139,7 @@ def played(model, monkeypatch=None):
     """A short run of four offices; with a monkeypatch each has the keys of a real office."""
     offices = office_codes(4)
     if monkeypatch is not None:
-        pair = hands(offices), beginning(offices).verifier_at(0)
+        pair = signers(offices), beginning(offices).verifier_at(0)
         monkeypatch.setattr("ipchain.simulation.world.signers_and_verifier", lambda *_: pair)
     settings = {"raft": RaftSettings(), "pbft": PbftSettings()}[model]
     load = (filings(Fraction(2), offices, 0, 3 * SECOND),)
@@ -166,7 +166,7 @@ def test_an_old_entry_is_certified_under_the_new_keys(model, monkeypatch):
     offices = office_codes(4)
     entry = next(entry.content for block in office.decisions.chain for entry in block.batch.entries)
     old = office.certify(decode_action(entry.kind, entry.payload).right, date(2026, 1, 1))
-    signature = hands(offices, 1)["X01"].sign(PURPOSE, old.header.digest)
+    signature = signers(offices, 1)["X01"].sign(PURPOSE, old.header.digest)
     new = type(old)(*(getattr(old, field) for field in old.__struct_fields__[:-1]), signature)
     members = Membership(tuple(Member(one) for one in offices))
     needs_quorum = model == "pbft"

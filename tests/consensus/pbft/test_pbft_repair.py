@@ -1,4 +1,4 @@
-"""Checkpoints, watermarks, catching up and coming back from a crash: section 4.3, P-30 to P-33, P-58, P-59."""
+"""Checkpoints, watermarks, catching up and coming back from a crash: section 4.3."""
 
 from collections import Counter
 from dataclasses import replace
@@ -59,7 +59,7 @@ def test_with_a_block_interval_entries_that_came_meanwhile_go_into_one_batch():
 
 
 def test_a_checkpoint_is_stable_with_a_quorum_and_moves_the_window():
-    """Section 4.3, P-30, P-31."""
+    """Section 4.3."""
     net = busy(5)
     for seat in range(4):
         replica = net.replica(seat)
@@ -89,7 +89,7 @@ def test_the_proof_is_durable_before_the_log_below_it_is_dropped():
 
 
 def test_a_replica_whose_state_differs_from_a_stable_checkpoint_halts_and_stays_silent():
-    """P-32: it had executed the checkpoint already."""
+    """It had executed the checkpoint already."""
     net = busy(4, fate=without(m.Checkpoint))
     me, node = net.offices[3], net.places[net.offices[3]]
     records = len(node.records)
@@ -101,7 +101,7 @@ def test_a_replica_whose_state_differs_from_a_stable_checkpoint_halts_and_stays_
 
 
 def test_a_laggard_that_would_execute_another_state_than_the_stable_one_halts_before_it_commits():
-    """P-32: it learns of the checkpoint first."""
+    """It learns of the checkpoint first."""
     net = Net(4).start()
     me = net.offices[3]
     net.give(me, net.offices[1], net.checkpoint_certificate(4, b"\7" * 32, (0, 1, 2)))
@@ -133,7 +133,7 @@ def test_a_decision_that_contradicts_the_own_ledger_halts():
 
 
 def test_an_office_that_was_away_learns_every_decision_and_the_checkpoint_in_an_idle_network():
-    """P-33, P-58: it missed several pages and several windows."""
+    """It missed several pages and several windows."""
     net = Net(4).start()
     away = net.offices[3]
     net.crash(away)
@@ -163,12 +163,12 @@ def test_a_member_that_promises_and_does_not_give_is_left_for_the_next_one():
     net = Net(4)
     liar = net.offices[1]
 
-    def mouth(receiver, message):
+    def rewrite(receiver, message):
         if type(message) is m.Status:
             return (m.Status(message.view, True, message.low, 10**6, False),)
         return () if type(message) in {m.Decided, m.CheckpointCertificate} else (message,)
 
-    net.corrupt(liar, mouth)
+    net.corrupt(liar, rewrite)
     net.start(*net.offices[:3])
     net.submit(*range(1, 11), to=net.offices[:3])
     assert net.run(10_000 * MS, until=lambda: net.heights()[:3] == [10] * 3)
@@ -177,7 +177,6 @@ def test_a_member_that_promises_and_does_not_give_is_left_for_the_next_one():
 
 
 def test_a_laggard_in_an_old_view_is_fed_the_new_view_as_proof():
-    """P-59."""
     net = Net(7).start()
     laggard = net.offices[6]
     net.groups = (set(net.offices[1:6]), {net.offices[0]}, {laggard})
@@ -203,7 +202,6 @@ def test_an_office_that_left_its_view_alone_still_learns_what_the_others_decide(
 
 
 def test_votes_lost_on_their_way_are_sent_again_before_anybody_leaves_the_view():
-    """P-58."""
     lossy = [True]
 
     def fate(sender, receiver, message):
@@ -377,7 +375,7 @@ def test_every_own_vote_is_shown_after_its_record_and_before_its_message():
     assert isinstance(effects[0].record, Prepared)
 
 
-def far_behind(mouth=None):
+def far_behind(rewrite=None):
     """An office that missed 250 decisions, inside one window; one of the others may lie about them."""
     net = Net(4, replace(QUICK, checkpoint_interval=128), delay_us=5 * MS).start()
     away = net.offices[3]
@@ -385,8 +383,8 @@ def far_behind(mouth=None):
     net.submit(*range(1, 251))
     assert net.run(20_000 * MS, until=lambda: net.heights()[:3] == [250] * 3)
     net.run(100 * MS)
-    if mouth is not None:
-        net.corrupt(net.offices[0], mouth)
+    if rewrite is not None:
+        net.corrupt(net.offices[0], rewrite)
     net.sent.clear()
     net.start(away)
     return net, away
@@ -396,7 +394,7 @@ def givers(net):
     return Counter(sender for _, sender, _, message in net.sent if isinstance(message, m.Decided))
 
 
-def test_who_is_far_behind_fetches_from_several_members_at_the_same_time_and_nothing_twice():
+def test_an_office_that_is_far_behind_fetches_from_several_members_at_the_same_time_and_nothing_twice():
     """Each decision carries its proof, so any member may supply it."""
     net, away = far_behind()
     assert net.run(1_000 * MS, until=lambda: net.heights()[3] == 250)
@@ -407,7 +405,7 @@ def test_who_is_far_behind_fetches_from_several_members_at_the_same_time_and_not
 
 
 def test_a_member_that_gives_false_decisions_is_asked_no_more():
-    """P-40: it is found out by the first that comes next, and the others are enough."""
+    """It is found out by the first that comes next, and the others are enough."""
 
     def false(_receiver, message):
         if isinstance(message, m.Decided):

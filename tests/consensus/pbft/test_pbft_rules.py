@@ -107,7 +107,7 @@ def test_joining_once_is_joining_to_the_end(current, highest, weak):
 # ---- certificates -------------------------------------------------------------------------------
 
 
-def test_a_commit_certificate_of_a_quorum_convinces_whoever_knows_the_members():
+def test_a_commit_certificate_of_a_quorum_convinces_an_office_that_knows_the_members():
     certificate = NET.commit_certificate(3, 9, DIGEST, (0, 1, 3))
     assert verify_commit_certificate(certificate, DIGEST, NET.membership, NET.verifier)
     assert not verify_commit_certificate(certificate, NET.batch(2).digest, NET.membership, NET.verifier)

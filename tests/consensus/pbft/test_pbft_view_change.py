@@ -87,7 +87,7 @@ def test_a_value_decided_at_one_office_is_carried_over_one_view_change():
 
 
 def test_a_value_decided_at_one_office_is_carried_over_two_failed_view_changes():
-    """P-53: P is not cleared by entering a view in which nothing is prepared."""
+    """P is not cleared by entering a view in which nothing is prepared."""
     net, hidden = committed_at_one_only(7)
     decided = net.ledger(hidden)[0]
     net.crash(hidden)
@@ -125,7 +125,7 @@ def test_a_gap_is_filled_by_a_null_request_that_becomes_an_empty_block():
 
 
 def test_f_plus_one_view_changes_are_joined_without_waiting_and_f_are_not():
-    """Section 4.5.2, P-50."""
+    """Section 4.5.2."""
     net = Net(4).start()
     net.give(net.offices[3], net.offices[1], net.view_change(1, 2))
     assert net.core(3).status.round == 0
@@ -142,7 +142,7 @@ def test_a_far_view_is_not_kept_but_counts_for_joining():
 
 
 def test_between_two_views_no_vote_is_accepted_or_cast():
-    """Section 4.4, P-51."""
+    """Section 4.4."""
     net = Net(4).start()
     me = net.offices[3]
     for seat in (1, 2):
@@ -248,7 +248,7 @@ def wrong_sets(right):
 
 @pytest.mark.parametrize("wrong", [None, *wrong_sets(((1, b""), (2, b"")))])
 def test_a_new_view_whose_o_does_not_follow_from_v_is_refused(wrong):
-    """P-55, P-56: every replica computes O again."""
+    """Every replica computes O again."""
     net = Net(4)
     committee = Committee(net.membership)
     changes = some_view_changes(net)
@@ -274,12 +274,12 @@ def test_a_lying_primary_that_drops_a_prepared_value_is_passed_over():
     decided = net.ledger(hidden)[0]
     liar = net.offices[1]
 
-    def mouth(receiver, message):
+    def rewrite(receiver, message):
         if type(message) is m.NewView:
             return (net.new_view(message.view, message.view_changes, ()),)
         return (message,)
 
-    net.corrupt(liar, mouth)
+    net.corrupt(liar, rewrite)
     net.crash(net.offices[0])
     honest = net.offices[2:]
     assert net.run(30_000 * MS, until=lambda: all(net.places[o].ledger.height == 1 for o in honest))
@@ -289,7 +289,7 @@ def test_a_lying_primary_that_drops_a_prepared_value_is_passed_over():
 
 
 def test_a_missing_body_is_fetched_by_its_digest():
-    """P-16: the NEW-VIEW names digests only."""
+    """The NEW-VIEW names digests only."""
     net = Net(4)
     blind = net.offices[3]
     net.fate = drop("PrePrepare", to=[blind])

@@ -4,9 +4,9 @@ It rebuilds every office's durable log from the records that passed, names each 
 (equal prefixes, equal numbers), and compares. It never asks a core what it believes.
 """
 
-from one_table import Place
 from raft_network import Network
-from timed_table import Safety
+from stepped_cluster import OfficeState
+from timed_cluster import Safety
 
 from ipchain.consensus.core import Broadcast, Commit, Effect, Message, Observe, Persist, Send, SetTimer
 from ipchain.consensus.raft.messages import (
@@ -86,7 +86,7 @@ class Guard(Safety):
         }
         self._prefixes: dict[tuple[int, int, bytes], int] = {}
 
-    def judge(self, place: Place, effect: Effect) -> None:
+    def judge(self, place: OfficeState, effect: Effect) -> None:
         me = place.office
         match effect:
             case Persist(HardState() as record):
@@ -230,7 +230,7 @@ class Guard(Safety):
         """True when more than half of each group that votes by this office's log are among them."""
         return all(2 * len(offices & set(group)) > len(group) for group in self.voting[me][-1][1])
 
-    def after(self, place: Place) -> None:
+    def after(self, place: OfficeState) -> None:
         """Asked when a list of effects is done: the largest height committed by counting is of the own term."""
         height = self.counted.pop(place.office, None)
         if height is not None and place.office in self.leading:

@@ -3,8 +3,8 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from one_table import Ledger, Place
-from timed_table import TimedTable
+from stepped_cluster import Ledger, OfficeState
+from timed_cluster import TimedCluster
 
 from ipchain.consensus.core import Broadcast, Effect, Message, Observe, Persist, Record, Seat, Send
 from ipchain.consensus.raft.core import RaftCore
@@ -110,7 +110,7 @@ def seated_by(_height: int, batch: Batch) -> tuple[OfficeId, ...] | None:
     return tuple(OfficeId(word) for word in named[-1].split()[1:] if len(word) == 2) if named else None
 
 
-class Network(TimedTable):
+class Network(TimedCluster):
     """`n` offices, of whom `members` have seats at first."""
 
     def __init__(
@@ -124,7 +124,7 @@ class Network(TimedTable):
         super().__init__(n, settings, seed=seed, delay_us=delay_us, members=members, joins=seated_by)
         self.cut: set[tuple[OfficeId, OfficeId]] = set()
         """Whom an office does not reach."""
-        self.crash_point: Callable[[Place, Sequence[Effect]], int | None] = lambda _place, _effects: None
+        self.crash_point: Callable[[OfficeState, Sequence[Effect]], int | None] = lambda _place, _effects: None
         self.executed: dict[OfficeId, set[bytes]] = {}
         self.committed_at: dict[tuple[OfficeId, int], Micros] = {}
 
@@ -141,7 +141,7 @@ class Network(TimedTable):
             super().seat(office), dice=RandomStream(self.seed * 1000 + self.lives[office], f"election:{office}")
         )
 
-    def open_mempool(self, place: Place) -> None:
+    def open_mempool(self, place: OfficeState) -> None:
         place.pending = place.pending or FakePending(place.office)
         place.pending.take_back()
 
@@ -198,10 +198,10 @@ class Network(TimedTable):
 
     def elect(self, name: OfficeId) -> None:
         """Expire this office's election timer, and run until it leads."""
-        self.lose_patience(name)
+        self.expire_election_timer(name)
         self.settle(lambda: self.places[name].role == "leader")
 
-    def lose_patience(self, name: OfficeId) -> None:
+    def expire_election_timer(self, name: OfficeId) -> None:
         """Let the office's election timer run out now, its drawn time being over."""
         place = self.places[name]
         place.timers.pop("election", None)

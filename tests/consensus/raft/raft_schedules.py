@@ -7,9 +7,9 @@ seed alone.
 from collections.abc import Sequence
 from dataclasses import replace
 
-from one_table import Place
 from raft_guard import Guard, demand
 from raft_network import Network, offices_of, seats_wanted, transaction
+from stepped_cluster import OfficeState
 
 from ipchain.consensus.core import Effect, Message
 from ipchain.consensus.raft.settings import RaftSettings
@@ -83,7 +83,7 @@ def run_schedule(seed: int, n: int, only: frozenset[str] | None = None, *, chang
             return (dice.between(1000, slowest), dice.between(1000, 10 * slowest))
         return (dice.between(1000, slowest),)
 
-    def crash_point(place: Place, effects: Sequence[Effect]) -> int | None:
+    def crash_point(place: OfficeState, effects: Sequence[Effect]) -> int | None:
         if network.now > TROUBLE_US or not dice.happens(crashes, 1000):
             return None
         _restart_later(network, place.office, dice)

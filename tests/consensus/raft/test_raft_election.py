@@ -206,7 +206,7 @@ class TestStickiness:
 
 
 class TestWinning:
-    def test_the_same_vote_twice_elects_nobody(self):
+    def test_the_same_vote_twice_elects_no_office(self):
         core = core_of(n=5, settings=PLAIN)
         election_timeout(core, 0)
         assert core.receive(0, AB, RequestVoteReply(1, granted=True)) == NOTHING
@@ -280,7 +280,7 @@ class TestResigning:
         }
         assert any(isinstance(effect, SetTimer) and effect.timer == "election" for effect in effects)
 
-    def test_a_leader_nobody_answers_resigns_within_an_election_timeout(self):
+    def test_a_leader_no_office_answers_resigns_within_an_election_timeout(self):
         core = core_of()
         led(core)
         effects = core.timeout(1 * SECOND, "quorum")
@@ -308,7 +308,7 @@ class TestResigning:
         assert observed(effects, SteppedDown) == [SteppedDown(AA, 1, reasons.LATE_QUORUM)]
 
     @pytest.mark.parametrize(("late_us", "leads_on"), [(150 * MILLISECOND, True), (4 * SECOND, False)])
-    def test_offices_do_not_wait_for_a_leader_whose_every_word_is_late(self, late_us, leads_on):
+    def test_offices_do_not_wait_for_a_leader_whose_every_message_is_late(self, late_us, leads_on):
         """Found by drawn schedules: every entry took four of its delays, and followers heard it all the time."""
         network = Network(5, replace(AT_ONCE, first_leader=AA))
         network.start()

@@ -50,7 +50,7 @@ def test_the_log_forgets_what_is_on_the_ledger_but_keeps_the_newest():
         assert log.batch_at(1) == place.ledger.batches[0]
 
 
-def test_who_lacks_more_than_can_be_under_way_is_sent_the_log_as_if_all_of_it_were_in_memory():
+def test_an_office_that_lacks_more_than_can_be_under_way_is_sent_the_log_as_if_all_of_it_were_in_memory():
     """Of entries that no follower in step can lack, the log holds terms and sizes alone, also after a restart."""
     network = network_with(100, AC, settings=replace(AT_ONCE, first_leader=AA, max_in_flight_entries=4))
     network.crash(AB)
@@ -96,7 +96,7 @@ def test_of_an_unlike_log_only_what_differs_is_replaced():
     assert network.places[AA].ledger.batches == network.places[AB].ledger.batches
 
 
-def test_only_so_many_are_sent_the_ledger_at_a_time_and_nobody_who_is_silent():
+def test_only_so_many_are_sent_the_ledger_at_a_time_and_no_office_who_is_silent():
     network = network_with(40, AC, AD, n=5)
     sent = entries_sent(network, AC, AD)
     network.run(5 * SECOND)

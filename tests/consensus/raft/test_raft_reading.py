@@ -56,7 +56,7 @@ def test_an_office_waits_for_what_it_lacks():
     assert confirmed(network) == [(AC, "late", 2)]
 
 
-def test_a_leader_that_was_replaced_answers_nobody_until_it_has_caught_up():
+def test_a_leader_that_was_replaced_answers_no_office_until_it_has_caught_up():
     """The old leader still believes that it leads; an answer from its copy would be out of date."""
     network = led(settings=replace(LED_BY_AA, check_quorum=False))
     network.isolate((AA,), (AB, AC))
@@ -104,7 +104,7 @@ def test_questions_of_a_leader_that_resigns_are_asked_again():
     assert [reference for _, reference, _ in confirmed(network)] == ["pending"]
 
 
-def test_an_office_alone_needs_nobody():
+def test_an_office_alone_needs_no_office():
     network = led(1)
     network.read(AA, "alone")
     assert confirmed(network) == [(AA, "alone", 1)]

@@ -7,7 +7,7 @@ the product's code.
 from collections import defaultdict
 from functools import partial
 
-from timed_table import MS, Safety, TimedTable
+from timed_cluster import MS, Safety, TimedCluster
 
 from ipchain.consensus.tendermint.messages import NIL, Precommit, Prevote, Proposal
 from ipchain.consensus.tendermint.records import Locked
@@ -129,7 +129,7 @@ class TendermintSafety(Safety):
         self.require(self.times[height] > self.times[height - 1], "M-I14 TimeSound", office, height)
 
 
-class Net(TimedTable):
+class Net(TimedCluster):
     """`weights` of AA, AB, ..., in their order."""
 
     def __init__(self, weights=(1, 1, 1, 1), settings=QUICK, *, checks=True, **options):

@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from drawn_table import Schedule
+from fault_schedule import Schedule
 from tendermint_network import MS, QUICK, Net
 
 from ipchain.consensus.tendermint.messages import NIL, Polka, Precommit, Prevote, Proposal
@@ -17,8 +17,8 @@ def drawn_run(seed, weights=None, *, liar=None, settings=QUICK, patience_us=30_0
     schedule = Schedule(seed)
     net = Net(weights or schedule.dice.choose(WEIGHTS), settings, fate=schedule.fate)
     if liar is not None:
-        mouth = two_faced(net, net.offices[liar]) if seed % 2 else lying_by_dice(net, net.offices[liar], seed)
-        net.corrupt(net.offices[liar], mouth)
+        rewrite = two_faced(net, net.offices[liar]) if seed % 2 else lying_at_random(net, net.offices[liar], seed)
+        net.corrupt(net.offices[liar], rewrite)
     net.start()
     schedule.plan_entries(net)
     schedule.plan_faults(net)
@@ -28,7 +28,7 @@ def drawn_run(seed, weights=None, *, liar=None, settings=QUICK, patience_us=30_0
 def two_faced(net, liar):
     """Two stories: odd seats hear of another value than even ones, and get a vote for nil beside each real one."""
 
-    def mouth(receiver, message):
+    def rewrite(receiver, message):
         odd = net.offices.index(receiver) % 2 == 1
         if type(message) is Proposal and odd and message.polka is None:
             batch = message.batch
@@ -39,15 +39,15 @@ def two_faced(net, liar):
             return (message, net.vote(Prevote, liar, message.height, message.round))
         return (message,)
 
-    return mouth
+    return rewrite
 
 
-def lying_by_dice(net, liar, seed):
+def lying_at_random(net, liar, seed):
     """Send each receiver, at random, nothing, another value, or votes for recent proposals."""
     dice, proofs = RandomStream(seed, "liar"), RandomStream(seed, "false proofs")
     lately = [NIL]
 
-    def mouth(receiver, message):
+    def rewrite(receiver, message):
         kind = type(message)
         lately.extend(said.digest for *_, said in net.sent[-6:] if type(said) is Proposal)
         del lately[1:-4]
@@ -66,7 +66,7 @@ def lying_by_dice(net, liar, seed):
             return (net.proposal(liar, message.height, message.round, another),)
         return (message,)
 
-    return mouth
+    return rewrite
 
 
 def falsely_proven(net, liar, message, dice):

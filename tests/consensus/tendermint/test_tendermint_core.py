@@ -101,7 +101,7 @@ def test_votes_that_were_lost_can_be_shown_by_anybody_who_has_them():
     assert set(net.state("AD").bodies) == {proposal.digest}, "of rounds long gone the valid value stays"
 
 
-def test_a_validator_that_lost_a_body_in_a_crash_asks_whoever_else_voted_for_it():
+def test_a_validator_that_lost_a_body_in_a_crash_asks_an_office_that_else_voted_for_it():
     """AA has more than half of the power, and only AB voted with it."""
     net = Net((4, 1, 1, 1), checks=False)
     net.start("AA")
@@ -244,7 +244,7 @@ def test_one_stray_vote_in_a_quiet_hour_costs_one_empty_block():
     assert {(net.state(office).height, net.state(office).round) for office in net.places} == {(3, 0)}
 
 
-def test_nobody_gives_a_proposer_up_for_an_entry_that_has_just_come():
+def test_no_office_gives_a_proposer_up_for_an_entry_that_has_just_come():
     """A timer that ran for an earlier entry is set again for the rest (line 57)."""
     net = settled(settings=replace(QUICK, status_interval_us=LATE))
     proposer = net.state("AA").proposer
@@ -475,7 +475,7 @@ def test_an_office_that_was_away_fetches_every_decision_in_pages():
     assert sum(type(message) is CatchUp for *_, message in net.sent) <= 4
 
 
-def test_whoever_does_not_bring_what_it_claims_is_believed_no_longer():
+def test_an_office_that_does_not_bring_what_it_claims_is_believed_no_longer():
     net = Net(checks=False)
     net.start("AD")
     net.give("AD", "AA", Status(900, 0, knows=False, asks=False))
@@ -510,7 +510,7 @@ def test_a_height_is_decided_only_when_the_office_has_carried_out_the_one_before
     assert net.ledger("AD") == [first.digest, second.digest]
 
 
-def test_words_that_came_before_their_height_are_heard_when_it_begins():
+def test_messages_that_came_before_their_height_are_heard_when_it_begins():
     """The others may be a height ahead: what they say meanwhile is not said again."""
     net = Net(checks=False)
     net.start("AD")
@@ -524,9 +524,9 @@ def test_words_that_came_before_their_height_are_heard_when_it_begins():
 
 def listens(net, office):
     """This office starts as one that has forgotten its votes."""
-    usual, net.take_seat = net.take_seat, TendermintLearner
+    usual, net.make_core = net.make_core, TendermintLearner
     net.start(office)
-    net.take_seat = usual
+    net.make_core = usual
 
 
 def test_an_office_that_forgot_its_votes_follows_and_says_nothing_that_counts():
@@ -604,7 +604,7 @@ def test_new_members_sit_two_blocks_after_their_decision_and_expelled_ones_count
 # ---- proofs -------------------------------------------------------------------------------------
 
 
-def test_a_decision_proves_itself_to_whoever_knows_the_members_and_nothing_else_does():
+def test_a_decision_proves_itself_to_an_office_that_knows_the_members_and_nothing_else_does():
     """Block after block."""
     net = settled()
     batch, proof = net.places["AA"].ledger.decisions[0]
@@ -645,7 +645,7 @@ def test_a_quiet_network_says_nothing_but_where_it_stands():
     assert net.heights() == [1] * 4
 
 
-def test_a_body_of_this_height_is_given_to_whoever_wants_it():
+def test_a_body_of_this_height_is_given_to_an_office_that_wants_it():
     net = Net(checks=False)
     net.start("AD")
     proposal = net.proposal("AA", 1, 0)

@@ -7,7 +7,7 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.ledger.block import Batch
 
 
-def test_votes_of_an_earlier_height_free_nobody_from_a_lock():
+def test_votes_of_an_earlier_height_free_no_office_from_a_lock():
     """The proposal is signed as it must be, and so are the votes that come with it: but they were about height 1."""
     net = Net(checks=False).start()
     net.submit(1)
@@ -37,7 +37,7 @@ def test_votes_of_an_earlier_height_free_nobody_from_a_lock():
     assert answers <= {NIL, value.digest}
 
 
-def test_who_goes_on_thanks_to_a_vote_of_somebody_who_then_fails_takes_the_others_along():
+def test_an_office_that_goes_on_thanks_to_a_vote_of_somebody_who_then_fails_takes_the_others_along():
     """Only one office hears that vote, and leaves the round without one of its own; a quorum needs it from now on."""
     net = Net()
     lead = proposer_of(net.powers, 1, 0)

@@ -57,7 +57,7 @@ def test_what_was_looked_at_ahead_changes_nothing(powers, ahead):
         assert rotation.proposer(round_) == proposer_of(powers_of, height, round_)
 
 
-def test_whoever_is_named_first_proposes_first():
+def test_an_office_that_is_named_first_proposes_first():
     rotation = ProposerRotation(Roster(members(5, 3, 1)), first_leader="AC")
     assert rotation.proposer(0) == "AC"
     with pytest.raises(InvariantViolation, match="first-leader"):

@@ -6,7 +6,7 @@ import pytest
 from tendermint_mutants import MUTANTS
 from tendermint_network import MS, Net
 from tendermint_schedule import drawn_run, probes
-from timed_table import SafetyBroken
+from timed_cluster import SafetyBroken
 
 from ipchain.consensus.tendermint import refusals
 from ipchain.consensus.tendermint.messages import Polka, Precommit, Prevote, Proposal, Status

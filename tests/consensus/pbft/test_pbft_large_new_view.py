@@ -38,7 +38,7 @@ def test_the_window_shrinks_only_where_many_members_sign():
     ]  # fmt: skip
 
 
-def test_whoever_holds_the_view_changes_enters_without_asking(always_in_brief):
+def test_an_office_that_holds_the_view_changes_enters_without_asking(always_in_brief):
     net = Net(4).start()
     net.crash(net.offices[0])
     net.submit(1)
@@ -47,7 +47,7 @@ def test_whoever_holds_the_view_changes_enters_without_asking(always_in_brief):
     assert net.counts["NewView"] == net.counts["ViewChangesWanted"] == 0
 
 
-def test_a_missing_view_change_is_asked_of_whoever_showed_the_new_view(always_in_brief):
+def test_a_missing_view_change_is_asked_of_an_office_that_showed_the_new_view(always_in_brief):
     net = Net(4)
     deaf = net.offices[3]
     net.fate = lambda sender, receiver, message: (
@@ -78,7 +78,7 @@ def test_what_is_given_must_be_sound_and_wanted():
     assert net.replica(3).view == 0
 
 
-def test_a_second_word_of_one_member_replaces_its_first_and_no_other():
+def test_a_second_message_of_one_member_replaces_its_first_and_no_other():
     net = Net(4, check_safety=False).start()
     me, liar, primary = net.offices[3], net.offices[2], net.offices[1]
     changes = three_changes(net)

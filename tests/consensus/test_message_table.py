@@ -3,7 +3,7 @@
 from collections import Counter
 
 import pytest
-from timed_table import MS, TimedTable
+from timed_cluster import MS, TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.message_table import MembersRef, field_of, signed, with_field
@@ -11,27 +11,27 @@ from ipchain.consensus.message_table import MembersRef, field_of, signed, with_f
 
 def heard(model):
     """What four offices say while a few entries are decided, the first of them stops, and the others go on."""
-    table = TimedTable(4, MODELS[model].settings(block_interval_us=0, block_size=1)).start()
-    table.submit(1, 2, 3)
-    table.run(3_000 * MS)
-    table.crash(table.offices[0])
-    table.submit(4)
-    table.run(60_000 * MS)
-    return table, [(sender, message) for _, sender, _, message in table.sent]
+    cluster = TimedCluster(4, MODELS[model].settings(block_interval_us=0, block_size=1)).start()
+    cluster.submit(1, 2, 3)
+    cluster.run(3_000 * MS)
+    cluster.crash(cluster.offices[0])
+    cluster.submit(4)
+    cluster.run(60_000 * MS)
+    return cluster, [(sender, message) for _, sender, _, message in cluster.sent]
 
 
 @pytest.mark.parametrize("model", MODELS)
 def test_what_an_honest_office_says_is_what_it_would_sign_again(model):
-    table, said = heard(model)
-    message_table, members = MODELS[model].message_table, table.membership
-    among = MembersRef(0, message_table.among(table.settings, members))
+    cluster, said = heard(model)
+    message_table, members = MODELS[model].message_table, cluster.membership
+    among = MembersRef(0, message_table.members_digest(cluster.settings, members))
     seen = Counter()
     for sender, message in said:
-        word = message_table.words.get(type(message))
+        word = message_table.kinds.get(type(message))
         if word is None:
             continue
         seen[word.role] += 1
-        assert signed(message, word, among, table.signers[sender], message_table.purpose) == message
+        assert signed(message, word, among, cluster.signers[sender], message_table.purpose) == message
         for path in filter(None, (word.round, word.height, word.choice, word.signature)):
             assert with_field(message, path, field_of(message, path)) == message
         batch = word.batch(message)

@@ -15,26 +15,26 @@ from ipchain.consensus.raft.messages import (
 )
 
 
-def listener(*held: str) -> RaftLearner:
+def learner(*held: str) -> RaftLearner:
     return RaftLearner(seat("AA", offices_of(3), history=Ledger([batch(name) for name in held])))
 
 
-def test_it_says_nothing_by_itself_and_votes_for_nobody():
-    core = listener()
+def test_it_says_nothing_by_itself_and_votes_for_no_office():
+    core = learner()
     assert core.start(0) is core.request(0) is core.timeout(0, "election") is NOTHING
     assert core.receive(0, AB, RequestVote(9, 9, 8)) is NOTHING
     assert with_fast_path(core, core.receive) == core.receive
 
 
 def test_it_answers_a_leader_only_by_asking_for_what_is_final():
-    core = listener("1")
+    core = learner("1")
     assert core.receive(0, AB, Heartbeat(5, 3, 1, 1)) == (Send(AB, LedgerWanted(5, 1)),)
     assert core.receive(0, AB, Heartbeat(4, 3, 1, 1)) is NOTHING
     assert (core.status.role, core.status.leader, core.status.committed) == ("quarantined", AB, 1)
 
 
 def test_it_takes_over_what_is_committed_also_where_members_change():
-    core = listener("1")
+    core = learner("1")
     change = ChangeEntry(5, batch(), (AA, AB), ())
     effects = core.receive(0, AB, AppendEntries(5, 0, 0, (entry(5, "1"), change, entry(5, "3")), 2))
     assert effects == (Commit(2, batch(), None), Send(AB, LedgerWanted(5, 2)))
@@ -52,9 +52,9 @@ def led_by_aa(*committed: str) -> Network:
     return network
 
 
-def test_a_leader_sends_whoever_forgot_page_by_page_what_is_final():
+def test_a_leader_sends_an_office_that_forgot_page_by_page_what_is_final():
     leader = led_by_aa("a", "b", "c").places[AA].core
-    core = listener()
+    core = learner()
     said: list[Message] = [Heartbeat(leader.status.round, 1, 0, 0)]
     held = []
     while said:
@@ -67,7 +67,7 @@ def test_a_leader_sends_whoever_forgot_page_by_page_what_is_final():
     assert [entry.body for batch in held for entry in batch.entries] == [b"a", b"b", b"c"]
 
 
-def test_who_forgot_is_not_counted_as_hearing_the_leader():
+def test_an_office_that_forgot_is_not_counted_as_hearing_the_leader():
     """It may have forgotten that it voted for another one, who decides by now: this one must not answer reads."""
     network = led_by_aa("a")
     leader = network.places[AA].core

@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from one_table import NETWORK, Place, Table
+from stepped_cluster import NETWORK, Cluster, OfficeState
 
 from ipchain.consensus.catalogue import core_factory, next_epoch_of
 from ipchain.consensus.core import (
@@ -55,7 +55,7 @@ class Safety:
         if not holds:
             raise SafetyBroken(f"{predicate}: {facts}")
 
-    def judge(self, place: Place, effect: Effect) -> None:
+    def judge(self, place: OfficeState, effect: Effect) -> None:
         match effect:
             case Send() | Broadcast():
                 self.said(place, effect.message)
@@ -66,23 +66,23 @@ class Safety:
             case Observe():
                 self.observed(place, effect.event)
 
-    def said(self, place: Place, message: Message) -> None:
+    def said(self, place: OfficeState, message: Message) -> None:
         """A message leaves."""
 
-    def persisted(self, place: Place, record: Record) -> None:
+    def persisted(self, place: OfficeState, record: Record) -> None:
         """A record becomes durable."""
 
-    def committed(self, place: Place, effect: Commit) -> None:
+    def committed(self, place: OfficeState, effect: Commit) -> None:
         """A block goes to the ledger."""
 
-    def observed(self, place: Place, event) -> None:
+    def observed(self, place: OfficeState, event) -> None:
         """An office says what it sees."""
 
     def seated(self, height: Height, roster: Roster) -> None:
         """By the block at this height an office knows of other members; each office comes to know it, some twice."""
 
 
-class TimedTable(Table):
+class TimedCluster(Cluster):
     """A cluster whose offices have not started yet.
 
     `fate(sender, receiver, message)` returns the delay of each delivered copy, () for a loss. `members` is the initial
@@ -114,9 +114,9 @@ class TimedTable(Table):
             self.verifier = Ed25519Verifier(NETWORK, {one: hand.public_key for one, hand in self.signers.items()})
         self.membership = self.roster.newest.seating(self.offices[:members])
         self.seatings = {}
-        self.ears = {}
+        self.receivers = {}
         self.lives = Counter()
-        self.mouths = {}
+        self.rewrites = {}
         """By liar: what it says to a receiver instead of a message."""
         self.records_left = {}
         """Of offices about to crash: how many records they still make durable."""
@@ -137,7 +137,7 @@ class TimedTable(Table):
                 self._follow(office, height, batch)
             super().start(office)
             if place.up:
-                self.ears[office] = with_fast_path(place.core, partial(self._receive, place))
+                self.receivers[office] = with_fast_path(place.core, partial(self._receive, place))
         return self
 
     def _receive(self, place, *heard):
@@ -145,7 +145,7 @@ class TimedTable(Table):
 
     def hear(self, place, sender, message):
         """Receive through the fast path, as an office does."""
-        return self.ears[place.office](self.now, sender, message)
+        return self.receivers[place.office](self.now, sender, message)
 
     def seat(self, office) -> Seat:
         return Seat(
@@ -169,9 +169,9 @@ class TimedTable(Table):
         super().crash(office)
         self.records_left.pop(office, None)
 
-    def corrupt(self, office, mouth):
+    def corrupt(self, office, rewrite):
         """From now on the office lies: `mouth(receiver, message)` gives what it says instead."""
-        self.mouths[office] = mouth
+        self.rewrites[office] = rewrite
         if self.safety:
             self.safety.faulty.add(office)
 
@@ -211,7 +211,7 @@ class TimedTable(Table):
     def carry_out(self, office, effects, until=None):
         """Judged, then carried out one by one: an office may crash behind any record."""
         place, changed = self.places[office], False
-        safety = None if office in self.mouths else self.safety
+        safety = None if office in self.rewrites else self.safety
         for effect in effects[:until]:
             if safety:
                 safety.judge(place, effect)
@@ -235,10 +235,10 @@ class TimedTable(Table):
             self.carry_out(office, place.core.request(self.now))
 
     def _send(self):
-        under_way, self.under_way = self.under_way, []
-        for sender, receiver, message in under_way:
-            mouth = self.mouths.get(sender)
-            for told in mouth(receiver, message) if mouth else (message,):
+        in_flight, self.in_flight = self.in_flight, []
+        for sender, receiver, message in in_flight:
+            rewrite = self.rewrites.get(sender)
+            for told in rewrite(receiver, message) if rewrite else (message,):
                 self.counts[type(told).__name__] += 1
                 self.sent.append((self.now, sender, receiver, told))
                 for delay_us in self.fate(sender, receiver, told) if self.leaves(sender, receiver) else ():
@@ -256,7 +256,7 @@ class TimedTable(Table):
         """Fire a timer, unless it was cancelled or set again."""
         place = self.places[office]
         if place.up and timer in place.timers and self._wound[office, timer] == winding:
-            self.ring(office, timer)
+            self.fire(office, timer)
 
     def _follow(self, office, height, batch) -> bool:
         """True when other members agree on later blocks because of this one."""

@@ -27,7 +27,7 @@ def campaign_moment(election_timer: ElectionTimer, heard: list[int]) -> int:
         fires += effects.pop().after_us
 
 
-def test_the_wait_lies_between_the_lowest_and_the_highest_after_the_last_word():
+def test_the_wait_lies_between_the_lowest_and_the_highest_after_the_last_message():
     election_timer = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t"))
     moments = [campaign_moment(election_timer, [30_000, 60_000, 90_000]) for _ in range(2000)]
     assert min(moments) >= 90_000 + LOWEST
@@ -36,7 +36,7 @@ def test_the_wait_lies_between_the_lowest_and_the_highest_after_the_last_word():
     assert len(set(moments)) > 1900
 
 
-def test_the_waits_have_the_distribution_of_a_plain_timer_also_when_words_come_late():
+def test_the_waits_have_the_distribution_of_a_plain_timer_also_when_messages_come_late():
     """A leader heard once, 150 ms after the start: some waits end before, the others begin anew."""
     election_timer, plain = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "a")), RandomStream(2, "b")
     ours, theirs = [], []
@@ -50,7 +50,7 @@ def test_the_waits_have_the_distribution_of_a_plain_timer_also_when_words_come_l
         assert abs(ours[share] - theirs[share]) < 6_000
 
 
-def test_words_of_a_leader_within_the_lowest_timeout_set_no_timer():
+def test_messages_of_a_leader_within_the_lowest_timeout_set_no_timer():
     election_timer, effects = ElectionTimer((LOWEST, HIGHEST), RandomStream(1, "t")), []
     election_timer.restart(0, effects)
     assert effects == [SetTimer(ELECTION, LOWEST)]

@@ -40,7 +40,7 @@ class Ledger:
         return self.decisions[height - 1]
 
 
-class Place:
+class OfficeState:
     """One office: its durable state and its running core."""
 
     def __init__(self, office):
@@ -62,10 +62,10 @@ class Place:
         return self.core.status.role if self.core else "down"
 
 
-class Table:
-    """These offices, or this many named AA, AB, ..., not yet started. `take_seat` builds a core."""
+class Cluster:
+    """These offices, or this many named AA, AB, ..., not yet started. `make_core` builds a core."""
 
-    def __init__(self, offices: int | Sequence[OfficeId], take_seat: Callable, notary: IdealSignatures | None = None):
+    def __init__(self, offices: int | Sequence[OfficeId], make_core: Callable, notary: IdealSignatures | None = None):
         if isinstance(offices, int):
             offices = tuple(OfficeId(f"A{chr(65 + number)}") for number in range(offices))
         self.offices = offices
@@ -73,9 +73,9 @@ class Table:
         self.signers = {office: self.notary.signer(office) for office in self.offices}
         self.verifier = self.notary
         self.roster = Roster(Membership(tuple(Member(office) for office in self.offices)))
-        self.take_seat = take_seat
-        self.places = {office: Place(office) for office in self.offices}
-        self.under_way = []
+        self.make_core = make_core
+        self.places = {office: OfficeState(office) for office in self.offices}
+        self.in_flight = []
         self.groups = None
         """The groups of a partition; None if all offices are connected."""
         self.events = []
@@ -103,11 +103,11 @@ class Table:
             place = self.places[office]
             self.open_mempool(place)
             place.timers = {}
-            place.core = self.take_seat(self.seat(office))
+            place.core = self.make_core(self.seat(office))
             self.carry_out(office, place.core.start(self.now))
         return self
 
-    def open_mempool(self, place: Place) -> None:
+    def open_mempool(self, place: OfficeState) -> None:
         """Create the empty mempool of a starting office."""
         place.pending = Mempool(place.office, self.verifier)
         for batch, _ in place.ledger.decisions:
@@ -146,10 +146,10 @@ class Table:
         self.carry_out(receiver, effects)
         return effects
 
-    def hear(self, place: Place, sender: str, message) -> Sequence:
+    def hear(self, place: OfficeState, sender: str, message) -> Sequence:
         return place.core.receive(self.now, sender, message)
 
-    def ring(self, office: str, timer: str) -> Sequence:
+    def fire(self, office: str, timer: str) -> Sequence:
         """Fire a running timer now."""
         place = self.places[office]
         self.now = max(self.now, place.timers.pop(timer))
@@ -175,9 +175,9 @@ class Table:
                     place.done.update(entry.digest for entry in effect.batch.entries)
                     place.pending.settle(effect.batch)
                 case Send():
-                    self.under_way.append((office, effect.to, effect.message))
+                    self.in_flight.append((office, effect.to, effect.message))
                 case Broadcast():
-                    self.under_way += [(office, to, effect.message) for to in self.offices if to != office]
+                    self.in_flight += [(office, to, effect.message) for to in self.offices if to != office]
                 case SetTimer():
                     place.timers[effect.timer] = self.now + effect.after_us
                 case CancelTimer():
@@ -190,9 +190,9 @@ class Table:
     def deliver(self, passes: Callable = lambda _sender, _receiver, _message: True, most: int = 100_000) -> list:
         """Deliver messages until none is in flight, and return them. Messages that fail the filter are lost."""
         said = []
-        while self.under_way:
+        while self.in_flight:
             invariant(len(said) < most, "table.falls-silent", said=len(said))
-            sender, receiver, message = self.under_way.pop(0)
+            sender, receiver, message = self.in_flight.pop(0)
             said.append((sender, receiver, message))
             if passes(sender, receiver, message):
                 self.give(receiver, sender, message)
@@ -214,7 +214,7 @@ class Table:
             )
             if due is None or due[0] > end:
                 break
-            self.ring(due[1], due[2])
+            self.fire(due[1], due[2])
             self.deliver(passes)
         self.now = end
 

@@ -3,12 +3,12 @@
 Rates are drawn once for each schedule, so that schedules differ in kind and not only in luck. After `CHAOS_US`
 everything heals, and then everything that was filed is to be decided everywhere.
 
-Not here: what a liar says (`*_schedule` of each protocol), and what must hold all along (`timed_table.Safety`).
+Not here: what a liar says (`*_schedule` of each protocol), and what must hold all along (`timed_cluster.Safety`).
 """
 
 from collections.abc import Callable
 
-from timed_table import MS, TimedTable
+from timed_cluster import MS, TimedCluster
 
 from ipchain.random_streams import RandomStream
 
@@ -41,85 +41,85 @@ class Schedule:
         copies = 2 if dice.happens(self.repeated, 100) else 1
         return tuple((5 + dice.below(self.spread)) * MS for _ in range(copies))
 
-    def plan_entries(self, table: TimedTable, entry_of: Callable | None = None) -> None:
+    def plan_entries(self, cluster: TimedCluster, entry_of: Callable | None = None) -> None:
         """They are filed at drawn moments; `entry_of(number)` makes them."""
 
         def file():
-            self.filed.append((entry_of or table.entry)(len(self.filed) + 1))
-            table.file(entry=self.filed[-1])
+            self.filed.append((entry_of or cluster.entry)(len(self.filed) + 1))
+            cluster.file(entry=self.filed[-1])
 
         for _ in range(ENTRIES):
-            table.at(self.dice.below(CHAOS_US), file)
+            cluster.at(self.dice.below(CHAOS_US), file)
 
-    def plan_faults(self, table: TimedTable, troubles: tuple[str, ...] = TROUBLES) -> None:
+    def plan_faults(self, cluster: TimedCluster, troubles: tuple[str, ...] = TROUBLES) -> None:
         """Plan faults for less than a third of the votes at a time, and occasionally for one more office.
 
         A power cut stops all offices. Progress may then stop, but safety must hold.
         """
         for _ in range(FAULTS):
-            self._plan_fault(table, troubles)
+            self._plan_fault(cluster, troubles)
 
-    def play(self, table: TimedTable, patience_us: int) -> tuple[bool, int]:
+    def play(self, cluster: TimedCluster, patience_us: int) -> tuple[bool, int]:
         """Returns whether everything was decided everywhere within this time after healing, and the healing moment."""
-        honest = [office for office in table.offices if office not in table.mouths]
-        table.run(CHAOS_US + LONGEST_US)
+        honest = [office for office in cluster.offices if office not in cluster.rewrites]
+        cluster.run(CHAOS_US + LONGEST_US)
         self.calm = True
-        table.groups = None
-        table.records_left.clear()
-        for office in table.offices:
-            if not table.places[office].up:
-                table.start(office)
-        healed = table.now
+        cluster.groups = None
+        cluster.records_left.clear()
+        for office in cluster.offices:
+            if not cluster.places[office].up:
+                cluster.start(office)
+        healed = cluster.now
         for entry in self.filed:
-            table.file(entry=entry)
-        done = table.run(
+            cluster.file(entry=entry)
+        done = cluster.run(
             patience_us,
             until=lambda: (
-                table.all_done(*self.filed, among=honest)
-                and len({table.places[office].ledger.height for office in honest}) == 1
+                cluster.all_done(*self.filed, among=honest)
+                and len({cluster.places[office].ledger.height for office in honest}) == 1
             ),
         )
         return done, healed
 
-    def _plan_fault(self, table, troubles):
-        dice, honest = self.dice, [office for office in table.offices if office not in table.mouths]
+    def _plan_fault(self, cluster, troubles):
+        dice, honest = self.dice, [office for office in cluster.offices if office not in cluster.rewrites]
         begin = dice.below(CHAOS_US)
         end = begin + dice.below(LONGEST_US)
         trouble = dice.choose(troubles)
         office = dice.choose(honest)
         records = 1 + dice.below(4)
         one_more = dice.happens(1, 4)
-        side = set(dice.sample(table.offices, 1 + dice.below(len(table.offices) - 1)))
+        side = set(dice.sample(cluster.offices, 1 + dice.below(len(cluster.offices) - 1)))
 
         def begin_it():
             if trouble == "partition":
-                table.groups = (side, set(table.offices) - side)
+                cluster.groups = (side, set(cluster.offices) - side)
             elif trouble == "power cut":
                 for everybody in honest:
-                    table.crash(everybody)
-            elif table.places[office].up and may_fall(table, office, one_more=one_more):
+                    cluster.crash(everybody)
+            elif cluster.places[office].up and may_crash(cluster, office, one_more=one_more):
                 if trouble == "crash":
-                    table.crash(office)
+                    cluster.crash(office)
                 else:
-                    table.records_left[office] = records
+                    cluster.records_left[office] = records
 
         def end_it():
             if trouble == "partition":
-                table.groups = None
+                cluster.groups = None
                 return
             for one in honest if trouble == "power cut" else [office]:
-                if not table.places[one].up:
-                    table.start(one)
+                if not cluster.places[one].up:
+                    cluster.start(one)
 
-        table.at(begin, begin_it)
-        table.at(end, end_it)
+        cluster.at(begin, begin_it)
+        cluster.at(end, end_it)
 
 
-def may_fall(table: TimedTable, office: str, *, one_more: bool) -> bool:
+def may_crash(cluster: TimedCluster, office: str, *, one_more: bool) -> bool:
     """True when the others still have more than two thirds of the votes without it, or had them until now."""
-    members = table.membership
+    members = cluster.membership
     weights = {one.office: one.weight for one in (*members.members, *members.observers)}
-    away = [one for one, place in table.places.items() if not place.up]
-    away += [*table.records_left, *table.mouths]
+    away = [one for one, place in cluster.places.items() if not place.up]
+    away += [*cluster.records_left, *cluster.rewrites]
     lost = sum(weights[one] for one in away) + (0 if one_more else weights[office])
     return 3 * lost < sum(one.weight for one in members.members)

@@ -5,25 +5,25 @@ links and for some time, reveals a message that is sent only once.
 """
 
 import pytest
-from timed_table import TimedTable
+from timed_cluster import TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.fuzz.tuning import may_be_away, pace, settings
 from ipchain.random_streams import RandomStream
 
 SEEDS = range(120)
-PATIENCES = 60
+TIMEOUTS = 60
 """The limit in leader timeouts. Most schedules need two after healing; the slowest of thousands needed eleven."""
 
 
-class LossyLines:
+class LossyLinks:
     """Each rule takes one kind of message, or all, on some lines between two moments."""
 
     def __init__(self, dice, delay_us, offices, until_us, patience_us):
         self.dice, self.delay_us, self.offices = dice, delay_us, offices
         self.kinds = []
         self.rules = [self._rule(until_us, patience_us) for _ in range(dice.between(2, 12))]
-        self.table = None
+        self.cluster = None
 
     def _rule(self, until_us, patience_us):
         if self.dice.happens(1, 3):
@@ -39,7 +39,7 @@ class LossyLines:
         kind = self.kinds.index(type(message))
         for lost, of, to, begins, ends in self.rules:
             is_meant = lost in {kind, 15} and of in {None, sender} and to in {None, receiver}
-            if is_meant and begins <= self.table.now < ends:
+            if is_meant and begins <= self.cluster.now < ends:
                 return ()
         return (self.delay_us * self.dice.between(80, 120) // 100,)
 
@@ -50,39 +50,39 @@ def is_decided_by_those_who_are_left(model, seed):
     tuned = settings(model, quick, dice)
     size = dice.choose((4, 4, 5, 7) if MODELS[model].smallest >= 4 else (3, 3, 5))
     until_us = dice.between(10, 60) * quick.patience_us
-    table = TimedTable(size, tuned, seed=seed)
-    lines = LossyLines(dice, quick.delay_us, table.offices, until_us, quick.patience_us)
-    lines.table, table.fate = table, lines.fate
-    table.start()
+    cluster = TimedCluster(size, tuned, seed=seed)
+    lines = LossyLinks(dice, quick.delay_us, cluster.offices, until_us, quick.patience_us)
+    lines.cluster, cluster.fate = cluster, lines.fate
+    cluster.start()
     filed = 0
-    while table.now < until_us:
+    while cluster.now < until_us:
         filed += 1
-        table.submit(filed)
-        table.run(dice.between(1, 8) * quick.patience_us // 2)
+        cluster.submit(filed)
+        cluster.run(dice.between(1, 8) * quick.patience_us // 2)
         if dice.happens(1, 4):
-            office = dice.choose(table.offices)
-            table.crash(office)
-            table.run(dice.below(quick.patience_us) + 1)
-            table.start(office)
-    spared = table.offices[:1] if model == "hub" else ()
-    able = [office for office in table.offices if office not in spared]
+            office = dice.choose(cluster.offices)
+            cluster.crash(office)
+            cluster.run(dice.below(quick.patience_us) + 1)
+            cluster.start(office)
+    spared = cluster.offices[:1] if model == "hub" else ()
+    able = [office for office in cluster.offices if office not in spared]
     gone = dice.sample(able, dice.between(0, min(may_be_away(tuned, model, size), len(able))))
     for office in gone:
-        table.crash(office)
+        cluster.crash(office)
     lines.rules.clear()
-    left = [office for office in table.offices if office not in gone]
-    last = table.entry(filed + 1).digest
-    table.submit(filed + 1, to=left)
+    left = [office for office in cluster.offices if office not in gone]
+    last = cluster.entry(filed + 1).digest
+    cluster.submit(filed + 1, to=left)
 
     def is_everywhere():
         return all(
-            any(entry.digest == last for batch, _ in table.places[office].ledger.decisions for entry in batch.entries)
+            any(entry.digest == last for batch, _ in cluster.places[office].ledger.decisions for entry in batch.entries)
             for office in left
         )
 
-    return table.run(PATIENCES * quick.patience_us, until=is_everywhere)
+    return cluster.run(TIMEOUTS * quick.patience_us, until=is_everywhere)
 
 
 @pytest.mark.parametrize("model", MODELS)
-def test_no_protocol_waits_for_a_word_that_is_said_only_once(model):
+def test_no_protocol_waits_for_a_message_that_is_said_only_once(model):
     assert [seed for seed in SEEDS if not is_decided_by_those_who_are_left(model, seed)] == []

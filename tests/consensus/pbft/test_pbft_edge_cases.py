@@ -59,7 +59,7 @@ def without_its_body():
     return net, batch
 
 
-def test_a_missing_body_is_taken_from_nobody_who_gives_another_or_one_without_its_signatures():
+def test_a_missing_body_is_taken_from_no_office_who_gives_another_or_one_without_its_signatures():
     net, batch = without_its_body()
     stripped = Batch(batch.proposer, batch.proposed_at, (SignedTransaction(net.entry(5).body, b"\0" * 64),))
     assert stripped.digest == batch.digest
@@ -173,7 +173,7 @@ def test_only_a_false_next_decision_costs_a_member_its_credit():
     assert len(said(net, m.CatchUp)) == asked
 
 
-def test_a_decision_without_a_proof_is_given_to_nobody():
+def test_a_decision_without_a_proof_is_given_to_no_office():
     net = quiet()
     told(net, 1, decided(net, 1))
     told(net, 1, decided(net, 2))
@@ -266,7 +266,7 @@ def test_view_changes_are_given_only_for_the_view_that_this_office_shows():
     assert [effect.message.view_change for effect in told(net, 0, m.ViewChangesWanted(1, names))] == changes
 
 
-def test_between_two_views_an_office_has_nothing_to_show_to_whoever_asks_for_an_older_one():
+def test_between_two_views_an_office_has_nothing_to_show_to_an_office_that_asks_for_an_older_one():
     net = quiet()
     for seat in (1, 2):
         told(net, seat, net.view_change(seat, 2))
@@ -325,7 +325,7 @@ def test_a_reader_at_the_very_end_of_an_epoch_is_answered_by_the_next_members():
     }
 
 
-def test_who_is_still_fetching_when_its_epoch_ends_asks_on_in_the_next():
+def test_an_office_that_is_still_fetching_when_its_epoch_ends_asks_on_in_the_next():
     net = Net(4, observers=1).start()
     late = net.offices[ME]
     net.crash(late)
@@ -376,12 +376,12 @@ def test_an_observer_that_is_shown_another_body_waits_for_a_proof():
     net = Net(4, observers=1)
     observer = net.offices[4]
 
-    def mouth(receiver, message):
+    def rewrite(receiver, message):
         if isinstance(message, m.PrePrepare) and receiver == observer:
             return (msgspec.structs.replace(message, batch=net.batch(9)),)
         return (message,)
 
-    net.corrupt(net.offices[0], mouth)
+    net.corrupt(net.offices[0], rewrite)
     net.start().submit(1)
     net.run(50 * MS)
     assert net.heights() == [1, 1, 1, 1, 0]

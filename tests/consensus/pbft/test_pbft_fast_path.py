@@ -45,19 +45,19 @@ def memory_of(replica):
 
 @settings(max_examples=200, deadline=None)
 @given(st.lists(spoken, min_size=1, max_size=40))
-def test_with_and_without_a_sieve_a_replica_answers_and_remembers_the_same(story):
-    sieved, plain = Net(MEMBERS), Net(MEMBERS)
-    for net in (sieved, plain):
+def test_with_and_without_a_fast_path_a_replica_answers_and_remembers_the_same(story):
+    fast, plain = Net(MEMBERS), Net(MEMBERS)
+    for net in (fast, plain):
         net.start(net.offices[ME])
-    office = sieved.offices[ME]
-    plain.ears[office] = plain.places[office].core.receive
+    office = fast.offices[ME]
+    plain.receivers[office] = plain.places[office].core.receive
     for words in [("pre-prepare", 0, 0, 1, 0), *story]:
         answers = []
-        for net in (sieved, plain):
+        for net in (fast, plain):
             sender, message = told(net, *words)
-            answers.append(tuple(net.ears[office](net.now, sender, message)))
+            answers.append(tuple(net.receivers[office](net.now, sender, message)))
         assert answers[0] == answers[1], words
-        assert memory_of(sieved.replica(ME)) == memory_of(plain.replica(ME)), words
+        assert memory_of(fast.replica(ME)) == memory_of(plain.replica(ME)), words
 
 
 @pytest.mark.parametrize(("kind", "handled"), [("prepare", Prepare), ("commit", CommitVote)])

@@ -132,7 +132,7 @@ def _unless(broken: object, promise: str) -> Shown:
     return (promise,) if broken else (), 0, 0
 
 
-GROUNDS: Mapping[str, Callable[[str, int], Shown]] = {
+HARNESSES: Mapping[str, Callable[[str, int], Shown]] = {
     "bare cores": _bare_cores,
     "lying cores": partial(_bare_cores, liar=1),
     "twin cores": _twin_cores,
