@@ -28,7 +28,7 @@ Copy = Annotated[Path, Parameter(help="The file with the copy.")]
 Folder = Annotated[Path | None, flag("--folder", help="The office's own folder; network/offices/OFFICE when left out.")]
 Data = Annotated[Path | None, flag("--data", help="Its data; 'data' in its folder when left out.")]
 
-_VOTE: Final = "It will follow the others and answer, and not vote: it may have spoken since the copy was made."
+_VOTE: Final = "It will follow the others and answer, but not vote: it may have voted since the backup."
 
 
 def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = None) -> Exit:
@@ -69,7 +69,7 @@ def restore(
     file, home = read_consortium(consortium), _home_of(office, folder)
     place = data or home / "data"
     if office not in file.members:
-        raise UsageError(f"{office} has no seat in '{file.network}'; seats: {', '.join(file.members)}")
+        raise UsageError(f"{office} is not a member of '{file.network}'; members: {', '.join(file.members)}")
     if not copy.is_file():
         raise UsageError(f"there is no file {copy}; name one that 'ipchain node backup' made")
     member = OfficeId(office)

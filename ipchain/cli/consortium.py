@@ -23,14 +23,14 @@ from ipchain.scenario.loader import load
 consortium = App(
     name="consortium",
     help="Make and compare the file that every office of a real network has.",
-    help_epilogue="Exit codes: 0 done, 1 the keys are not in it, 2 wrong usage or file, 4 this computer stopped us.",
+    help_epilogue="Exit codes: 0 done, 1 the keys are not in it, 2 wrong usage or file, 4 disk problem.",
 )
 
 
 @consortium.command
 def make(
-    scenario: Annotated[str, Parameter(help="What the offices play: a file, or a name of 'ipchain list examples'.")],
-    cards: Annotated[list[Path], Parameter(help="The public-keys.yaml of every office.")],
+    scenario: Annotated[str, Parameter(help="The scenario: a file, or a name of 'ipchain list examples'.")],
+    cards: Annotated[list[Path], Parameter(help="The public key file of every office, such as EM-public-keys.yaml.")],
     /,
     *,
     out: Annotated[Path, flag("--out", "-o", help="The file to write.")] = Path("consortium.yaml"),
@@ -111,7 +111,7 @@ def resolve(
     at = read.epochs[-1] if height is None else height
     found = resolve_did(read.history, named[1], at) if named is not None and named[0] == read.network else None
     if found is None:
-        raise UsageError(f"'{did}' is nobody in '{read.network}'; there are {', '.join(read.members)}")
+        raise UsageError(f"'{did}' is no member of '{read.network}'; there are {', '.join(read.members)}")
     print(json_visible(msgspec.json.format(msgspec.json.encode(found), indent=2)).decode())
     return Exit.HELD
 

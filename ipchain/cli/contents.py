@@ -24,10 +24,10 @@ from ipchain.rights.confidential_action import confidential_contents_of
 
 contents = App(
     name="contents",
-    help="Read confidential texts, and check those that somebody shows.",
+    help="Read confidential texts, and verify disclosed ones.",
     help_epilogue=(
         "Exit codes: 0 read, or the text that was entered; 1 not to be read here, or another text; 2 wrong usage; "
-        "3 nobody here can tell; 4 this computer stopped us, such as an office that does not run."
+        "3 cannot be decided here; 4 a local problem, such as an office that does not run."
     ),
 )
 

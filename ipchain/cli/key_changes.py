@@ -79,7 +79,7 @@ def rotate_at(
 
     async def hand_over(client: ControlClient, told: Outcome) -> Exit:
         if role is KeyRole.RECOVERY:
-            print(visible_text(f"the new recovery key lies in {folder}; keep it off line"))
+            print(visible_text(f"the new recovery key lies in {folder}; keep it offline"))
         elif (await client.standing()).office == office:
             await client.take_key(new, role)
         else:
@@ -143,7 +143,7 @@ async def _enter(client: ControlClient, told: Outcome, network: str, signed: Sig
     await client.follow()
     taken = await client.hand_in(datetime.now(UTC).date(), told.reference, act)
     if not taken.is_in:
-        raise UsageError(f"the office does not take this change in: {_words(told.reason)}")
+        raise UsageError(f"the office refused this change: {_words(told.reason)}")
     try:
         async with asyncio.timeout(TIMEOUT_S):
             await told.ended.wait()
@@ -162,7 +162,7 @@ async def _enter(client: ControlClient, told: Outcome, network: str, signed: Sig
         print(visible_text(f"the key {key}… of {act.office} counts up to block {told.height}, and no later"))
     path = Path(f"{act.office}-{act.role}-after-{told.height}.yaml")
     write_files({path: change_text(network, signed).encode()}, force=True)
-    print(visible_text(f"keep {path}: 'ipchain consortium renew' wants it first, should the network ever stand still"))
+    print(visible_text(f"keep {path}: 'ipchain consortium renew' needs it before any later change"))
     return Exit.HELD
 
 
@@ -182,7 +182,7 @@ def _at(window: Path, exchange: Callable[[ControlClient, Outcome], Awaitable[Rep
     except OfficeGone as error:
         raise ComputerError(f"{error}; name the data folder of a running office") from error
     except RequestRefused as error:
-        raise ComputerError(f"the office said no: {error}") from error
+        raise ComputerError(f"the office refused: {error}") from error
 
 
 Office = Annotated[str, Parameter(help="The code of the office, such as EM.")]
@@ -291,7 +291,8 @@ def agree(
         Path | None, flag("--at-window", help="The data folder of a running office, which says which key counts now.")
     ] = None,
     consortium: Annotated[
-        Path | None, flag("--consortium", help="The consortium file, which says it while the network stands still.")
+        Path | None,
+        flag("--consortium", help="The consortium file, which names that key while the network is stopped."),
     ] = None,
     passphrase: Passphrase = ASKED,
 ) -> Exit:
@@ -317,7 +318,7 @@ def agree(
     others = {**signed.by_others, member: signature_of(signed.change, network, member, key)}
     more = SignedChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, others)
     write_files({change: change_text(network, more).encode()}, force=True)
-    print(visible_text(f"{office} agrees; {change} has the word of {', '.join(sorted(others))}"))
+    print(visible_text(f"{office} agrees; {change} is signed by {', '.join(sorted(others))}"))
     return Exit.HELD
 
 
@@ -361,7 +362,7 @@ def _named(file: ConsortiumFile, office: str, role: str) -> tuple[OfficeId, KeyR
     which = KeyRole(role)
     tenures = file.history.tenures.get((OfficeId(office), which))
     if tenures is None:
-        raise UsageError(f"{office} has no seat in '{file.network}'; seats: {', '.join(file.members)}")
+        raise UsageError(f"{office} is not a member of '{file.network}'; members: {', '.join(file.members)}")
     return OfficeId(office), which, tenures[-1].key
 
 
@@ -377,7 +378,7 @@ def _written(
     change = signed.change
     path = out or Path(f"{change.office}-{change.role.value}-change.yaml")
     write_files({path: change_text(file.network, signed).encode()}, force=force)
-    print(visible_text(f"made {path}, which says and signs the change"))
+    print(visible_text(f"made {path}, which contains the signed change"))
     if isinstance(change, RevokeKey) and not signed.by_recovery:
         print(visible_text(f"Two thirds of the other offices have to sign it: ipchain node agree OFFICE {path}"))
     print(visible_text(f"{then} {path} {more}"))

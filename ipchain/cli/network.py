@@ -43,15 +43,16 @@ Folder = Annotated[Path, flag("--folder", help="The network's folder.")]
 
 network = App(
     name="network",
-    help="Start and end the broker between offices that are processes.",
-    help_epilogue="Exit codes: 0 done or up, 1 not up, 2 wrong usage or scenario, 4 this computer stopped us.",
+    help="Run the broker of real offices, and manage their certificates.",
+    help_epilogue="Exit codes: 0 done or healthy, 1 not healthy, 2 wrong usage, 4 disk, permission or port problem.",
 )
 
 
 @network.command
 def up(
     scenario: Annotated[
-        str | None, Parameter(help="What the offices play; leave it out to bring up again what is in the folder.")
+        str | None,
+        Parameter(help="The scenario with the offices and the protocol; omit it to restart the folder's network."),
     ] = None,
     /,
     *,
@@ -62,9 +63,7 @@ def up(
     ] = None,
     address: Annotated[
         str | None,
-        flag(
-            "--address", help="Under which name or address offices find the broker; this computer alone when left out."
-        ),
+        flag("--address", help="The host name or address that offices connect to; loopback by default."),
     ] = None,
     listen: Annotated[
         str | None, flag("--listen", help="Where the broker listens, if not there; 0.0.0.0 for every address.")
@@ -79,7 +78,7 @@ def up(
     ] = None,
     offices: Annotated[bool, flag("--offices", help="Start the offices too, all on this computer.")] = False,
     no_start: Annotated[
-        bool, flag("--no-start", help="Make everything, but leave it to others to start the broker.")
+        bool, flag("--no-start", help="Write all files but do not start the broker, for use with systemd.")
     ] = False,
 ) -> Exit:
     """Create certificates and keys, and start the broker. It runs until 'ipchain network down'."""
@@ -102,15 +101,15 @@ def up(
             state = start_offices(folder, state)
     for one, took_us in rounds.items():
         place = state.place(one)
-        print(visible_text(f"{state.network} is up: {state.make} at {place}, {_milliseconds(took_us)} a round"))
+        print(visible_text(f"{state.network} is up: {state.make} at {place}, round trip {_milliseconds(took_us)}"))
     if max(rounds.values()) > SLOW_US:
         print("That is slow: the broker holds small packets back. Mosquitto wants 'set_tcp_nodelay true'.")
     if offices:
-        print(visible_text(f"All offices run and hear one another: {', '.join(state.offices)}"))
+        print(visible_text(f"All offices are connected: {', '.join(state.offices)}"))
     else:
         _tell_offices(folder, state)
-    print(visible_text(f"Is it well?  ipchain network status{_of(folder)}"))
-    print(visible_text(f"End it:      ipchain network down{_of(folder)}"))
+    print(visible_text(f"Check it:  ipchain network status{_of(folder)}"))
+    print(visible_text(f"Stop it:   ipchain network down{_of(folder)}"))
     return Exit.HELD
 
 
@@ -197,7 +196,7 @@ def down(*, folder: Folder = HERE) -> Exit:
     if others:
         print(visible_text(f"Not started from here, and still running: {', '.join(others)}"))
     print(visible_text(f"Its folder stays: 'ipchain network up{_of(folder)}' goes on with it."))
-    print("Another scenario wants another --folder, or this one deleted.")
+    print("For another scenario, use another --folder or delete this one.")
     return Exit.HELD
 
 
@@ -212,16 +211,16 @@ def revoke(
     require_state(folder)
     with _writing(folder), locked(folder):
         state = end_certificate(folder, require_state(folder), OfficeId(office))
-    print(visible_text(f"the old certificate of {office} opens nothing any more"))
+    print(visible_text(f"the old certificate of {office} is revoked"))
     print(
         visible_text(
-            f"its new one is in {credentials_of(folder, OfficeId(office)).folder}; take it there by a safe way"
+            f"the new one is in {credentials_of(folder, OfficeId(office)).folder}; send it over a secure channel"
         )
     )
     if any(runs(state, region.name) for region in state.regions):
-        print("The broker was started again; the other offices come back by themselves.")
+        print("The broker was restarted; the other offices reconnect by themselves.")
     else:
-        print("Start the broker again: only then is whoever came in with the old one out.")
+        print("Restart the broker: until then it accepts the old certificate.")
     return Exit.HELD
 
 
@@ -229,7 +228,7 @@ def _consortium(folder: Path, scenario: str | None, name: str | None, file: Path
     """The consortium of a scenario or a file; None for the one in the folder."""
     if file is not None:
         if scenario is not None or name is not None:
-            raise UsageError("--consortium says already what is played and what the network is called; give it alone")
+            raise UsageError("--consortium already names the scenario and the network; give it alone")
         return read_consortium(file)
     if scenario is None:
         return None
@@ -261,7 +260,7 @@ def _tell_offices(folder: Path, state: NetworkState) -> None:
         print("Run each office in a terminal of its own, or all of them here with --offices:")
     else:
         print(visible_text(f"Every office needs {folder / CONSORTIUM} and its own {folder / 'offices/*/credentials'}."))
-        print("With these in its folder, beside its keys, each runs there by:")
+        print("Put both beside the office's keys, and start it in that folder:")
     for office in idle:
         print(visible_text(f"  ipchain {shlex.join(command_of(folder, state, office))}"))
 

@@ -27,7 +27,7 @@ from ipchain.report.visible_text import visible_text
 
 node = App(
     name="node",
-    help="Run one office for real, and make its keys.",
+    help="Run a real office, file rights with it, and manage its keys and backups.",
     help_epilogue=running.EXITS,
 )
 node.default(running.run)
@@ -55,9 +55,7 @@ def keygen(
     write_files({folder / named: (folder / NAME).read_bytes()}, force=True)
     print(visible_text(f"made the keys of {code} for '{network}' in {folder}"))
     print(visible_text(f"  {named}  goes to the network's administrator; its fingerprint is {card.fingerprint}"))
-    print(
-        visible_text(f"  {FILES[KeyRole.RECOVERY]}  replaces lost or stolen keys: move it to a medium that is off line")
-    )
+    print(visible_text(f"  {FILES[KeyRole.RECOVERY]}  replaces lost or stolen keys: move it to an offline medium"))
     return Exit.HELD
 
 

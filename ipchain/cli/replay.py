@@ -39,7 +39,7 @@ def replay_lives(
 def _untested(left: int) -> str:
     if left:
         return f"the last {left:,} bytes are no whole input: the office ended while it wrote them, or they are damaged"
-    return "nothing was put to the office in this recording"
+    return "this recording has no inputs"
 
 
 def _told(found: Difference, name: str) -> tuple[str, ...]:

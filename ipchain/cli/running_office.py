@@ -81,7 +81,7 @@ def answered(office: str, exchange: Coroutine[Any, Any, Exit]) -> Exit:
         raise ComputerError(f"{error}; start {office}, or name its folder with --folder") from error
     except RequestRefused as error:
         kind = UsageError if error.reason in _USAGE_REASONS else ComputerError
-        raise kind(f"{office} said no: {error}") from error
+        raise kind(f"{office} refused: {error}") from error
 
 
 async def check_office(client: ControlClient, office: str, place: Path) -> NodeStatus:

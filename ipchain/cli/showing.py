@@ -37,7 +37,7 @@ def show(
     right: Annotated[str, Parameter(help="The name of the right, such as mark-1.")],
     /,
     *,
-    on: Annotated[date | None, flag("--on", help="A legal date to come; today when left out.")] = None,
+    on: Annotated[date | None, flag("--on", help="A future legal date; today when left out.")] = None,
     folder: Folder = None,
     data: Data = None,
     json: Json = False,
@@ -59,7 +59,7 @@ def show(
             async with asyncio.timeout(TIMEOUT_S):
                 read = await client.read(RightId(right), day)
         if on is not None and on < read.on:
-            raise UsageError(f"--on {on} is over: the registers stand at {read.on}, and show what is and what will be")
+            raise UsageError(f"--on {on} is over: the registers stand at {read.on}, and cannot show earlier dates")
         if json:
             shown = {"on": read.on, "height": read.height, "right": read.view, "entries": read.entries}
             print(json_visible(msgspec.json.encode(shown)).decode())

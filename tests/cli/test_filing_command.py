@@ -42,6 +42,15 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
     unknown = ipchain("node", "show", "EM", "mark-2", cwd=cwd)
     assert (unknown.code, "EM knows no right 'mark-2'" in unknown.out) == (1, True), unknown
 
+    for typed, advice in {
+        "register right=mark-9 kind=trademark owner=ann": "trade-mark",
+        "extend right=mark-1 to=UK": "UK has the code GB",
+        "extend right=mark-1 to=GB": "write one of AU, EM, RU",
+        "license right=mark-1 licensor=ann licensee=ben territory=EUIPO": "EUIPO has the code EM",
+    }.items():
+        mistyped = ipchain("node", "file", "EM", *typed.split(), cwd=cwd)
+        assert (mistyped.code, advice in mistyped.err, mistyped.out) == (2, True, ""), mistyped
+
     refused = ipchain("node", "file", "EM", "renew", "right=mark-2", cwd=cwd)
     assert refused.code == 1, refused
     assert "No right of this name is on the ledger. (unknown-right)" in refused.out
@@ -52,7 +61,7 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
     assert (again.code, "nothing new is entered" in again.out) == (0, True), again
 
     long = ipchain("node", "file", "EM", "oppose", "right=mark-1", "by=bob", f"grounds={'x' * 40_000}", cwd=cwd)
-    assert "EM did not take it in: it is longer than" in long.out, long
+    assert "EM refused it: it is longer than" in long.out, long
 
     late = ipchain("node", "file", "EM", "renew", "right=mark-1", "--on", "9999-12-31", cwd=cwd)
     assert (late.code, "9999-12-31 has not begun yet" in late.all) == (2, True), late
@@ -72,7 +81,7 @@ def test_an_office_that_dies_with_an_entry_in_hand_leads_nobody_to_enter_it_twic
     try:
         assert ipchain(*up, cwd=tmp_path, IPCHAIN_FAILPOINT="before-answer").code == 0
         died = ipchain(*file, cwd=tmp_path)
-        assert (died.code, "may have taken it in" in died.all, "--reference once" in died.all) == (4, True, True), died
+        assert (died.code, "may have stored it" in died.all, "--reference once" in died.all) == (4, True, True), died
         assert ipchain(*up, cwd=tmp_path).code == 0
         again = ipchain(*file, cwd=tmp_path)
         assert (again.code, "nothing new is entered" in again.out) == (0, True), again
@@ -119,6 +128,18 @@ def test_words_become_the_action_of_the_ledger(act, details, action):
     ("act", "details", "said"),
     [
         ("fly", (), "write one of register, extend"),
+        ("licence", (), "did you mean 'license'"),
+        ("register", ("kind=trademark",), "did you mean 'trade-mark'"),
+        ("register", ("nice_classes=9,46",), "there is no Nice class 46"),
+        ("register", ("nice_classes=9,09",), "each once"),
+        ("assign", ("part_of=0",), "there is no Nice class 0"),
+        ("assign", ("share=50",), "write a part of the whole"),
+        ("extend", ("to=RU,au",), "au has the code AU"),
+        ("answer", ("right=m", "accept=no"), "needs 'reason'"),
+        ("answer", ("right=m", "accept=no", "reason=kind-not-kep"), "did you mean 'kind-not-kept'"),
+        ("correct", ("field=word",), "did you mean 'words'"),
+        ("correct", ("right=m", "field=words"), "needs 'value'"),
+        ("correct", ("entry=12ab",), "64 hexadecimal digits"),
         ("renew", (), "write right=..."),
         ("decide", ("right=m",), "write upheld=..."),
         ("renew", ("right=m", "right=n"), "given twice"),

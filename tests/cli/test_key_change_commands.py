@@ -97,7 +97,7 @@ def test_both_epochs_are_known_on_the_wire(network):
 
 
 def test_a_store_stays_with_its_office_when_the_old_key_agreed_and_only_then(network):
-    """Whoever lost a key may have lost a disk as well, and must not vote with what is left of it."""
+    """An office that lost a key may have lost votes too, so it needs a new store."""
     path = network / "consortium.yaml"
     first = read_consortium(path).store_key("EM")
     node(network, "rotate", "EM", "consensus")
@@ -258,7 +258,7 @@ def test_a_name_is_resolved_to_the_keys_of_a_height(network):
     assert event_key("--height", 100) != new
     for stranger in ("did:ipchain:pacific:JP", "did:ipchain:atlantic:EM", "did:web:example.org"):
         said = ipchain("consortium", "resolve", "consortium.yaml", stranger, cwd=network)
-        assert (said.code, "is nobody in 'pacific'" in said.err) == (2, True)
+        assert (said.code, "is no member of 'pacific'" in said.err) == (2, True)
 
 
 def test_keys_are_put_under_a_new_passphrase(network):
@@ -310,7 +310,7 @@ def test_an_office_agrees_with_the_key_that_counts_by_now(network):
 
 
 def test_an_office_without_a_seat_changes_nothing(network):
-    assert "US has no seat" in node(network, "rotate", "US", "event").err
+    assert "US is not a member" in node(network, "rotate", "US", "event").err
 
 
 def test_a_card_of_before_is_known_as_such(network):

@@ -73,7 +73,7 @@ def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
     assert down.code == 0, down
     assert "ended: broker" in down.out
     assert not process.is_running(started)
-    assert "Another scenario wants another --folder" in down.out
+    assert "--folder" in down.out
     after = ipchain("network", "status", cwd=cwd)
     assert after.code == 1
     assert "it is down; 'ipchain network up' starts it" in after.out
@@ -126,7 +126,7 @@ def test_a_stolen_certificate_is_ended_and_the_office_gets_another(cwd, broker):
     }
     assert lets_in(cwd, own) is True
     assert lets_in(cwd, cwd / "network/offices/RU/credentials", "RU") is True
-    assert "has no part in this network; it has AU, EM, RU" in ipchain("network", "revoke", "JP", cwd=cwd).err
+    assert "is not a member of this network; it has AU, EM, RU" in ipchain("network", "revoke", "JP", cwd=cwd).err
 
 
 def test_a_damaged_state_says_how_to_go_on(cwd, monkeypatch):
@@ -182,12 +182,12 @@ def test_a_full_disk_leaves_no_broker_that_nobody_knows_of(cwd, monkeypatch):
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        ((), "there is no network in network yet; say what it plays: ipchain network up SCENARIO"),
+        ((), "there is no network in network yet; create one: ipchain network up SCENARIO"),
         (("sickly",), "sickly"),
         (("small.ipchain.yaml", "--port", "70000"), "there is no port 70000"),
         (("small.ipchain.yaml", "--name", "two words"), 'no network can be called "two words"'),
         (("small.ipchain.yaml", "--consortium", "file"), "give it alone"),
-        (("small.ipchain.yaml", "--address", "192.0.2.1"), "test keys, which are good on this computer alone"),
+        (("small.ipchain.yaml", "--address", "192.0.2.1"), "test keys, which work on this computer only"),
     ],
 )
 def test_what_cannot_be_is_explained_before_anything_starts(cwd, words, said):
@@ -352,7 +352,7 @@ def line(cwd, office):
 
 
 def speak_until_heard(speaker, name, hearer):
-    """Brokers find one another within seconds; what is said before goes nowhere."""
+    """Publish until a message arrives; bridges need a few seconds to connect."""
     call = f"call {next(CALLS)}".encode()
     hearer.set_timeout(0.2)
     latest = time.monotonic() + 60
@@ -381,7 +381,7 @@ def test_only_mosquitto_joins_regions(cwd):
 
 @pytest.mark.parametrize(
     ("regions", "said"),
-    [(("JP",), "JP has no part in this network"), (("AU", "EM,AU"), "an office has one broker")],
+    [(("JP",), "JP is not a member of this network"), (("AU", "EM,AU"), "an office has one broker")],
 )
 def test_regions_have_to_fit_the_offices(cwd, regions, said):
     words = [word for region in regions for word in ("--region", region)]

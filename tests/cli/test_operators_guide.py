@@ -14,6 +14,7 @@ import time
 from pathlib import Path
 
 import pytest
+import yaml
 from commands import ipchain
 
 from ipchain.node.broker.held_port import ReservedPort
@@ -29,14 +30,14 @@ OFFICES = ("AU", "EM", "RU")
 
 
 def started_by(unit):
-    """The words a unit starts, and the folder it starts them in."""
+    """The command that a unit starts."""
     text = (NODES / "systemd" / unit).read_text(encoding="utf-8")
     return shlex.split(re.search(r"^ExecStart=(.*)$", text, re.MULTILINE)[1])
 
 
 @pytest.fixture
 def start(tmp_path):
-    """Start words in a folder; whatever was started ends with the test."""
+    """Start a command in a folder, and kill it at the end of the test."""
     running = []
 
     def start(words, cwd, **environment):
@@ -66,7 +67,7 @@ def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another
     try:
         said = ipchain(*shlex.split(up), cwd=tmp_path)
         assert said.code == 0, said
-        assert "All offices run and hear one another: AU, EM, RU" in said.out
+        assert "All offices are connected: AU, EM, RU" in said.out
 
         well = ipchain("network", "status", cwd=tmp_path)
         assert well.code == 0, well
@@ -135,3 +136,13 @@ def test_the_units_and_the_containers_start_the_same():
     assert f"command: {office}\n" in compose
     assert f"command: mosquitto {broker[1]} ${{PWD}}/network/broker/mosquitto.conf\n" in compose
     assert broker[2].endswith("/network/broker/mosquitto.conf")
+
+
+def test_services_are_restarted_without_limit_and_each_office_has_its_own_container():
+    compose = yaml.safe_load((NODES / "compose.yaml").read_text(encoding="utf-8"))
+
+    assert "${OFFICE" in compose["name"]
+    assert {service["restart"] for service in compose["services"].values()} <= {"always", "unless-stopped"}
+    for unit in ("ipchain-broker.service", "ipchain-office@.service"):
+        text = (NODES / "systemd" / unit).read_text(encoding="utf-8")
+        assert "\nStartLimitIntervalSec=0\n" in text.partition("[Service]")[0]

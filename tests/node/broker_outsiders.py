@@ -12,7 +12,7 @@ from ipchain.node.broker.certificates import CERTIFICATE_LASTS, Authority
 
 @dataclass(frozen=True)
 class NoCertificate:
-    """Speaks TLS and trusts the network's authority, but shows nothing."""
+    """Uses TLS and trusts the network's authority, but has no client certificate."""
 
     folder: Path
 
@@ -27,7 +27,7 @@ def none(network, _folder):
 
 
 def self_signed(network, folder):
-    """An authority that vouches for nobody but itself, called EM."""
+    """A self-signed certificate with the name EM."""
     Authority.make(folder, "EM")
     shutil.copy(folder / AUTHORITY, folder / "certificate.pem")
     return _trusting(network, folder)
@@ -61,4 +61,4 @@ OUTSIDERS = {
     expired: "has expired",
     of_the_broker: "not an office's",
 }
-"""Each with what `knock` has to say of it."""
+"""Each with the cause that `probe` must report."""

@@ -18,7 +18,7 @@ CHANGES = {"write", "truncate", "sync", "create", "rename", "remove", "sync name
 
 
 class PowerCut(BaseException):
-    """The computer is off, or the process is gone. Nobody catches it but the one who holds the plug."""
+    """A simulated power cut or kill. Only the test that caused it catches it."""
 
 
 class File:

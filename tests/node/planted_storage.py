@@ -75,7 +75,7 @@ def one_slot_for_the_witness():
 
 @contextmanager
 def log_read_from_memory():
-    """What was recovered from the kernel's memory is not written again before it is spoken of."""
+    """Records recovered from the page cache are not rewritten before messages depend on them."""
     with patch("faulty_folder.Folder.rewrite", lambda *_given: None):
         yield
 

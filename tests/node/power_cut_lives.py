@@ -111,14 +111,14 @@ class _Lives:
         except PowerCut:
             self._power_back()
         except StoreRefused as error:
-            if not self.disk.log:  # no fault was planted in this life
+            if not self.disk.log:  # no fault was planted since this start
                 self._violated(f"refused: {error}")
             self._killed()
         except StorageStopped:
             self._killed()
 
     def _plan(self):
-        """Which call of this life goes wrong, and how."""
+        """Which call after this start fails, and how."""
         self.disk.log.clear()
         draw = self.dice.random()
         if draw < 0.9:

@@ -24,7 +24,7 @@ def test_an_address_is_read_and_written_alike(text, address):
 @pytest.mark.parametrize(
     "text",
     ["", "http://broker.example", "mqtts://", "mqtts://broker:99999", "mqtts://broker:x", "mqtts://a/b", "mqtts://u@b",
-     "mqtts://[::1", "::1"],
+     "mqtts://[::1", "::1", "broker..example"],
 )  # fmt: skip
 def test_what_is_no_address_is_answered_with_an_example(text):
     with pytest.raises(UsageError, match=r"mqtts://broker\.example:8883"):

@@ -97,7 +97,7 @@ def test_nobody_takes_over_the_connection_of_another(broker):
 
         assert heard_until_done(em) == []
         with pytest.raises(HungUp):
-            au.receive()  # while whoever comes twice takes over from itself
+            au.receive()  # but a second connection of the same office replaces the first
 
 
 def test_the_largest_frame_passes_and_a_larger_packet_ends_the_connection(broker):

@@ -89,7 +89,7 @@ def test_an_office_whose_keys_are_not_in_the_file_does_not_start(room, tmp_path)
 def test_an_office_without_a_seat_does_not_start(room):
     folder, consortium = room
 
-    with pytest.raises(UsageError, match="US has no seat"):
+    with pytest.raises(UsageError, match="US is not a member"):
         open_signer(folder / "EM", consortium, "US", None)
 
 
@@ -113,7 +113,7 @@ MISTAKES = {
     "an office too few": (r"^  AU:\n(    .*\n)+", "", "'members' has no 'AU'"),
     "a key too short": (r"event: [0-9a-f]{2}", "event: ", "is not a public key"),
     "a key in capitals": (r"event: [0-9a-f]", "event: A", "is not a public key"),
-    "a key that is no point": (r"event: [0-9a-f]{64}", f"event: {'00' * 32}", "no key that anybody can sign with"),
+    "a key that is no point": (r"event: [0-9a-f]{64}", f"event: {'00' * 32}", "not a valid Ed25519 key"),
     "a scenario with a mistake": (r"^  duration: .*", "  duration: 5", "has no unit"),
     "an anchor": (r"^epoch: 1", "epoch: &one 1", "anchors are not used here"),
 }  # fmt: skip
@@ -136,7 +136,7 @@ def test_one_key_for_two_offices_is_a_mistake(room, tmp_path):
     text = (folder / "consortium.yaml").read_text(encoding="utf-8")
     twice = text.replace(consortium.members["RU"].event.hex(), consortium.members["AU"].consensus.hex())
 
-    assert [message for _, message in problems(tmp_path, twice)] == ["this key stands already in 'AU' as 'consensus'"]
+    assert [message for _, message in problems(tmp_path, twice)] == ["this key is already used in 'AU' as 'consensus'"]
 
 
 def test_any_change_of_meaning_changes_the_fingerprint(room, tmp_path):
@@ -160,7 +160,7 @@ def test_offices_and_cards_must_match(tmp_path):
 
     with pytest.raises(UsageError, match="the office AU, whose public keys are missing"):
         consortium_of(NETWORK, scenario, {office: keys for office, keys in members.items() if office != "AU"})
-    with pytest.raises(UsageError, match="US has no part in 'cable-cut'"):
+    with pytest.raises(UsageError, match="US is not a member of 'cable-cut'"):
         consortium_of(NETWORK, scenario, members | {"US": members["AU"]})
     with pytest.raises(UsageError, match="no name for a network"):
         consortium_of("simulated/cable-cut", scenario, members)

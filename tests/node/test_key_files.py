@@ -116,7 +116,7 @@ def test_a_changed_field_is_noticed(fields, reason):
     ids=["role", "owner"],
 )
 def test_a_key_with_a_new_label_does_not_open_under_it(fields, label):
-    """The label is bound to the seal: nobody turns a key for events into one that votes."""
+    """The label is authenticated, so an event key cannot be relabelled as a consensus key."""
     assert refused(changed(**fields), label) == "passphrase"
 
 

@@ -36,7 +36,7 @@ CONSORTIUM = Consortium(NETWORK, "raft", 1, {1: EpochMembers(MEMBERS, VERIFIER)}
 
 
 class Notes:
-    """An attendant that writes everything down."""
+    """A port owner that records every call."""
 
     def __init__(self):
         self.notes = Counter()
@@ -76,10 +76,10 @@ def broker(tmp_path):
 
 
 @asynccontextmanager
-async def line(broker, office, instance=1, **entrance):
+async def line(broker, office, instance=1, status=None, **login):
     """A port that is connected; ended afterwards, whatever has become of it."""
     notes = Notes()
-    port = MqttPort(BrokerLogin(broker.address, **entrance), CONSORTIUM, SIGNERS[office], instance, notes)
+    port = MqttPort(BrokerLogin(broker.address, **login), CONSORTIUM, SIGNERS[office], instance, notes, status)
     port.notes = notes
     port.life = asyncio.create_task(port.run())
     await until(lambda: connected(port))
@@ -141,7 +141,7 @@ def test_a_lost_broker_is_found_again_and_what_waited_is_said(broker):
             au.broadcast(Heartbeat(1, 7, 0, 0))
             await asyncio.to_thread(broker.start)
             await until(lambda: connected(em))
-            # A colleague that subscribes later than we speak has missed it; protocols repeat themselves.
+            # A peer that subscribes late misses the message; protocols retransmit.
             while em.next() is None:
                 au.broadcast(Heartbeat(1, 8, 0, 0))
                 with suppress(TimeoutError):
@@ -172,10 +172,10 @@ def test_a_forbidden_topic_is_found_by_its_silence(tmp_path, monkeypatch):
 
     async def play(broker):
         elsewhere = Consortium("elsewhere", "raft", 1, {1: EpochMembers(MEMBERS, VERIFIER)})
-        entrance = BrokerLogin(broker.address, broker.tls_for("AU"))
+        login = BrokerLogin(broker.address, broker.tls_for("AU"))
         notes = Notes()
         with pytest.raises(NotAuthorised, match="elsewhere/from/AU/all"):
-            await asyncio.wait_for(MqttPort(entrance, elsewhere, SIGNERS["AU"], 1, notes).run(), PATIENCE_S)
+            await asyncio.wait_for(MqttPort(login, elsewhere, SIGNERS["AU"], 1, notes).run(), PATIENCE_S)
         assert notes.notes["connected"]
         assert notes.notes["not-authorised"]
 
@@ -305,5 +305,42 @@ def test_an_outbox_loses_its_oldest_and_keeps_each_publish_within_the_limit():
             ("short", 1),
             ("long", MOST_FRAME_BYTES // 2),
         ]
+
+    asyncio.run(play())
+
+
+def test_on_a_slow_line_a_heartbeat_overtakes_a_large_append(broker, monkeypatch):
+    """EM measures its line as slow. RU does not, and receives both in their order."""
+    monkeypatch.setattr(echo, "SLOW_US", 0)
+    entry = SignedTransaction(bytes(150_000), b"s" * 64)
+    append = AppendEntries(1, 0, 0, (Entry(1, Batch("AU", 0, (entry,))),), 0)
+
+    async def play():
+        async with line(broker, "AU") as au, line(broker, "RU") as ru, line(broker, "EM", status=bytes) as em:
+            em.send("AU", HeartbeatReply(1, 1, 0, 0))
+            await next_of(au)
+            au.broadcast(append)
+            au.broadcast(Heartbeat(1, 2, 0, 1))
+            assert [(await next_of(em))[1] for _ in range(2)] == [Heartbeat(1, 2, 0, 0), append]
+            assert [(await next_of(ru))[1] for _ in range(2)] == [append, Heartbeat(1, 2, 0, 1)]
+            assert em.notes.notes["slow-line"] == 1
+
+    asyncio.run(play())
+
+
+def test_a_port_keeps_trying_however_long_its_broker_is_down(broker, monkeypatch):
+    """The delay doubles with each attempt, and 2 ** 1024 does not fit a float."""
+    monkeypatch.setattr(port_module, "SHORTEST_WAIT_S", 0.0)
+
+    async def play():
+        async with line(broker, "AU") as au:
+            await asyncio.to_thread(broker.kill)
+            await until(lambda: has_tried(au))
+            await asyncio.to_thread(broker.start)
+            await until(lambda: connected(au))
+            assert au.is_connected
+
+    async def has_tried(port):
+        return port.notes.notes["no-connection"] > 1030 or port.life.done()
 
     asyncio.run(play())

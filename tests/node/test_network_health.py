@@ -1,4 +1,4 @@
-"""Whether offices that answer are well: an illness has to last."""
+"""The health check reports only problems that last."""
 
 import pytest
 

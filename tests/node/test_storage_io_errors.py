@@ -180,7 +180,7 @@ def test_a_disk_that_fills_up_loses_nothing_whatever_its_room(room):
 
 
 def test_what_is_not_written_by_the_reserve_is_not_acknowledged():
-    """The reserve is gone already, by a hand of its own: the full disk is told at once."""
+    """The reserve file was deleted, so the full disk is reported at once."""
     disk = start()
     store = opened(disk, limits=replace(SMALL, checkpoint_pages=1)).store
     disk.remove("node/reserve")

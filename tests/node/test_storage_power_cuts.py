@@ -44,7 +44,7 @@ def test_the_same_seed_gives_the_same_lives():
 
 
 class EverythingIsLost:
-    """Dice that drop every write and every name that was not synced."""
+    """A random source that drops every unsynced write and name."""
 
     def random(self):
         return 0.5
@@ -87,7 +87,7 @@ def test_names_that_are_believed_to_be_on_the_disk_are_seen():
 
 
 class EverySecondSector:
-    """Dice that tear every slot of the witness: every second sector arrives."""
+    """A random source that tears every witness slot: every second sector is written."""
 
     def __init__(self):
         self.throws = cycle([0.9, *[0.1, 0.9] * 4])

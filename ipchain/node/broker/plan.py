@@ -73,5 +73,5 @@ def in_one_line(path: Path) -> str:
     """A path as a configuration file can hold it. Raises UsageError for one with a line break in it."""
     text = str(path.absolute())
     if not text.isprintable() or '"' in text:
-        raise UsageError(f"the folder {text!r} has signs in its name that no broker's configuration can hold")
+        raise UsageError(f"the folder {text!r} has characters in its name that no broker's configuration can hold")
     return text

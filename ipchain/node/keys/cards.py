@@ -53,7 +53,7 @@ def card_text(card: Card, seeds: dict[KeyRole, Secret]) -> str:
     """The file, signed with every key."""
     lines = [
         f"# The public keys of {card.office} in the network '{card.network}'. Nothing here is secret.",
-        "# Give this file to whoever writes the consortium file.",
+        "# Give this file to the network's administrator.",
         f"{_FORMAT}: 1",
         f"did: {did_of(card.network, card.office)}",
         *key_lines(card.keys),

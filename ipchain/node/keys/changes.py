@@ -42,7 +42,7 @@ def change_text(network: str, signed: SignedChange) -> str:
     what = "replaces" if isinstance(change, RotateKey) else "revokes"
     lines = [
         f"# {change.office} {what} its {change.role.value} key in the network '{network}'. Nothing here is secret.",
-        "# Give this file to whoever renews the consortium file.",
+        "# Give this file to the network's administrator.",
         f"{_FORMAT}: 1",
         *change_lines(network, signed),
     ]

@@ -128,10 +128,10 @@ class SealingCipher:
         return domain(self._network, DOMAIN) + encode((about, commitment))
 
     def __repr__(self) -> str:
-        return f"SealingConfidant({self.office}, secrets not shown)"
+        return f"SealingCipher({self.office}, secrets not shown)"
 
     def __reduce__(self) -> str:
-        raise TypeError("a confidant is never pickled or copied")
+        raise TypeError("a cipher is never pickled or copied")
 
 
 def ciphers_of_a_run(network: str, offices: Sequence[OfficeId]) -> dict[OfficeId, TextCipher]:

@@ -90,7 +90,9 @@ def open_signer(
     `test_keys` also accepts unencrypted keys; use it only if all members run on this computer.
     """
     if office not in consortium.members:
-        raise UsageError(f"{office} has no seat in '{consortium.network}'; seats: {', '.join(consortium.members)}")
+        raise UsageError(
+            f"{office} is not a member of '{consortium.network}'; members: {', '.join(consortium.members)}"
+        )
     consensus, event = (
         _current_key(folder, consortium, office, role, passphrase, test_keys=test_keys)
         for role in (KeyRole.CONSENSUS, KeyRole.EVENT)

@@ -43,7 +43,7 @@ def public_keys(form: Form, seen: dict[bytes, str]) -> PublicKeys | None:
         entry = form.node.entry(role.value)
         here = f"{form.what} as '{role.value}'"
         if entry is not None and key is not None and (first := seen.setdefault(key, here)) != here:
-            said = f"this key stands already in {first}"
+            said = f"this key is already used in {first}"
             form.problems.append(
                 Problem("E206", entry.value.spot, said, "each office has a key of its own for each role")
             )
@@ -65,9 +65,7 @@ def public_key(text: str) -> bytes | InvalidValue:
         return InvalidValue("E206", said, "copy the 64 digits (0-9, a-f) from the office's card")
     key = bytes.fromhex(text)
     if not crypto_core_ed25519_is_valid_point(key):
-        return InvalidValue(
-            "E206", f"'{shortened(text, 20)}' is no key that anybody can sign with", "copy it once more"
-        )
+        return InvalidValue("E206", f"'{shortened(text, 20)}' is not a valid Ed25519 key", "copy it once more")
     return key
 
 

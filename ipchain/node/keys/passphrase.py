@@ -33,7 +33,7 @@ MOST_BYTES: Final = 1_024
 def from_terminal(*, new: bool = False) -> Secret:
     """Asked on the terminal and not shown; a new one is asked twice. Raises UsageError."""
     if sys.stdin is None or not sys.stdin.isatty():
-        raise UsageError("nobody is there to ask for a passphrase; use '--passphrase-file FILE'")
+        raise UsageError("there is no terminal to ask for a passphrase; use '--passphrase-file FILE'")
     try:
         said = getpass.getpass("Passphrase: ")
         if new and getpass.getpass("The same again: ") != said:

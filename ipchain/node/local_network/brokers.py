@@ -97,7 +97,7 @@ def take_down_unlisted(folder: Path) -> int:
 def revoke(folder: Path, state: NetworkState, office: OfficeId) -> NetworkState:
     """Revoke the office's certificate and issue a new one. Running brokers restart, which disconnects a thief."""
     if office not in state.offices:
-        raise UsageError(f"{office} has no part in this network; it has {', '.join(state.offices)}")
+        raise UsageError(f"{office} is not a member of this network; it has {', '.join(state.offices)}")
     authority = Authority(folder / "authority")
     authority.revoke(office)
     for region in state.regions:

@@ -160,7 +160,7 @@ async def _until_connected(folder: Path, office: OfficeId, started: Process | No
         except OfficeGone as error:
             if not lives:
                 if started is None:
-                    raise ComputerError(f"{office} was started by somebody else, and ended just now") from error
+                    raise ComputerError(f"{office} was not started from here, and has just stopped") from error
                 log = _log_of(folder, office)
                 last = " / ".join(log.read_text(encoding="utf-8", errors="replace").splitlines()[-_QUOTED_LINES:])
                 raise ComputerError(f"{office} ended at once: {last}; its whole log is {log}") from error

@@ -86,10 +86,10 @@ class _Peer:
     def resize(self, round_s: float) -> None:
         """Move the piece size towards the target delay, by a factor of two at most."""
         self.shortest_s = min(self.shortest_s, round_s)
-        factor = max(0.5, TARGET_DELAY_S / max(round_s - self.shortest_s, TARGET_DELAY_S / 2))
-        # A short piece that was fast does not show that a larger one would be.
-        if factor < 1 or 2 * self.sent_bytes > self.piece_bytes:
-            self.piece_bytes = min(max(int(self.piece_bytes * factor), SMALLEST_PIECE_BYTES), LARGEST_PIECE_BYTES)
+        factor = max(0.5, 2 * TARGET_DELAY_S / (TARGET_DELAY_S + round_s - self.shortest_s))
+        # Growth starts from what was sent, which may be the short end of a frame.
+        size = self.piece_bytes * factor if factor < 1 else max(self.piece_bytes, self.sent_bytes * factor)
+        self.piece_bytes = min(max(int(size), SMALLEST_PIECE_BYTES), LARGEST_PIECE_BYTES)
 
 
 class Pacer:

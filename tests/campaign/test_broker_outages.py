@@ -1,0 +1,18 @@
+"""One real power cut for each way in which a broker can be out of reach; `broker_outages.py 50` plays fifty."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="needs network namespaces")
+def test_offices_that_start_before_their_broker_is_reachable_join_by_themselves():
+    script = Path(__file__).with_name("broker_outages.py")
+    command = [sys.executable, script, "5", "--outage", "0", "--within", "inf"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "27 filings verified" in done.stdout

@@ -1,0 +1,133 @@
+"""TLS certificates with real brokers: the warning, `ipchain network renew`, and the cause of a refusal."""
+
+import json
+import shutil
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from commands import HEALTHY, ipchain, write
+
+from ipchain.node.broker import certificates
+from ipchain.node.broker.address import Credentials
+from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
+from ipchain.node.broker.expiry import expiry_of
+from ipchain.node.broker.probe import ProbeConnection, probe
+from ipchain.node.local_network.state import read_state
+
+EM = "network/offices/EM/credentials"
+BROKERS = pytest.mark.parametrize("program", ["mosquitto", "nats"])
+
+
+@pytest.fixture
+def network(tmp_path):
+    write(tmp_path, small=HEALTHY)
+    yield lambda *arguments: ipchain("network", *arguments, cwd=tmp_path)
+    ipchain("network", "down", cwd=tmp_path)
+
+
+def up(network, *arguments, **lifetimes):
+    with pytest.MonkeyPatch.context() as patch:
+        for name, lasts in lifetimes.items():
+            patch.setattr(certificates, name, lasts)
+        return network("up", "small.ipchain.yaml", *arguments)
+
+
+def port_of(folder):
+    return read_state(folder / "network").regions[0].port
+
+
+def connect(folder, credentials=EM, host="127.0.0.1"):
+    probe(host, port_of(folder), "small", "EM", Credentials(folder / credentials))
+
+
+@pytest.mark.parametrize(("days", "warns"), [(61, False), (60, True)])
+def test_the_warning_begins_sixty_days_ahead(network, days, warns):
+    up(network, CERTIFICATE_LASTS=timedelta(days=days))
+    status = network("status", "--quiet")
+
+    assert (status.code, "ipchain network renew" in status.out) == (0, warns)
+
+
+@BROKERS
+@pytest.mark.parametrize("ending", ["CERTIFICATE_LASTS", "AUTHORITY_LASTS"])
+def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network, tmp_path, program, ending):
+    up(network, "--program", program, **{ending: timedelta(days=10)})
+    assert json.loads(network("status", "--json").out)["warnings"]
+    shutil.copytree(tmp_path / EM, tmp_path / "old")
+    with ProbeConnection("127.0.0.1", port_of(tmp_path), Credentials(tmp_path / EM)) as connection:
+        connection.subscribe("small/to/EM/EM")
+        renewed = network("renew")
+        assert (renewed.code, "broker uses" in renewed.out) == (0, True), renewed
+        connection.publish("small/to/EM/EM", b"still here")
+        assert connection.receive()[1] == b"still here"
+
+    assert json.loads(network("status", "--json").out)["warnings"] == []
+    assert (expiry_of(tmp_path / EM).at - datetime.now(UTC)).days == 824
+    assert (tmp_path / EM / "key.pem").read_bytes() == (tmp_path / "old/key.pem").read_bytes()
+    shutil.copytree(tmp_path / EM, tmp_path / "new")
+    for credentials in ("old", "new"):
+        connect(tmp_path, credentials)
+    assert network("revoke", "EM").code == network("renew").code == 0
+    connect(tmp_path)
+    for credentials in ("old", "new"):
+        with pytest.raises(ConnectFailed, match=r"revoked|does not know"):
+            connect(tmp_path, credentials)
+
+
+@BROKERS
+@pytest.mark.parametrize("ending", ["CERTIFICATE_LASTS", "AUTHORITY_LASTS"])
+def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_path, program, ending):
+    up(network, "--program", program, **{ending: timedelta(minutes=-1)})
+    with pytest.raises(BrokerUnreachable, match=r"certificates expired on .* 'ipchain network renew'"):
+        connect(tmp_path)
+    assert network("status").code == 1
+
+    assert network("renew").code == 0
+    connect(tmp_path)
+    assert network("status").code == 0
+
+
+def test_bridged_brokers_find_each_other_with_renewed_certificates(network, tmp_path):
+    up(network, "--region", "AU", CERTIFICATE_LASTS=timedelta(minutes=-1))
+    assert network("renew").code == 0
+    far = read_state(tmp_path / "network").broker_of("AU")
+    with (
+        ProbeConnection(far.host, far.port, Credentials(tmp_path / EM.replace("EM", "AU"))) as au,
+        ProbeConnection(far.host, port_of(tmp_path), Credentials(tmp_path / EM)) as em,
+    ):
+        au.subscribe("small/from/EM/all")
+        em.subscribe("small/from/AU/all")
+        assert reaches(em, "EM", au)
+        assert reaches(au, "AU", em)
+
+
+def reaches(sender, office, receiver):
+    receiver.set_timeout(0.2)
+    for _ in range(100):
+        sender.publish(f"small/from/{office}/all", b"hello")
+        try:
+            return receiver.receive()[1] == b"hello"
+        except TimeoutError:
+            continue
+    return False
+
+
+def test_a_clock_that_is_behind_is_named_and_waited_for(network, tmp_path):
+    up(network, _CLOCKS_DIFFER=timedelta(days=-1))
+    with pytest.raises(BrokerUnreachable, match=r"not valid yet.*set the clock"):
+        connect(tmp_path)
+
+
+def test_a_name_that_the_certificate_lacks_is_not_called_another_network(network, tmp_path):
+    up(network)
+    with pytest.raises(ConnectFailed, match="certificate is for another name"):
+        connect(tmp_path, host="127.1")
+
+
+@BROKERS
+def test_only_the_owner_can_read_the_files_of_a_broker(network, tmp_path, program):
+    up(network, "--program", program)
+    modes = {path.name: path.stat().st_mode & 0o777 for path in (tmp_path / "network/broker").glob("*.*")}
+
+    assert f"{program}.conf" in modes
+    assert set(modes.values()) == {0o600}

@@ -1,0 +1,88 @@
+"""What commands say about an office that is starting, has stopped, has a full disk, or belongs to another user."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import time
+from datetime import timedelta
+
+import pytest
+from commands import HEALTHY, ipchain, write
+
+from ipchain.node.local_network.state import read_state
+from ipchain.node.presence import present
+
+FULL_DISK = """
+import os, sys
+from ipchain.cli.app import main
+from ipchain.node.storage.disk import FolderOnDisk
+FolderOnDisk.free_bytes = lambda _: 1 << (20 if os.path.exists("full") else 40)
+sys.exit(main())
+"""
+
+
+def status_with(code, cwd):
+    deadline = time.monotonic() + 60
+    while True:
+        status = ipchain("network", "status", "--json", cwd=cwd)
+        report = json.loads(status.out)
+        if status.code == code and report["offices"]["EM"]:
+            return report
+        assert time.monotonic() < deadline, status
+        time.sleep(0.5)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("folder", "program"), [("network/offices/EM", "mosquitto"), ("elsewhere", "mosquitto"), ("elsewhere", "nats")]
+)
+def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch, folder, program):
+    write(tmp_path, small=HEALTHY.replace("[EM, RU, AU]", "[EM]"))
+    with monkeypatch.context() as patch:
+        patch.setattr("ipchain.node.broker.certificates.CERTIFICATE_LASTS", timedelta(days=30))
+        assert ipchain("network", "up", "small.ipchain.yaml", "--program", program, cwd=tmp_path).code == 0
+    shutil.copytree(tmp_path / "network/offices/EM", tmp_path / "elsewhere")
+    broker = read_state(tmp_path / "network").broker_of("EM")
+    arguments = f"node EM --consortium network/consortium.yaml --broker {broker} --folder {folder} --test-keys --new"
+    command = [sys.executable, "-c", FULL_DISK, *arguments.split()]
+    with subprocess.Popen(command, cwd=tmp_path, stderr=subprocess.PIPE, text=True) as office:
+        try:
+            assert any("certificate-expires" in line for line in office.stderr)
+            assert ipchain("network", "renew", cwd=tmp_path).code == 0
+            warnings = status_with(0, tmp_path)["warnings"]
+            assert ["EM uses" in warning for warning in warnings] == [True] * (folder == "elsewhere")
+
+            (tmp_path / "full").touch()
+            assert "disk" in status_with(1, tmp_path)["problems"]["EM"]
+
+            office.terminate()
+            assert office.wait() == 0
+            stopped = ipchain("network", "status", cwd=tmp_path)
+            assert (stopped.code, "has stopped" in stopped.out) == (1, True), stopped
+        finally:
+            office.kill()
+            ipchain("network", "down", cwd=tmp_path)
+
+
+@pytest.mark.parametrize("has_data", [False, True])
+@pytest.mark.parametrize("command", ["show EM mark-1", "file EM renew right=mark-1", "backup EM copy.db"])
+def test_an_office_that_is_starting_is_not_called_down(tmp_path, monkeypatch, command, has_data):
+    monkeypatch.setattr("ipchain.cli.running_office.TIMEOUT_S", 0)
+    monkeypatch.setattr("ipchain.cli.running_office._GRACE_S", 0)
+    if has_data:
+        (tmp_path / "data").mkdir()
+    with present(tmp_path / "data"):
+        result = ipchain("node", *command.split(), "--folder", ".", cwd=tmp_path)
+
+    assert (result.code, "still starting" in result.err) == (4, True), result
+
+
+def test_files_of_another_user_are_refused_with_the_command_that_helps(tmp_path, monkeypatch):
+    (tmp_path / "data").mkdir(mode=0o700)
+    (tmp_path / "data/ledger.db").touch(mode=0o600)
+    monkeypatch.setattr(os, "geteuid", lambda: 54321)
+    result = ipchain("node", "backup", "EM", "copy.db", "--folder", ".", cwd=tmp_path)
+
+    assert (result.code, f"sudo chown -R 54321 {tmp_path}/data" in result.err) == (4, True), result
