@@ -267,14 +267,8 @@ _PLACEHOLDER: Final = (OfficeId("QM"),)
 
 
 def parse_governance(top: Block, profiles: Sequence[OfficeProfile], report: ProblemReport) -> Governance:
-    """The constitution of the file. `profiles` is empty if the offices could not be read."""
-    return governance_from(top.fields.get("governance"), top.spot_of("governance"), profiles, report)
-
-
-def governance_from(
-    value: Value | None, spot: Position, profiles: Sequence[OfficeProfile], report: ProblemReport
-) -> Governance:
-    """The constitution for the value of `governance`. The default constitution replaces an invalid one."""
+    """The constitution of the file, or the default one after an error. `profiles` are the valid members."""
+    value, spot = top.fields.get("governance"), top.spot_of("governance")
     block = value if isinstance(value, Block) else Block(spot)
     chosen = value if isinstance(value, Leaf) else block.leaf("model")
     model = chosen.text if chosen else MODEL
@@ -286,7 +280,9 @@ def governance_from(
             note = f"write 'model: {field.models[0]}', or take it away"
             report.add("E209", head, f"'{key}' has no meaning under '{model}'", note)
     own = {profile.code: profile.weight for profile in profiles}
-    made = _ModelBuilder(block, chosen.spot if chosen else spot, offices, own, report)
+    details = (top.block("offices") or Block(spot)).fields.values()
+    has_weights = not profiles or any(isinstance(one, Block) and "weight" in one.heads for one in details)
+    made = _ModelBuilder(block, chosen.spot if chosen else spot, offices, own if has_weights else None, report)
     decides = made.model(model)
     default = rule_from(block, Rule(), offices, report)
     if decides is None or not made.is_possible(decides, default, block):
@@ -307,14 +303,14 @@ def with_observers(governance: Governance, observers: tuple[OfficeId, ...]) -> G
 
 
 class _ModelBuilder:
-    """Builds a governance model from its keys. `own` holds the weights given under `offices`."""
+    """Builds a governance model from its keys. `own` holds the weights under `offices`; None if none is written."""
 
     def __init__(
         self,
         block: Block,
         spot: Position,
         offices: tuple[OfficeId, ...],
-        own: Mapping[OfficeId, int],
+        own: Mapping[OfficeId, int] | None,
         report: ProblemReport,
     ) -> None:
         self._block = block
@@ -360,9 +356,9 @@ class _ModelBuilder:
         stated = self._block.block("weights")
         if stated is not None:
             return self._votes(stated)
-        if "weights" in self._block.heads or not self._own:
+        if "weights" in self._block.heads or self._own == {}:
             return None  # the weights or the offices are invalid
-        if all(weight == 1 for weight in self._own.values()):
+        if self._own is None:
             said = f"'{model}' needs the key 'weights': votes of each office"
             self._report.add("E203", self._spot, said, "write 'weights: {EM: 2, RU: 1}'")
             return None

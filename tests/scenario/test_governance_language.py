@@ -406,3 +406,15 @@ def test_setting_another_model_drops_what_only_the_written_one_has():
     read, problems = parse(text, "x", overrides=("governance.model=one-office-one-vote",))
     assert problems == ()
     assert (read.governance.model, read.governance.constitution.default.veto) == ("one-office-one-vote", ("EM",))
+
+
+@pytest.mark.parametrize("model", ["weighted", "two-chamber"])
+def test_equal_weights_written_beside_the_offices_give_one_vote_each(model):
+    beside, problems = parse(
+        whole(f"offices: {{EM: {{weight: 1}}, JP: {{weight: 1}}, AU: {{weight: 1}}}}\ngovernance: {model}"), "x"
+    )
+    listed, _ = parse(
+        whole(f"offices: [EM, JP, AU]\ngovernance: {{model: {model}, weights: {{EM: 1, JP: 1, AU: 1}}}}"), "x"
+    )
+    assert problems == ()
+    assert beside.governance == listed.governance
