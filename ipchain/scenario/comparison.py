@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from itertools import product
+from math import prod
 from typing import Final
 
 from ipchain.names import Micros
@@ -161,6 +162,9 @@ def _with_ids(items: Iterable[Node]) -> list[Node]:
 
 MOST_CELLS: Final = 64
 MOST_RUNS: Final = 10_000
+MOST_COMBINATIONS: Final = 10_000
+MOST_SEEDS: Final = 1_000_000
+"""These two hold even with `--allow-large`: combinations and seeds are listed in memory."""
 
 DEFAULT_SEEDS: Final = tuple(range(1, 31))
 DEFAULT_FIGURES: Final = ("time_to_final", "throughput", "availability", "messages_per_final")
@@ -260,6 +264,10 @@ def parse_comparison(top: Block, report: ProblemReport) -> ComparisonPlan | None
     if not axes or not all(axis.variants for axis in axes):
         return None
     _repeated(block, report)
+    if (count := prod(len(axis.variants) for axis in axes)) > MOST_COMBINATIONS:
+        said = f"{count:,} combinations of variants are more than {MOST_COMBINATIONS:,}"
+        report.add("E604", block.spot_of("axes"), said, "compare less")
+        return None
     cells = tuple(dict.fromkeys((*_kept(block, axes, known, report), *_included(block, axes, known, report))))
     if not cells:
         said = "nothing is left to compare: every cell is excluded"
@@ -417,7 +425,12 @@ def _seeds(block: Block, report: ProblemReport) -> tuple[int, ...]:
     for item in block.items("seeds"):
         value = item.value if isinstance(item, Leaf) else None
         these = value if isinstance(value, range) else (value,) if isinstance(value, int) else ()
-        for seed in these[: MOST_RUNS + 1]:
+        if len(these) > MOST_SEEDS:
+            report.add(
+                "E604", block.spot_of("seeds"), f"{len(these):,} seeds are more than {MOST_SEEDS:,}", "compare less"
+            )
+            break
+        for seed in these:
             if seed in seeds and isinstance(item, Leaf):
                 report.add("E408", item.spot, f"the seed {seed} stands twice", "name it once")
                 break

@@ -151,8 +151,8 @@ MEANING_PAGES: Final[Mapping[str, Page]] = {
     ),
     "E604": Page(
         "more than is run without asking",
-        "At most 128 offices, 2,000 steps, 2,000 faults, 200,000 requests and 30 days of simulated time, and\n"
-        "64 cells and 10,000 runs of a comparison, unless whoever runs the file allows more with '--allow-large'.",
+        "At most 2,000 steps, 2,000 faults, 200,000 requests and 30 days of simulated time, and 64 cells and\n"
+        "10,000 runs of a comparison. '--allow-large' lifts these limits.",
         "duration: 31 days",
         "duration: 1 h",
     ),

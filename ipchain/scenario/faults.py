@@ -773,3 +773,8 @@ def fault_lines(fault: Fault) -> Iterator[Line]:
     texts = write_fields(FAULT.common, fault)
     texts[fault.kind] = write_value(FAULT.word(fault.kind), fault.what)
     return entry_lines(texts, fault.line)
+
+
+def chaos_lines(chaos: Chaos) -> Iterator[Line]:
+    """Random faults that are not drawn yet, as lines of a scenario file."""
+    return entry_lines({"id": chaos.id, "chaos": write_value(FAULT.word("chaos"), chaos)}, chaos.line)

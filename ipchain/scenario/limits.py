@@ -8,8 +8,10 @@ message delays apart. Bandwidth and processor time can lower the throughput furt
 Not here: limits on the text (`yaml.guard`), and the budget of a run (`Budget`).
 """
 
+from collections import defaultdict
 from collections.abc import Iterable
 from fractions import Fraction
+from itertools import accumulate
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
@@ -47,19 +49,15 @@ def backlog_entry_us(scenario: Scenario) -> Fraction:
 def most_a_second(loads: Iterable[Load]) -> tuple[Fraction, Load | None]:
     """The highest rate of all loads together, and the load with which it begins."""
     every = tuple(loads)
-    found: tuple[Fraction, Load | None] = Fraction(0), None
+    changes: defaultdict[Micros, Fraction] = defaultdict(Fraction)
     for load in every:
-        together = sum(
-            (one.rate * (1 if one.shared else len(one.at_offices)) for one in every if _in_force(one, load.from_us)),
-            Fraction(0),
-        )
-        if together > found[0]:
-            found = together, load
-    return found
-
-
-def _in_force(load: Load, moment: Micros) -> bool:
-    return load.from_us <= moment < load.until_us
+        rate = load.rate * (1 if load.shared else len(load.at_offices))
+        changes[load.from_us] += rate
+        changes[load.until_us] -= rate
+    moments = sorted(changes)
+    total = dict(zip(moments, accumulate(changes[moment] for moment in moments), strict=True))
+    peak = max(every, key=lambda load: total[load.from_us], default=None)
+    return Fraction(0) if peak is None else total[peak.from_us], peak
 
 
 def _delays(scenario: Scenario) -> Iterable[Micros]:

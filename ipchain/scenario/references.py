@@ -4,14 +4,15 @@ The kind of each scalar says what it must refer to. Rights are checked in step o
 filing, and a licence reaches only as far as the right.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 
 from ipchain.names import OfficeId
 from ipchain.rights.actions import VERBS
 from ipchain.scenario.offices import known_codes, names_of, unknown_office
 from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Moment
-from ipchain.scenario.yaml.problems import Position, shortened
+from ipchain.scenario.yaml.problems import MOST_PROBLEMS, Position, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 
 _OFFICE_KINDS = frozenset({"office", "office-or-all", "office-or-any"})
@@ -27,8 +28,12 @@ def check_references(top: Block, offices: tuple[OfficeId, ...], report: ProblemR
     """
     written = {key: value for key, value in top.fields.items() if key != "offices"}
     ids = _ids(top, report)
-    parties = tuple(block.heads) if (block := top.block("parties")) else ()
-    rights = tuple(leaf.text for value in written.values() for leaf in leaves(value) if leaf.kind == "new-right")
+    parties = block.heads if (block := top.block("parties")) else {}
+    rights = dict.fromkeys(
+        leaf.text for value in written.values() for leaf in leaves(value) if leaf.kind == "new-right"
+    )
+    steps = {name: kind for name, kind in ids.items() if kind != "fault"}
+    all_verbs_known = all(item.word for item in top.blocks("steps"))
     for value in written.values():
         for leaf in leaves(value):
             if leaf.kind in _OFFICE_KINDS or (leaf.kind == "selection" and isinstance(leaf.value, str)):
@@ -37,16 +42,14 @@ def check_references(top: Block, offices: tuple[OfficeId, ...], report: ProblemR
                 _check_code(leaf.text, leaf.spot, (), report)
             elif leaf.kind == "party":
                 _named(leaf, "E402", "party", parties, report)
-            elif leaf.kind == "right" and all(item.word for item in _steps(top)):
+            elif leaf.kind == "right" and all_verbs_known:
                 _named(leaf, "E403", "right", rights, report)
             elif leaf.kind == "step":
-                _named(leaf, "E404", "step", [name for name, kind in ids.items() if kind != "fault"], report)
+                _named(leaf, "E404", "step", steps, report)
             elif leaf.kind == "fault":
-                _named(leaf, "E404", "fault or step", list(ids), report)
-            elif isinstance(leaf.value, Moment) and leaf.value.name not in ids:
-                note = did_you_mean(leaf.value.name, ids)
-                said = f"there is no fault or step '{shortened(leaf.value.name)}'"
-                report.add("E404", leaf.spot, said, note, *_known(ids))
+                _named(leaf, "E404", "fault or step", ids, report)
+            elif isinstance(leaf.value, Moment):
+                _named(replace(leaf, text=leaf.value.name), "E404", "fault or step", ids, report)
     _keyed_offices(top, offices, report)
     _concerned_offices(top, offices, report)
     _thieves(top, report)
@@ -82,7 +85,7 @@ def _check_code(code: str, spot: Position, offices: tuple[OfficeId, ...], report
 def _keyed_offices(top: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Office codes that stand as keys: weights, ballots, days. Names of chambers are free, even 'weights'."""
     blocks = list(_blocks(value for key, value in top.fields.items() if key != "offices"))
-    chambers = [block.fields.get("chambers") for block in blocks]
+    chambers = [block.fields["chambers"] for block in blocks if "chambers" in block.fields]
     for block in blocks:
         if any(block is one for one in chambers):
             continue
@@ -95,7 +98,7 @@ def _keyed_offices(top: Block, offices: tuple[OfficeId, ...], report: ProblemRep
 
 def _concerned_offices(top: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """A motion concerns an office that takes part; only one to be admitted comes from outside."""
-    for step in _steps(top):
+    for step in top.blocks("steps"):
         details = step.block("propose")
         leaf = details.leaf("office") if details else None
         if details is not None and leaf is not None and leaf.text not in offices:
@@ -111,7 +114,7 @@ def _thieves(top: Block, report: ProblemReport) -> None:
         if isinstance(fault, Block) and (key := fault.block("key")) and key.get("event", str) == "stolen"
         if (key.get("role", str) or "event") == "event"
     }
-    for step in _steps(top):
+    for step in top.blocks("steps"):
         leaf, details = step.leaf("signed_by"), step.block(step.word)
         if leaf is None or leaf.text != "thief" or details is None:
             continue
@@ -125,12 +128,13 @@ def _thieves(top: Block, report: ProblemReport) -> None:
             report.add("E404", leaf.spot, said, f"add the fault 'key: {{office: {office}, event: stolen}}'")
 
 
-def _named(leaf: Leaf, code: str, what: str, known: Iterable[str], report: ProblemReport) -> None:
-    names = list(known)
+def _named(leaf: Leaf, code: str, what: str, names: Collection[str], report: ProblemReport) -> None:
     if leaf.text in names:
         return
     said = f"there is no {what} '{shortened(leaf.text)}'"
-    report.add(code, leaf.spot, said, did_you_mean(leaf.text, names), *_known(names))
+    # A suggestion compares with every name, which is too slow for thousands of errors.
+    note = did_you_mean(leaf.text, names) if len(report.problems) < 5 * MOST_PROBLEMS else ""
+    report.add(code, leaf.spot, said, note, *_known(names))
 
 
 def _known(names: Iterable[str]) -> tuple[str, ...]:
@@ -158,7 +162,9 @@ def _ids(top: Block, report: ProblemReport) -> Mapping[str, str]:
 
 def _roles_of_steps(top: Block, ids: Mapping[str, str], report: ProblemReport) -> None:
     """A certificate comes from a certify step, a vote belongs to a proposal, a text that is shown was confidential."""
-    confidential = [name for step in _steps(top) if "confidential" in step.heads and (name := step.get("id", str))]
+    confidential = [
+        name for step in top.blocks("steps") if "confidential" in step.heads and (name := step.get("id", str))
+    ]
     wanted = {"certificate_of": "certify", "proposal": "propose"}
     for block in _blocks(top.fields.values()):
         for key, verb in wanted.items():
@@ -175,9 +181,10 @@ def _roles_of_steps(top: Block, ids: Mapping[str, str], report: ProblemReport) -
 
 def _rights_in_order(top: Block, report: ProblemReport) -> None:
     """A right is used after it was filed (E403), and licensed where it has an entry or was extended to (E407)."""
-    steps = _steps(top)
+    steps = top.blocks("steps")
     filed_later = {right: number for number, step in enumerate(steps) if (right := _filed(step))}
     reach: dict[str, list[str]] = {}
+    all_valid = all(one.word and one.is_whole() for one in steps)
     for number, step in enumerate(steps):
         details = step.block(step.word)
         if details is None:
@@ -201,13 +208,13 @@ def _rights_in_order(top: Block, report: ProblemReport) -> None:
             reach.setdefault(right, []).append(office or "")
         elif step.word == "extend":
             reach.setdefault(right, []).extend(details.values("to", str))
-        elif step.word == "license" and all(one.word and one.is_whole() for one in steps):
+        elif step.word == "license" and all_valid:
             _territory(details, right, reach, report)
 
 
 def _votes_in_order(top: Block, report: ProblemReport) -> None:
     """A motion is voted on after it was proposed (E403)."""
-    steps = _steps(top)
+    steps = top.blocks("steps")
     proposed = {step.get("id", str): number for number, step in enumerate(steps) if step.word == "propose"}
     for number, step in enumerate(steps):
         details = step.block("vote")
@@ -216,10 +223,6 @@ def _votes_in_order(top: Block, report: ProblemReport) -> None:
         if leaf is not None and made is not None and (made > number or _earlier(step, steps[made])):
             said = f"'{leaf.text}' is voted on before it is proposed"
             report.add("E403", leaf.spot, said, f"it is proposed in line {steps[made].spot.line}")
-
-
-def _steps(top: Block) -> list[Block]:
-    return [item for item in top.items("steps") if isinstance(item, Block)]
 
 
 def _filed(step: Block) -> str | None:

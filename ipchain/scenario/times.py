@@ -81,10 +81,12 @@ def earliest_moments(steps: tuple[Step, ...]) -> Mapping[str, Micros]:
     """The earliest moment each step can be due; steps that wait for each other in a circle are left out."""
     by_id = {step.id: step for step in steps}
     known: dict[str, Micros] = {}
+    seen: set[str] = set()
     for step in steps:
         trail = []
         at: Step | None = step
-        while at is not None and at.id not in known and at not in trail:
+        while at is not None and at.id not in seen:
+            seen.add(at.id)
             trail.append(at)
             at = by_id.get(at.after) if at.after is not None else None
         if at is not None and at.id not in known:

@@ -17,7 +17,7 @@ from ipchain.scenario.expectations import (
     Expectation,
     expectation_lines,
 )
-from ipchain.scenario.faults import fault_lines
+from ipchain.scenario.faults import chaos_lines, fault_lines
 from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.governance import governance_lines
 from ipchain.scenario.loader import cells_of, load_text, text_of
@@ -231,9 +231,11 @@ def _lines(scenario: Scenario, origin: _Origin) -> Iterator[Line]:
     yield Line("load: []" if not scenario.load else "load:")
     for load in scenario.load:
         yield from load_lines(load)
-    yield Line("faults: []" if not scenario.faults else "faults:")
+    yield Line("faults:" if scenario.faults or scenario.chaos else "faults: []")
     for fault in scenario.faults:
         yield from fault_lines(fault)
+    for chaos in scenario.chaos:
+        yield from chaos_lines(chaos)
     # A single cell has no comparison that `where` and `runs` could refer to.
     yield from expect_lines([replace(one, where=(), runs=ALL_RUNS) for one in scenario.expect])
     yield Line(f"built_in: {'on' if scenario.built_in else 'off'}", "built_in")

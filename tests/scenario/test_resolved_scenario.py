@@ -17,7 +17,7 @@ def bare(scenario):
     """Without what belongs to the file and not to what happens."""
     sections = {
         key: tuple(replace(one, line=0) for one in getattr(scenario, key))
-        for key in ("steps", "load", "faults", "expect")
+        for key in ("steps", "load", "faults", "chaos", "expect")
     }
     sections["steps"] = tuple(_withheld(one) for one in sections["steps"])
     return replace(scenario, name="", path="", source=b"", overrides=(), **sections)
@@ -81,3 +81,8 @@ def test_values_of_an_extended_file_are_not_called_defaults(tmp_path):
     (tmp_path / "it.ipchain.yaml").write_text("extends: base.ipchain.yaml\n")
     text = resolved(load(Path(tmp_path / "it.ipchain.yaml")))
     assert "default, or the file it extends" in text
+
+
+def test_faults_that_are_not_drawn_yet_survive_being_written_out():
+    scenario, _ = parse(whole("faults:\n  - chaos: {count: 3, between: [1 s, 1 min]}"), "x")
+    assert bare(again(scenario)[0]).chaos == bare(scenario).chaos != ()
