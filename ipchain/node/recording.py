@@ -35,7 +35,7 @@ from ipchain.office.state import Inquiry
 from ipchain.rights import actions
 from ipchain.rights.confidential_action import ConfidentialAction
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.writer import resolved
+from ipchain.scenario.writer import self_contained
 
 FORMAT: Final = 3
 SUFFIX: Final = ".life"
@@ -150,7 +150,7 @@ def recorder_in(
         life=life,
         votes=votes,
         scenario_name=scenario.name,
-        scenario_source=resolved(scenario).encode(),
+        scenario_source=self_contained(scenario).encode(),
         records=records,
         keys=keys,
         executes_after_us=executes_after_us,

@@ -54,7 +54,7 @@ def read_delays(raw: bytes, name: str) -> Mapping[tuple[OfficeId, OfficeId], Mic
     if len(raw) > SCENARIO.size_bytes:
         said = f"the table is too large: {len(raw):,} bytes; {SCENARIO.size_bytes >> 20} MiB are allowed"
         raise ScenarioError([Problem("E107", Position(Source(name, ()), 1, 1), said)])
-    table = read_table(raw, name, lambda cells: bool(_pair_columns(cells)) or _is_matrix(cells), _HEADER)
+    table = read_table(raw, name, _pair_columns, _is_matrix, example=_HEADER)
     numbers = NumberReader(table)
     problems: list[Problem] = []
     delays: dict[tuple[OfficeId, OfficeId], Micros] = {}
@@ -83,20 +83,27 @@ def _pair_columns(header: Sequence[str]) -> tuple[int, int] | None:
 
 
 def _is_matrix(header: Sequence[str]) -> bool:
-    filled = [cell for cell in header if cell]
-    codes = filled if _CODE.fullmatch(filled[0]) else filled[1:]
-    return len(codes) > 1 and all(map(_CODE.fullmatch, codes))
+    codes = sum(bool(_CODE.fullmatch(cell)) for cell in header)
+    others = [cell for cell in header if cell and not _CODE.fullmatch(cell)]
+    return codes >= max(2, len(others)) and not any(cell[0].isdigit() for cell in others)
+
+
+def _units_row(table: Table) -> TableRow | None:
+    """The row under the header, if it holds only units."""
+    first = table.rows[0] if table.rows else None
+    return first if first and all(cell.strip("[]()%") in {*_UNITS_NS, "", "-"} for cell in first.cells) else None
 
 
 def _data_rows(table: Table) -> list[TableRow]:
     """The rows without comments, and without the notes and totals below the last row that names an office."""
-    rows = [row for row in table.rows if not row.cells[0].startswith("#")]
+    rows = [row for row in table.rows[1 if _units_row(table) else 0 :] if not row.cells[0].startswith("#")]
     named = [at for at, row in enumerate(rows) if any(map(_CODE.fullmatch, row.cells))]
     return rows[: named[-1] + 1] if named else rows
 
 
 def _list(table: Table, sender: int, receiver: int, problems: list[Problem]) -> Iterator[_Measurement]:
-    labels = [" ".join(header_words(cell)) for cell in table.header.cells]
+    units = _units_row(table) or TableRow(0, ())
+    labels = [" ".join(header_words(f"{cell} {units.cell(at)}")) for at, cell in enumerate(table.header.cells)]
     delay = _delay_column(labels, table)
     unit = next((at for at, label in enumerate(labels) if label in {"unit", "units"}), len(labels))
     for row in _data_rows(table):
@@ -135,23 +142,29 @@ def _delay_column(labels: Sequence[str], table: Table) -> int:
 def _matrix(table: Table, problems: list[Problem]) -> Iterator[_Measurement]:
     """Rows are senders, unless the corner reads "to/from". The diagonal is ignored, and one triangle is enough."""
     rows, header = _data_rows(table), table.header.cells
-    # R leaves out the corner cell.
-    corner, *columns = ("", *header) if any(row.cells[0] == header[0] != "" for row in rows) else header
-    words = header_words(corner)
+    names = next((at for row in rows for at, cell in enumerate(row.cells) if _CODE.fullmatch(cell) and cell != "NA"), 0)
+    if names >= len(header) or any(row.cell(names) == header[names] != "" for row in rows):
+        header = (*header[:names], "", *header[names:])  # R leaves out the corner cell
+    words = header_words(header[names])
     # In a title, "US" is an office and the "s" of "Monday's" no unit.
-    titles = re.sub(r"\bUS\b|['\u2019]s\b", "", " ".join(cell for row in table.titles for cell in row.cells))
+    titles = re.sub(
+        r"\bUS\b|['\u2019]s\b",
+        "",
+        " ".join(cell for row in (*table.titles, _units_row(table)) if row for cell in row.cells),
+    )
     label = " ".join((*words, *header_words(titles)))
     if _ONE_WAY.search(label) and _ROUND_TRIP.search(label):
         said = "the title speaks of one-way delays and of round trips"
         problems.append(table.problem(table.header, InvalidValue("E208", said, "take one of the two away")))
     is_transposed = bool(words) and words[0] in _TO and not _FROM.isdisjoint(words)
     for row in rows:
-        if len(row.cells) > len(columns) + 1:
-            problems.append(_wrong_length(table, row, len(columns) + 1))
+        if len(row.cells) > len(header):
+            problems.append(_wrong_length(table, row, len(header)))
             continue
-        for column, cell in zip(columns, row.cells[1:], strict=False):
-            if column.upper() != row.cells[0].upper() and cell:
-                ends = (column, row.cells[0]) if is_transposed else (row.cells[0], column)
+        office = row.cell(names)
+        for at, (column, cell) in enumerate(zip(header, row.cells, strict=False)):
+            if at != names and _CODE.fullmatch(column) and column.upper() != office.upper():
+                ends = (column, office) if is_transposed else (office, column)
                 yield _Measurement(row, *ends, cell, label)
 
 

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from fractions import Fraction
-from itertools import islice
+from itertools import islice, product
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
@@ -70,12 +70,16 @@ class Table:
         return Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice)
 
 
-def read_table(raw: bytes, name: str, is_header: Callable[[Sequence[str]], bool], example: str = "") -> Table:
-    """The table under the first row that `is_header` accepts. Raises ScenarioError; `example` is a valid header."""
+def read_table(raw: bytes, name: str, *header_tests: Callable[[Sequence[str]], object], example: str = "") -> Table:
+    """The table under the first row that passes a header test; earlier tests win.
+
+    Raises ScenarioError, which suggests the header `example` if no row passes.
+    """
     text, is_guessed = _decoded(raw, name)
     source = Source.of(name, re.sub(r"\r+\n|\r", "\n", text.replace("\ufeff", "").removesuffix("\x1a")))
     declared = re.match(r'"?sep=(.)', source.lines[0], re.IGNORECASE) if source.lines else None
-    for separator in (declared[1],) if declared and declared[1] != '"' else _SEPARATORS:
+    separators = (declared[1],) if declared and declared[1] != '"' else _SEPARATORS
+    for is_header, separator in product(header_tests, separators):
         # A wrong separator can make quotes look unbalanced.
         top: list[TableRow] = []
         with suppress(ScenarioError):

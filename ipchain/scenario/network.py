@@ -142,6 +142,20 @@ def delays_between(offices: Sequence[OfficeProfile], network: Network) -> Mappin
     return delays
 
 
+def without_table(offices: Sequence[OfficeProfile], network: Network) -> Network:
+    """The same network with its measured delays as one-way links, so that it needs no file of delays."""
+    if not network.delays_us:
+        return network
+    stated = {(link.first, link.second): link for link in network.links}
+    stated |= {(link.second, link.first): link for link in network.links if not link.one_way}
+    links = tuple(
+        replace(stated.get(pair, Link(*pair)), first=pair[0], second=pair[1], delay_us=delay_us, one_way=True)
+        for pair, delay_us in delays_between(offices, network).items()
+        if network.topology == "mesh" or pair in stated
+    )
+    return replace(network, profile="geographic", links=links, delays_us={}, delays_file="")
+
+
 def _delay_us(sender: OfficeProfile, receiver: OfficeProfile, network: Network) -> Micros:
     if network.delays_us or network.profile == _MEASURED:
         there, back = (sender.code, receiver.code), (receiver.code, sender.code)

@@ -22,7 +22,7 @@ from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.governance import governance_lines
 from ipchain.scenario.loader import cells_of, load_text, text_of
 from ipchain.scenario.model import Budget, Scenario
-from ipchain.scenario.network import network_lines
+from ipchain.scenario.network import network_lines, without_table
 from ipchain.scenario.offices import OfficeProfile, known_codes, load_profile
 from ipchain.scenario.steps import (
     load_lines,
@@ -114,6 +114,11 @@ def resolved(scenario: Scenario) -> str:
         "# A remark says where a value came from. Simulated, no legal effect.",
     )
     return "\n".join([*head, *(_with_remark(line, origin) for line in lines)]) + "\n"
+
+
+def self_contained(scenario: Scenario) -> str:
+    """The resolved text of one run without references to other files, for the processes of real offices."""
+    return resolved(replace(scenario, network=without_table(scenario.offices, scenario.network)))
 
 
 def kept_source(scenario: Scenario) -> bytes:

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from ipchain.live.processes.run_layout import RunLayout
 from ipchain.scenario.delay_table import read_delays
 from ipchain.scenario.delimited import read_table
 from ipchain.scenario.loader import load
@@ -41,6 +42,9 @@ def test_a_scenario_uses_and_names_the_table_that_it_is_given(name):
         "# from,to,one_way_ms\n# a comment\nEM,JP,1.215e2",
         "rtt_ms,EM,JP\nEM,2.1,243\nJP,,-",
         "Monday's round trips from the US\n,EM,JP\nEM,0,243",
+        "Delays of EM, JP, AU\nfrom,to,rtt\n,,[s]\nEM,JP,0.243",
+        ",EM,JP,Remarks\nEM,0,121.5,checked",
+        "JP,EM,\n121.5,0,EM",
         "to/from,EM,JP\nJP,121.5,0",
         '"EM" "JP"\n"EM" 0 121.5\n"JP" NA 0',
     ],
@@ -73,3 +77,10 @@ def test_rows_keep_their_text_and_line_in_every_encoding(encoding, separator):
     table = read_table(text.replace("/", separator).encode(encoding), "x", lambda cells: "number" in cells)
     assert table.rows == ((4, ("007", "Müller,\nKöln")), (7, ("8", "Ann")))
     assert table.is_encoding_guessed == (encoding == "cp1252")
+
+
+def test_the_process_of_an_office_gets_the_delays_without_the_file(tmp_path):
+    scenario = load(FOLDER / "measured.yaml", overrides=("network.links=[{between: [EM, AU], loss: 1 %}]",))
+    network = RunLayout.of(scenario, "net", tmp_path).scenario().network
+    assert delays_between(scenario.offices, network) == delays_between(scenario.offices, scenario.network)
+    assert {(link.first, link.second) for link in network.links if link.loss} == {("EM", "AU"), ("AU", "EM")}

@@ -15,7 +15,7 @@ from ipchain.node.broker.server import credentials_of
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.writer import resolved
+from ipchain.scenario.writer import self_contained
 
 
 class RunLayout(Struct, frozen=True):
@@ -37,7 +37,7 @@ class RunLayout(Struct, frozen=True):
     ) -> "RunLayout":
         """The household of one run."""
         written = None if recordings is None else str(recordings.absolute())
-        return cls(scenario.name, resolved(scenario), network, str(folder), secured, written)
+        return cls(scenario.name, self_contained(scenario), network, str(folder), secured, written)
 
     def scenario(self) -> Scenario:
         """What is played, read again."""

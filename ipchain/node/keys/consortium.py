@@ -40,7 +40,7 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored, load_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.writer import resolved
+from ipchain.scenario.writer import self_contained
 from ipchain.scenario.yaml.forms import Form, form
 from ipchain.scenario.yaml.guard import MOST_BYTES
 from ipchain.scenario.yaml.problems import Problem, ScenarioError, shortened
@@ -136,7 +136,7 @@ def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, P
         raise UsageError(f"'{scenario.name}' has the office {missing[0]}, whose public keys are missing")
     if strangers := sorted(set(members) - set(offices)):
         raise UsageError(f"{strangers[0]} has no part in '{scenario.name}', which has {', '.join(offices)}")
-    whole_text = ScenarioText(scenario.name, scenario.name, resolved(scenario).encode(), allow_large=True)
+    whole_text = ScenarioText(scenario.name, scenario.name, self_contained(scenario).encode(), allow_large=True)
     return ConsortiumFile(network, {office: members[office] for office in offices}, load_text(whole_text))
 
 
