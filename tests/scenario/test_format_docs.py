@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-import pytest
+from small_scenario import whole
 
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
@@ -15,28 +15,29 @@ from ipchain.scenario.consensus import CONSENSUS
 from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.lexicon import LEXICON
 from ipchain.scenario.loader import parse
-from ipchain.scenario.reference import errors_reference, format_reference, renewed
+from ipchain.scenario.reference import format_reference
 from ipchain.scenario.top_level import TOP
 from ipchain.scenario.yaml.suggestions import SYNONYMS
 
 DOCS = Path(__file__).parents[2] / "docs"
-WRITE = """python -c "from pathlib import Path; from ipchain.scenario.reference import write; write(Path('docs'))" """
 
 
-@pytest.mark.parametrize(
-    ("name", "generated"), [("scenario-format.md", format_reference), ("errors.md", errors_reference)]
-)
-def test_the_generated_part_of_a_document_is_current(name, generated):
-    text = (DOCS / name).read_text(encoding="utf-8")
-    assert text == renewed(text, generated()), f"write it anew: {WRITE}"
+def test_the_reference_is_current():
+    assert (DOCS / "scenario-format.md").read_text(encoding="utf-8") == format_reference(), "run 'make docs'"
 
 
-def test_the_example_of_the_format_document_is_a_sound_scenario():
-    text = (DOCS / "scenario-format.md").read_text(encoding="utf-8")
-    example = re.search(r"## An example\n\n```yaml\n(.*?)```", text, re.DOTALL)[1]
-    scenario, problems = parse(example, "example")
-    assert problems == ()
-    assert len(scenario.expect) == 2
+def test_the_reference_has_a_row_for_every_key():
+    rows = {(row.split(" | ")[0].strip("*`\u2020"), row.split(" | ")[-1]) for row in format_reference().splitlines()}
+    for field in fields_below(TOP):
+        assert any(key == field.key and meaning.endswith(field.meaning) for key, meaning in rows), field.key
+
+
+def test_the_examples_of_the_guide_have_no_problem():
+    text = (DOCS / "writing-scenarios.md").read_text(encoding="utf-8")
+    first, *pieces = re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)
+    assert len(parse(first, "example")[0].expect) == 2
+    for example in (first, *map(whole, pieces)):
+        assert parse(example, "example")[1] == ()
 
 
 def test_the_defaults_in_the_table_are_those_of_the_models():
