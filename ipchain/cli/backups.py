@@ -6,6 +6,10 @@ Not here: copying a store (`node.storage`), what a restored one may do (`recover
 """
 
 import asyncio
+import os
+import shutil
+import tempfile
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -19,6 +23,7 @@ from ipchain.names import OfficeId
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.first_store import new_key_words
 from ipchain.node.keys import read_consortium
+from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import copy_store, restore_store
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.report.visible_text import visible_text
@@ -44,7 +49,13 @@ def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = N
             runs = (await client.standing()).office
             if runs != office:
                 raise UsageError(f"in {place} runs {runs}, not {office}")
-            await client.copy(to)
+            with suppress(RequestRefused):
+                await client.copy(to)
+            if not to.exists():
+                # Under systemd, the office can write only inside its folder and has its own /tmp.
+                with tempfile.TemporaryDirectory(prefix="backup-", dir=place) as inside:
+                    await client.copy(Path(inside, to.name))
+                    _copy_durably(Path(inside, to.name), to)
 
     try:
         asyncio.run(ask())
@@ -54,6 +65,20 @@ def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = N
         raise ComputerError(str(error)) from error
     print(visible_text(f"made {to}, {to.stat().st_size:,} bytes, with all that {office} had recorded"))
     return Exit.HELD
+
+
+def _copy_durably(source: Path, to: Path) -> None:
+    try:
+        with source.open("rb") as original, tempfile.TemporaryDirectory(dir=to.parent) as beside:
+            with Path(beside, to.name).open("wb") as copy:
+                os.fchmod(copy.fileno(), 0o600)
+                shutil.copyfileobj(original, copy)
+                copy.flush()
+                os.fsync(copy.fileno())
+            Path(copy.name).rename(to)
+        FolderOnDisk(to.parent).sync()
+    except OSError as error:
+        raise ComputerError(f"the backup {to} could not be made: {error.strerror or error}") from error
 
 
 def restore(

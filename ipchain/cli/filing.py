@@ -181,14 +181,14 @@ _AGAIN: Final = "Nothing is entered twice if you give the same command again wit
 
 def file(
     office: Running,
-    act: Annotated[str, Parameter(help="What it enters, such as register, assign, license or renew.")],
+    act: Annotated[str, Parameter(help="The action, such as register, assign, license or renew.")],
     /,
     *details: Annotated[str, Parameter(help="Such as right=mark-1 kind=trade-mark owner=ann nice_classes=9,35.")],
     on: Annotated[
         date | None, flag("--on", help="The legal date, today when left out; the registers' own where that is later.")
     ] = None,
     reference: Annotated[
-        str | None, flag("--reference", help="Its name; what was taken in is never taken twice.")
+        str | None, flag("--reference", help="A name for the request; each name is entered once.")
     ] = None,
     folder: Folder = None,
     data: Data = None,
@@ -214,14 +214,14 @@ def file(
     except TimeoutError:
         raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {_AGAIN} --reference {name}") from None
     except KeyboardInterrupt:
-        print(visible_text(f"{office} may have taken it in. {_AGAIN} --reference {name}"))
+        print(visible_text(f"{office} may have stored it. {_AGAIN} --reference {name}"))
         raise
 
 
 _REFUSED: Final[Mapping[str, str]] = {
     "too-long": "it is longer than a message between offices; 32 KiB are the most",
     "no-key": "it does not hold the key with which it would have to sign",
-    "mempool-full": "too much waits already; try again later",
+    "mempool-full": "too many entries are waiting; try again later",
 }
 
 
@@ -261,7 +261,7 @@ async def _entered(client: ControlClient, office: str, action: Action, on: date,
             await client.follow()
             taken = await client.hand_in(on, outcome.reference, action)
     except OfficeGone:
-        said = f"{office} ended before it answered, and may have taken it in. Start it."
+        said = f"{office} ended before it answered, and may have stored it. Start it."
         raise ComputerError(f"{said} {_AGAIN} --reference {outcome.reference}") from None
     if taken.was_in and taken.refusal:
         why = f"{REASONS.get(taken.refusal, taken.refusal)} ({taken.refusal})"
@@ -275,7 +275,7 @@ async def _entered(client: ControlClient, office: str, action: Action, on: date,
         )
         return Exit.HELD
     if not taken.is_in:
-        print(visible_text(f"{office} did not take it in: {_REFUSED.get(outcome.refused, outcome.refused)}"))
+        print(visible_text(f"{office} refused it: {_REFUSED.get(outcome.refused, outcome.refused)}"))
         return Exit.NOT_HELD
     await _known_or_gone(client, outcome)
     done = outcome.executed
@@ -283,11 +283,11 @@ async def _entered(client: ControlClient, office: str, action: Action, on: date,
         if client.gone.is_set():
             print(
                 visible_text(
-                    f"{office} has it for good, and ended. Start it, and it goes on with '{outcome.reference}'."
+                    f"{office} stored it, then stopped. Start it, and it continues with '{outcome.reference}'."
                 )
             )
         else:
-            print(visible_text(f"{office} has it for good, and goes on asking the others; it is not final yet."))
+            print(visible_text(f"{office} has stored it and keeps sending it to the others; it is not final yet."))
             print("See who is up: ipchain network status")
         return Exit.NOT_TESTED
     if done.reason:

@@ -35,8 +35,8 @@ from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.report.visible_text import visible_text
 
 EXITS: Final = (
-    "Exit codes: 0 ended as asked, 2 wrong usage, 4 this computer or its administrator must mend something, "
-    "70 a fault in ipchain, 74 the disk failed."
+    "Exit codes: 0 stopped as requested, 2 wrong usage, 4 a problem with permissions, keys, broker or store, "
+    "70 a bug in ipchain, 74 the disk failed."
 )
 
 
@@ -59,17 +59,19 @@ def run(
         Path | None, flag("--credentials", help="Its certificate; 'credentials' in its folder when left out.")
     ] = None,
     new: Annotated[
-        bool, flag("--new", help="Make the store of an office that never ran. Never after a lost disk.")
+        bool, flag("--new", help="Create the store: at the first start, or with a replaced consensus key.")
     ] = False,
-    wait: Annotated[bool, flag("--wait", help="Open everything, but begin only when told to at the window.")] = False,
+    wait: Annotated[
+        bool, flag("--wait", help="Open the store, then wait for a start command on the control socket.")
+    ] = False,
     status_port: Annotated[
         int | None,
         flag("--status-port", help="Show /metrics and /health to this computer on this port; 0 for any.", whole=True),
     ] = None,
     record: Annotated[
-        Path | None, flag("--record", help="Write this life down in a folder, for 'ipchain replay'.")
+        Path | None, flag("--record", help="Record the office's inputs in this folder, for 'ipchain replay'.")
     ] = None,
-    test_keys: Annotated[bool, flag("--test-keys", help="Open keys without a passphrase; for brokers here.")] = False,
+    test_keys: Annotated[bool, flag("--test-keys", help="Accept unencrypted keys; needs a local broker.")] = False,
     passphrase: Passphrase = ASKED,
 ) -> Exit:
     """Run one office until SIGTERM or Ctrl-C."""

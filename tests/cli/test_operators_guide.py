@@ -43,7 +43,13 @@ def start(tmp_path):
     def start(words, cwd, **environment):
         log = (tmp_path / f"log-{len(running)}").open("w+", encoding="utf-8")
         process = subprocess.Popen(
-            words, cwd=cwd, env={**os.environ, **environment}, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+            words,
+            cwd=cwd,
+            env={**os.environ, **environment},
+            stdin=subprocess.DEVNULL,
+            stdout=log,
+            stderr=log,
+            start_new_session=True,
         )
         running.append((process, log))
         return process, Path(log.name)
@@ -82,16 +88,17 @@ def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another
 
 
 @pytest.mark.slow
-def test_the_guide_leads_to_offices_that_hear_the_broker(tmp_path, start, monkeypatch):
+def test_the_guide_leads_to_a_connected_office_and_through_renewal_and_restore(tmp_path, start, monkeypatch):
     monkeypatch.setattr("ipchain.cli.node.MODERATE", LEAST)
-    keygen, make, up, status, first_start = TYPED[3:]
+    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE", LEAST)
+    keygen, make, up, first_start, _, status, renew, backup, restore, rotate, change = TYPED[3:]
     with ReservedPort("127.0.0.1") as port:
 
         def here(line):
             placed = line.replace("broker.example", "localhost").replace("8883", str(port.number))
-            return shlex.split(placed.replace("/var/lib/ipchain", str(tmp_path)))
+            return shlex.split(placed.replace("/var/lib/ipchain", "~").replace("~", str(tmp_path)))
 
-        # 1. Every office makes its keys.
+        # Keys.
         for office in OFFICES:
             home = tmp_path / office
             home.mkdir(mode=0o700)
@@ -99,9 +106,11 @@ def test_the_guide_leads_to_offices_that_hear_the_broker(tmp_path, start, monkey
             (home / "passphrase").write_text("correct horse battery staple\n", encoding="utf-8")
             said = ipchain(*here(keygen.replace("EM", office)), cwd=home)
             assert said.code == 0, said
-            shutil.copy(home / "keys" / "public-keys.yaml", tmp_path / f"{office}.yaml")
+            shutil.copy(home / "keys" / f"{office}-public-keys.yaml", tmp_path)
+            (tmp_path / f"{office}-recovery").mkdir(mode=0o700)
+            shutil.move(home / "keys/recovery.key.json", tmp_path / f"{office}-recovery")
 
-        # 2. Whoever runs the broker makes the network.
+        # The network.
         for line in (make, up):
             said = ipchain(*here(line), cwd=tmp_path)
             assert said.code == 0, said
@@ -111,7 +120,7 @@ def test_the_guide_leads_to_offices_that_hear_the_broker(tmp_path, start, monkey
         said = ipchain(*here(status), cwd=tmp_path)
         assert said.code == 0, said
 
-        # 3. Every office gets two things, and starts by hand.
+        # The first start.
         home = tmp_path / "EM"
         shutil.copy(tmp_path / "consortium.yaml", home)
         shutil.copytree(tmp_path / "network/offices/EM/credentials", home / "credentials")
@@ -120,12 +129,21 @@ def test_the_guide_leads_to_offices_that_hear_the_broker(tmp_path, start, monkey
         office.send_signal(signal.SIGINT)
         assert office.wait() == 0, log.read_text(encoding="utf-8")
 
-        # 4. Every office keeps running.
+        # The service, a renewal and a backup.
         words = [word.replace("%i", "EM") for word in started_by("ipchain-office@.service")][1:]
         office, log = start([sys.executable, "-m", "ipchain", *words], home, IPCHAIN_BROKER=f"localhost:{port.number}")
         wait_for('"reason": "connected"', office, log)
+        assert "broker uses" in ipchain(*here(renew), cwd=tmp_path).out
+        assert ipchain(*here(backup), cwd=home).code == 0
         office.terminate()
         assert office.wait() == 0, log.read_text(encoding="utf-8")
+        assert "connection-lost" not in log.read_text(encoding="utf-8")
+
+        # A lost disk.
+        shutil.rmtree(home / "data")
+        for line in (restore, rotate, change):
+            said = ipchain(*here(line), cwd=home)
+            assert said.code == 0, said
 
 
 def test_the_units_and_the_containers_start_the_same():

@@ -135,7 +135,7 @@ def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, P
     if missing := [office for office in offices if office not in members]:
         raise UsageError(f"'{scenario.name}' has the office {missing[0]}, whose public keys are missing")
     if strangers := sorted(set(members) - set(offices)):
-        raise UsageError(f"{strangers[0]} has no part in '{scenario.name}', which has {', '.join(offices)}")
+        raise UsageError(f"{strangers[0]} is not a member of '{scenario.name}', which has {', '.join(offices)}")
     whole_text = ScenarioText(scenario.name, scenario.name, self_contained(scenario).encode(), allow_large=True)
     return ConsortiumFile(network, {office: members[office] for office in offices}, load_text(whole_text))
 

@@ -101,7 +101,7 @@ def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Netwo
             processes={},
         )
     if before is None:
-        raise UsageError(f"there is no network in {folder} yet; say what it plays: ipchain network up SCENARIO")
+        raise UsageError(f"there is no network in {folder} yet; create one: ipchain network up SCENARIO")
     regions = regions_of(before.offices, site.apart) if site.apart else before.regions
     before_them = itertools.chain((region.port for region in before.regions), itertools.repeat(0))
     ports = before_them if site.port is None else itertools.count(site.port)
@@ -114,12 +114,12 @@ def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Netwo
     )
     if state != before and any(runs(before, region.name) for region in before.regions):
         raise UsageError(
-            f"the broker of {folder} runs and cannot change its place; end it first with 'ipchain network down'"
+            f"the broker of {folder} runs and cannot change its address; end it first with 'ipchain network down'"
         )
     here_alone = is_loopback(state.address) and is_loopback(state.listen)
     if not here_alone and any(keys_of(folder, office).exists() for office in state.offices):
         raise UsageError(
-            f"the keys in {folder} are test keys, which are good on this computer alone, not on {state.address}; "
+            f"the keys in {folder} are test keys, which work on this computer only, not on {state.address}; "
             "let every office make its own ('ipchain node keygen') and give --consortium FILE"
         )
     moved = (state.address, state.listen) != (before.address, before.listen)
@@ -150,7 +150,7 @@ def regions_of(offices: Sequence[OfficeId], apart: Sequence[Sequence[str]]) -> t
     """One broker for each group that is to have its own, and the first one for all others. Raises UsageError."""
     named = [office for group in apart for office in group]
     if strangers := sorted(set(named) - set(offices)):
-        raise UsageError(f"{strangers[0]} has no part in this network; it has {', '.join(offices)}")
+        raise UsageError(f"{strangers[0]} is not a member of this network; it has {', '.join(offices)}")
     if len(set(named)) < len(named):
         raise UsageError("an office has one broker; name it in one --region alone")
     others = tuple(office for office in offices if office not in named)
