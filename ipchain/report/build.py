@@ -21,7 +21,10 @@ def python_line() -> str:
 
 @cache
 def commit() -> str | None:
-    """The commit of ipchain's own checkout, with `-dirty` when files differ; None outside a checkout or without git."""
+    """The commit of this build or checkout, with `-dirty` when files differ; None if it is unknown."""
+    recorded = PACKAGE / "shipped" / "commit"  # written by hatch_build.py
+    if recorded.is_file():
+        return recorded.read_text(encoding="ascii").strip() or None
     root = _git("rev-parse", "--show-toplevel")
     # An installed package may be inside another project's repository, whose commit is not ours.
     if root is None or Path(root).resolve() != PACKAGE.parent.resolve():

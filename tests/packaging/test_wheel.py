@@ -119,3 +119,8 @@ def test_version_in_package_and_project_file_are_one():
 
 def test_the_command_is_also_a_module(installed, tmp_path):
     assert call(installed / "python", "-m", "ipchain", "--version", cwd=tmp_path).returncode == 0
+
+
+def test_an_installation_knows_the_commit_it_was_built_from(installed, tmp_path):
+    commit = call("git", "rev-parse", "HEAD", cwd=ROOT).stdout.strip() if (ROOT / ".git").exists() else ""
+    assert f"(commit {commit}" in call(installed / "ipchain", "--version", cwd=tmp_path).stdout
