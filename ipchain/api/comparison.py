@@ -12,10 +12,11 @@ from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
 from pathlib import Path
-from typing import Final, Literal
+from typing import Final, Literal, get_args
 
 from markupsafe import Markup
 
+from ipchain.api.arguments import one_of, whole_number
 from ipchain.api.comparison_tables import Baseline, difference_table, summary_table
 from ipchain.api.notebook_html import rendered
 from ipchain.api.play import Playable, asked_of
@@ -63,6 +64,7 @@ def compare(
     Raises UsageError for a scenario without `compare`, ScenarioError, ComputerError and InvariantViolation.
     """
     asked = asked_of(scenario)
+    jobs = None if jobs is None else whole_number(jobs, "jobs")
     if jobs is not None and scheduler:
         raise UsageError("jobs and scheduler exclude each other: a cluster knows how many workers it has")
     if jobs is not None and jobs < 1:
@@ -72,10 +74,10 @@ def compare(
             asked.value,
             seeds=asked.seeds if asked.compares else None,
             where=WorkerPool(jobs, scheduler or None),
-            signatures=signatures,
-            strict=strict,
+            signatures=one_of(signatures, "signatures", get_args(Signatures)),
+            strict=bool(strict),
             cache=None if finished is None else RunCache(Path(finished)),
-            budget_us=wall_time_us,
+            budget_us=None if wall_time_us is None else int(wall_time_us),
             allow_large=asked.allow_large,
             progress=look,
         )
@@ -193,7 +195,7 @@ class Comparison:
 
 
 def _progress_display(progress: Watching) -> AbstractContextManager[Callable[[Standing], None] | None]:
-    if not isinstance(progress, bool):
+    if callable(progress):
         return nullcontext(progress)
     if not progress:
         return nullcontext(None)

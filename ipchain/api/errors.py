@@ -12,8 +12,8 @@ class NoSuchName(UsageError, KeyError):
 
     def __init__(self, what: str, name: str, known: Iterable[str]) -> None:
         names = tuple(known)
-        near = did_you_mean(name, names) or (f"there is {listed(names)}" if names else "there is none")
-        super().__init__(f"there is no {what} '{shortened(name)}'; {near}")
+        near = did_you_mean(str(name), names) or (f"there is {listed(names)}" if names else "there is none")
+        super().__init__(f"there is no {what} '{shortened(str(name))}'; {near}")
         self.name = name
         self.known = names
 

@@ -7,10 +7,12 @@ difference is a bug in ipchain.
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from math import isfinite
 from typing import Final, Literal
 
 from markupsafe import Markup
 
+from ipchain.api.arguments import native, whole_number
 from ipchain.api.errors import NoSuchName
 from ipchain.api.right import owners_told
 from ipchain.api.table import Table
@@ -227,7 +229,8 @@ def _moment(moment: str | int, end: Micros) -> Micros:
         if isinstance(found, InvalidValue):
             raise UsageError(f"{found.message}; {found.note}")
     else:
-        found = moment
+        number = native(moment)  # a mean or a quantile of times is a float
+        found = int(number) if isinstance(number, float) and isfinite(number) else whole_number(moment, "a time in us")
     if not 0 <= found <= end:
         raise UsageError(f"the run goes from 0 to {clock(end)} ({end} us); {moment!r} lies outside")
     return found

@@ -12,8 +12,9 @@ from fractions import Fraction
 from pathlib import Path
 from threading import Event
 from time import monotonic_ns
-from typing import Literal
+from typing import Literal, get_args
 
+from ipchain.api.arguments import one_of, speed_factor, whole_number
 from ipchain.api.result import Result
 from ipchain.api.scenario import Scenario, load
 from ipchain.experiment import runner
@@ -64,14 +65,14 @@ def run(
     with _progress_display(progress) as look:
         played = runner.run(
             asked.value,
-            seed=seed,
-            signatures=signatures,
-            strict=strict,
+            seed=None if seed is None else whole_number(seed, "a seed"),
+            signatures=one_of(signatures, "signatures", get_args(Signatures)),
+            strict=bool(strict),
             progress=look,
-            wall_time_us=wall_time_us,
-            keep_messages=keep_messages,
-            transport=transport,
-            speed=speed if speed == "max" else Fraction(speed),
+            wall_time_us=None if wall_time_us is None else int(wall_time_us),
+            keep_messages=bool(keep_messages),
+            transport=one_of(transport, "transport", get_args(Transport)),
+            speed="max" if speed == "max" else speed_factor(speed),
         )
     told = f"ipchain.run({asked.name!r}, seed={played.seed})"
     making = Making((told,), began_at, (monotonic_ns() - began_ns) // 1000)
@@ -137,7 +138,7 @@ def _until(stop: Event, look: Callable[[Progress], None] | None) -> Callable[[Pr
 
 
 def _progress_display(progress: Watching) -> AbstractContextManager[Callable[[Progress], None] | None]:
-    if not isinstance(progress, bool):
+    if callable(progress):
         return nullcontext(progress)
     if not progress:
         return nullcontext(None)

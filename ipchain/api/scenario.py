@@ -8,10 +8,13 @@ It is immutable: `set` and `with_seeds` return a copy. `set` takes the keys and 
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from numbers import Number
+from os import fspath
 from pathlib import Path
 
 from markupsafe import Markup
 
+from ipchain.api.arguments import native, whole_number
 from ipchain.api.notebook_html import rendered
 from ipchain.errors import UsageError
 from ipchain.names import Micros
@@ -161,11 +164,12 @@ class Scenario:
         """
         if not self.compares:
             raise UsageError(f"'{self.name}' compares nothing, so it has one seed: ipchain.run(s, seed=7)")
-        chosen = tuple(dict.fromkeys(seeds))
-        wrong = [seed for seed in chosen if type(seed) is not int or seed < 0]
-        if wrong or not chosen:
-            told = f"{wrong[0]!r} is not" if wrong else "none was given"
-            raise UsageError(f"a seed is a whole number from 0; {told}")
+        given = native(seeds)
+        if not isinstance(given, Iterable):
+            raise UsageError(f"with_seeds takes several seeds, such as range(1, 31); {seeds!r} is not")
+        chosen = tuple(dict.fromkeys(whole_number(seed, "a seed", 0) for seed in given))
+        if not chosen:
+            raise UsageError("a seed is a whole number from 0; none was given")
         return Scenario(self._value, allow_large=self._allow_large, seeds=chosen)
 
     # ---- how it shows itself -----------------------------------------------------------------------
@@ -193,7 +197,9 @@ def load(
     on size. Raises ScenarioError with every problem, UsageError where there is no such file, ComputerError where it
     cannot be read.
     """
-    value = load_value(name_or_path, seed=seed, overrides=overrides, allow_large=allow_large)
+    seed = None if seed is None else whole_number(seed, "a seed")
+    overrides = [str(one) for one in ([overrides] if isinstance(overrides, str) else overrides)]
+    value = load_value(str(fspath(name_or_path)), seed=seed, overrides=overrides, allow_large=allow_large)
     return Scenario(value, allow_large=allow_large)
 
 
@@ -217,14 +223,21 @@ def _is_unchanged(text: ScenarioText) -> bool:
         return False
 
 
-def _written(value: Plain | Sequence[Plain]) -> str:
+def _written(value: object) -> str:
     """The value as a scenario file writes it on one line."""
+    value = native(value)
     match value:
         case bool():
             return "yes" if value else "no"
         case str():
             return value
-        case int() | float():
-            return repr(value)
-        case _:
+        case float() if value.is_integer():
+            return str(int(value))
+        case Number() | Path():
+            return str(value)
+        case Mapping():
+            return f"{{{', '.join(f'{key}: {_written(one)}' for key, one in value.items())}}}"
+        case Iterable():
             return f"[{', '.join(_written(one) for one in value)}]"
+        case _:
+            raise UsageError(f"{value!r} is no value of a scenario; write a number, a list, or text such as '30 s'")

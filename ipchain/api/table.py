@@ -8,17 +8,19 @@ Not here: what the tables hold (`ipchain.report.run_tables`, `ipchain.report.com
 
 import io
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from importlib import import_module
 from importlib.util import find_spec
-from itertools import islice
+from itertools import compress, islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, overload
+from typing import TYPE_CHECKING, Final, SupportsIndex, overload
 
 from markupsafe import Markup
 
+from ipchain.api.arguments import native, whole_number
 from ipchain.api.errors import NoSuchName
 from ipchain.api.notebook_html import rendered
-from ipchain.errors import ComputerError
+from ipchain.errors import ComputerError, UsageError
 from ipchain.report import tables
 from ipchain.report.tables import Kind, Value, as_csv, as_parquet
 
@@ -43,30 +45,30 @@ class Table:
     Iterating gives a dictionary per row. `table[3]` is a row, `table["office"]` a column, and `table[:2]` a table.
     """
 
-    __slots__ = ("_told",)
+    __slots__ = ("_data",)
 
     def __init__(self, told: tables.Table) -> None:
-        self._told = told
+        self._data = told
 
     @property
     def name(self) -> str:
         """What the table is called; also the name of its file."""
-        return self._told.name
+        return self._data.name
 
     @property
     def grain(self) -> str:
         """What one row stands for."""
-        return self._told.grain
+        return self._data.grain
 
     @property
     def columns(self) -> tuple[str, ...]:
         """The names of the columns, in order."""
-        return tuple(column.name for column in self._told.columns)
+        return tuple(column.name for column in self._data.columns)
 
     @property
     def meanings(self) -> Mapping[str, str]:
         """What each column says, in its unit."""
-        return {column.name: column.meaning for column in self._told.columns}
+        return {column.name: column.meaning for column in self._data.columns}
 
     def to_csv(self, path: str | Path) -> Path:
         """Write the table as CSV (UTF-8, RFC 4180) and return its path.
@@ -75,7 +77,7 @@ class Table:
         """
         where = Path(path)
         try:
-            where.write_bytes(as_csv(self._told))
+            where.write_bytes(as_csv(self._data))
         except OSError as error:
             raise ComputerError(f"cannot write {where}: {error.strerror or type(error).__name__}") from error
         return where
@@ -85,7 +87,7 @@ class Table:
         _need("pandas")
         import pandas as pd  # noqa: PLC0415 - an optional dependency
 
-        rows, columns = self._told.rows, self._told.columns
+        rows, columns = self._data.rows, self._data.columns
         return pd.DataFrame(
             {
                 column.name: pd.Series([row[place] for row in rows], dtype=_PANDAS[column.kind])
@@ -99,40 +101,70 @@ class Table:
         import polars as pl  # noqa: PLC0415 - the same
 
         kinds = {"text": pl.String, "whole": pl.Int64, "number": pl.Float64, "yes-no": pl.Boolean}
-        schema = {column.name: kinds[column.kind] for column in self._told.columns}
-        return pl.DataFrame(self._told.rows, schema=schema, orient="row")
+        schema = {column.name: kinds[column.kind] for column in self._data.columns}
+        return pl.DataFrame(self._data.rows, schema=schema, orient="row")
 
     def to_arrow(self) -> "pa.Table":
         """The table as an Arrow table: what its Parquet file holds. Raises ComputerError without pyarrow."""
         _need("pyarrow")
-        found: pa.Table = import_module("pyarrow.parquet").read_table(io.BytesIO(as_parquet(self._told)))
+        found: pa.Table = import_module("pyarrow.parquet").read_table(io.BytesIO(as_parquet(self._data)))
         return found
 
     def __len__(self) -> int:
-        return len(self._told.rows)
+        return len(self._data.rows)
 
     def __iter__(self) -> Iterator[dict[str, Value]]:
         names = self.columns
-        for row in self._told.rows:
+        for row in self._data.rows:
             yield dict(zip(names, row, strict=True))
 
     @overload
-    def __getitem__(self, which: int) -> dict[str, Value]: ...
+    def __getitem__(self, which: SupportsIndex) -> dict[str, Value]: ...
 
     @overload
     def __getitem__(self, which: str) -> tuple[Value, ...]: ...
 
-    def __getitem__(self, which: int | str) -> dict[str, Value] | tuple[Value, ...]:
-        names = self.columns
-        if isinstance(which, int):
-            return dict(zip(names, self._told.rows[which], strict=True))
-        if which not in names:
-            raise NoSuchName("column", which, names)
-        place = names.index(which)
-        return tuple(row[place] for row in self._told.rows)
+    @overload
+    def __getitem__(self, which: slice | list[int] | list[str]) -> "Table": ...
+
+    def __getitem__(self, which: object) -> "dict[str, Value] | tuple[Value, ...] | Table":
+        key, rows = native(which), self._data.rows
+        if isinstance(key, str):
+            place = self._column(key)
+            return tuple(row[place] for row in rows)
+        if isinstance(key, slice):
+            bounds = (None if one is None else whole_number(one, "a row") for one in (key.start, key.stop, key.step))
+            return Table(replace(self._data, rows=rows[slice(*bounds)]))
+        if isinstance(key, list | range):
+            return Table(self._selected([native(one) for one in key]))
+        return dict(zip(self.columns, self._row(key), strict=True))
+
+    def _selected(self, keys: list[object]) -> tables.Table:
+        """The columns of these names, the rows of these numbers, or the rows where a mask is true."""
+        table = self._data
+        if keys and all(isinstance(key, str) for key in keys):
+            places = [self._column(str(key)) for key in keys]
+            rows = tuple(tuple(row[place] for place in places) for row in table.rows)
+            return replace(table, columns=tuple(table.columns[place] for place in places), rows=rows)
+        if keys and all(isinstance(key, bool) for key in keys):
+            if len(keys) != len(self):
+                raise UsageError(f"the mask has {len(keys)} values, and the table {len(self)} rows")
+            return replace(table, rows=tuple(compress(table.rows, keys)))
+        return replace(table, rows=tuple(map(self._row, keys)))
+
+    def _column(self, name: str) -> int:
+        if name not in self.columns:
+            raise NoSuchName("column", name, self.columns)
+        return self.columns.index(name)
+
+    def _row(self, key: object) -> tuple[Value, ...]:
+        index = whole_number(key, "a row")
+        if not -len(self) <= index < len(self):
+            raise IndexError(f"there is no row {index}; the table '{self.name}' has {len(self)}")
+        return self._data.rows[index]
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, Table) and self._told == other._told
+        return isinstance(other, Table) and self._data == other._data
 
     __hash__ = None  # type: ignore[assignment]  # a table is compared by its rows, and may be very long
 
@@ -144,8 +176,8 @@ class Table:
         return rendered(
             "table.html.j2",
             table=self,
-            columns=self._told.columns,
-            rows=[[_shown(value) for value in row] for row in islice(self._told.rows, SHOWN_ROWS)],
+            columns=self._data.columns,
+            rows=[[_shown(value) for value in row] for row in islice(self._data.rows, SHOWN_ROWS)],
             more=max(0, len(self) - SHOWN_ROWS),
         )
 
