@@ -19,7 +19,6 @@ from ipchain.scenario.guarantees import changes_keys
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source
 from ipchain.scenario_driver.office_setup import Signatures
-from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import Listeners, Trace
 from ipchain.trace.lateness import Lateness
 
@@ -89,6 +88,8 @@ def world_for(
         scenario = replace(scenario, network=replace(scenario.network, handling_us=0, processing_us=0))
     match transport:
         case "simulated":
+            from ipchain.simulation.world import SimulatedWorld  # noqa: PLC0415 - reading a stored run needs no world
+
             noise = None
             if any(fault.kind == "garble" for fault in scenario.faults):
                 from ipchain.node.wire.garbling import Garbling  # noqa: PLC0415 - the wire, which few simulations need

@@ -11,8 +11,9 @@ from ipchain.experiment.comparison import again, compare
 from ipchain.experiment.comparison_run import do
 from ipchain.experiment.estimates import Manner, figures_of, weigh
 from ipchain.experiment.finished_runs import RunCache
+from ipchain.experiment.forking import BugInWorker
 from ipchain.experiment.runner import run
-from ipchain.experiment.workers import Answer, BugInWorker, StartGate, WorkerPool, answers
+from ipchain.experiment.workers import Answer, StartGate, WorkerPool, answers
 from ipchain.scenario.loader import cells_of
 
 ONE = WorkerPool(jobs=1)
