@@ -1,20 +1,29 @@
-"""The command `ipchain`, also as `python -m ipchain`.
+"""The command `ipchain`, also as `python -m ipchain`."""
 
-Importing the command line takes a few tenths of a second. Ctrl-C during that time also gets a message and an exit code.
-"""
-
+import atexit
+import gc
+import os
 import sys
 
 
 def main() -> int:
-    """Run the command line. Exit code 130 when interrupted."""
+    """Run the command and return its exit code; 130 if it is interrupted, even while it is imported."""
     try:
-        from ipchain.cli.app import main as command  # noqa: PLC0415 - inside, so that an interrupt is answered
+        _decode_arguments_as_utf8()
+        atexit.register(gc.freeze)  # spares the interpreter a last collection over all modules
+        from ipchain.cli.app import main as command  # noqa: PLC0415 - inside `try`, for an early interrupt
 
         return command()
     except KeyboardInterrupt:
         sys.stderr.write("interrupted\n")
         return 130
+
+
+def _decode_arguments_as_utf8() -> None:
+    """An ASCII locale cannot decode other arguments and file names, so restart in UTF-8 mode. Output stays ASCII."""
+    if sys.getfilesystemencoding() == "ascii" and sys.orig_argv[1:3] != ["-X", "utf8"]:
+        environment = {"PYTHONIOENCODING": "ascii", **os.environ, "PYTHONUTF8": "1"}
+        os.execve(sys.executable, [sys.executable, "-X", "utf8", *sys.orig_argv[1:]], environment)  # noqa: S606 - ourselves
 
 
 if __name__ == "__main__":

@@ -9,19 +9,16 @@ from pathlib import Path
 from typing import Final
 
 import msgspec
-from msgspec import Struct
 
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.report import run_tables, tables
+from ipchain.report.checksums import Checksums
 from ipchain.report.comparison import tables as comparison_tables
 from ipchain.report.comparison.folder import is_comparison, read_comparison
 from ipchain.report.folder import PROVENANCE
-from ipchain.report.run_folder import DamagedRun, RunTold, read_summary
+from ipchain.report.run_folder import DamagedRun, RunTold, read_scenario, read_summary
 from ipchain.report.tables import Column, Value
-from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_stored
-from ipchain.scenario.yaml.problems import ScenarioError
 
 _RUN: Final = Column("run", "text", "the folder of the run; of a comparison: folder/cell/seed")
 _HEAD: Final = (
@@ -54,7 +51,7 @@ def _folders(below: Path) -> Iterator[Path]:
 def _runs_of(folder: Path) -> Iterator[tables.Table]:
     if not any((folder / name).exists() for name in _OURS):
         return
-    _vouched(folder, "summary.json")
+    _verify(folder, "summary.json")
     if is_comparison(folder):
         comparison = read_comparison(folder)
         table = comparison_tables.runs_table(comparison)
@@ -63,37 +60,26 @@ def _runs_of(folder: Path) -> Iterator[tables.Table]:
         rows = tuple((name, comparison.scenario.name, *row) for name, row in zip(names, table.rows, strict=True))
         yield tables.Table("runs", "run", (_RUN, scenario, *table.columns), rows)
         return
-    table = run_tables.runs_table(_told(folder))
+    table = run_tables.runs_table(_without_events(folder))
     yield tables.Table("runs", "run", (_RUN, *table.columns), tuple((folder.name, *row) for row in table.rows))
 
 
-def _told(folder: Path) -> RunTold:
+def _without_events(folder: Path) -> RunTold:
     """The run without its events, which no row needs."""
-    path = folder / "scenario.resolved.yaml"
     summary = read_summary(folder)
-    try:
-        scenario = load_stored(ScenarioText(summary.made_from.scenario, path.name, path.read_bytes()))
-    except OSError as error:
-        raise DamagedRun(f"{path} cannot be read: {error.strerror or type(error).__name__}") from error
-    except ScenarioError as error:
-        raise DamagedRun(f"{path} is damaged: {error.problems[0].message}") from error
-    return RunTold(summary, scenario, None)
+    return RunTold(summary, read_scenario(folder, summary.made_from.scenario), None)
 
 
-class _Vouching(Struct):
-    files_sha256: dict[str, str]
-
-
-def _vouched(folder: Path, name: str) -> None:
+def _verify(folder: Path, name: str) -> None:
     """Raise DamagedRun unless the file is the one that the run wrote."""
     try:
         content = (folder / name).read_bytes()
-        vouching = msgspec.json.decode((folder / PROVENANCE).read_bytes(), type=_Vouching)
+        checksums = msgspec.json.decode((folder / PROVENANCE).read_bytes(), type=Checksums)
     except OSError as error:
         raise DamagedRun(f"{folder} is damaged: it has no {Path(error.filename).name}") from error
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
         raise DamagedRun(f"{folder / PROVENANCE} is damaged: {error}") from error
-    if vouching.files_sha256.get(name) != hashlib.sha256(content).hexdigest():
+    if checksums.files_sha256.get(name) != hashlib.sha256(content).hexdigest():
         raise DamagedRun(f"{folder / name} is damaged: it is not the file that the run wrote; run the scenario again")
 
 

@@ -5,6 +5,7 @@ called.
 """
 
 import errno
+import gc
 import os
 import shutil
 import sys
@@ -207,11 +208,16 @@ def _dispatch(asked: tuple[str, ...]) -> Exit:
     for verb in VERBS:
         page = {"help_epilogue": verb.exits} if verb.exits else {}
         app.command(verb.function, name=verb.name, group=groups[verb.group], help=verb.help, **page)
+    was_collecting = gc.isenabled()
+    gc.disable()  # parsing imports the verb, and imports leave no garbage worth collecting
     try:
         command, bound, _ = app.parse_args(words, exit_on_error=False, print_error=False)
     except CycloptsError as error:
         verb_help = " ".join(("ipchain", *(error.command_chain or ()), "--help"))
         raise UsageError(f"{' '.join(str(error).split())}{MORE}{verb_help}") from error
+    finally:
+        if was_collecting:
+            gc.enable()
     return Exit(command(*bound.args, **bound.kwargs) or Exit.HELD)
 
 
@@ -305,9 +311,9 @@ def _print_error(text: str) -> None:
 
 
 def _never_fail_to_print() -> None:
-    """A terminal that cannot show a letter gets its escape; a verdict never dies of an encoding.
+    """Escape characters that the output cannot encode.
 
-    Where a stream was closed before we began (`>&-`), what is said goes nowhere, and the exit code still tells.
+    Output to a closed stream (`>&-`) is discarded.
     """
     if sys.stdout is None:
         sys.stdout = os.fdopen(os.open(os.devnull, os.O_WRONLY), "w")

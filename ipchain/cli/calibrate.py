@@ -13,6 +13,7 @@ from typing import Annotated, Final, Literal
 import msgspec
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Force, Output, flag
 from ipchain.cli.scenarios import write_files
 from ipchain.errors import ComputerError, UsageError
@@ -60,7 +61,7 @@ def calibrate(
     speed: Speed = Fraction(1) if transport == "mqtt" else "max"
     compared = [compare_with_live(scenario, costs, transport, speed) for scenario in scenarios]
     if output.json:
-        print(msgspec.json.encode({"costs": asdict(costs), "compared": compared}, enc_hook=float).decode())
+        print_json(msgspec.json.encode({"costs": asdict(costs), "compared": compared}, enc_hook=float))
     elif compared:
         print("\n".join(("", *_side_by_side(compared, transport))))
     if out is not None:

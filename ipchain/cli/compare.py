@@ -10,6 +10,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.comparisons import code_of
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.estimates import figures_of
@@ -56,7 +57,7 @@ def compare(
         voice.say(side_lines(side))
         voice.say(figure_lines(side.figures, side.baseline, side.confidence))
     if output.json:
-        sys.stdout.write(side_json(side).decode())
+        print_json(side_json(side))
     return Exit.HELD
 
 
@@ -76,7 +77,7 @@ def _again(folder: Path, baseline: str, metrics: str, out: Path | None, output: 
         write_weighed(comparison, summary, out, shlex.join(["ipchain", "compare", str(folder), *words]))
         voice.say((((f"  written to {visible_text(str(out))}", ""),),))
     if output.json:
-        sys.stdout.write(as_json(summary).decode())
+        print_json(as_json(summary))
     return code_of(summary)
 
 

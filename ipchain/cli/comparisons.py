@@ -9,6 +9,7 @@ Not here: playing (`ipchain.experiment.comparison`) and filing (`ipchain.report.
 import hashlib
 import shlex
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -16,20 +17,25 @@ from time import monotonic_ns
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.play import KeepTrace, RunSettings
-from ipchain.errors import UsageError
+from ipchain.cli.play import ComparisonDone, KeepTrace, RunSettings
+from ipchain.cli.printer import Printer, transport_label
 from ipchain.experiment.comparison import Comparison, Standing, compare
 from ipchain.experiment.finished_runs import RunCache
 from ipchain.experiment.plan import PlannedComparison
 from ipchain.experiment.workers import WorkerPool, each
 from ipchain.names import Micros
+from ipchain.report.comparison import progress
 from ipchain.report.comparison.folder import FiledComparison, file_comparison
+from ipchain.report.comparison.junit import comparison_junit
 from ipchain.report.comparison.kept_runs import gone, keep, wanted
-from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.comparison.markdown import comparison_sheet
+from ipchain.report.comparison.summary import ComparisonSummary, as_json
+from ipchain.report.comparison.terminal import comparison_lines, conclusion, header
 from ipchain.report.folder_names import LONGEST, slug
 from ipchain.report.provenance import Making
+from ipchain.report.visible_text import visible_text
 from ipchain.scenario.writer import kept_source
-from ipchain.version import code_sha256
+from ipchain.version import VERSION, code_sha256
 
 CACHE: Final = ".finished"
 """The cache of finished runs, below the runs folder."""
@@ -42,28 +48,40 @@ MOST_KEPT_FAILURES: Final = 3
 class Work:
     """Workers, time budget and cache use for the comparisons of a command."""
 
-    where: WorkerPool
+    jobs: int | None
+    scheduler: str
     budget_us: Micros | None
     fail_fast: bool
     fresh: bool
 
 
-@dataclass(frozen=True, slots=True)
-class ComparisonDone:
-    """A finished, saved comparison. `damaged` describes cached runs that had to be repeated."""
+def run_comparison(planned: PlannedComparison, settings: RunSettings, work: Work, printer: Printer) -> ComparisonDone:
+    """Play, save and print one comparison."""
+    quiet, say = printer.output.quiet, printer.voice.say
+    if not quiet:
+        cells, overrides = [cell.name for cell in planned.cells], planned.selection.overrides
+        say((header(planned.scenario.name, VERSION, cells, planned.seeds, overrides, transport_label(settings)),))
+    again = planned.command or reproduce(planned, settings)
+    display = progress.bar if printer.is_terminal else progress.plain_lines
+    with nullcontext(progress.silence) if quiet else display(printer.voice.stream, "comparing") as look:
+        comparison, filed, took_us = _play_and_save(planned, settings, work, again, look)
+    summary, code = filed.summary, code_of(filed.summary)
+    printer.print_lines(visible_text(f"  damaged: {damaged}") for damaged in comparison.damaged)
+    if not quiet:
+        say(comparison_lines(summary, made=comparison.made, took_us=took_us, verbose=printer.output.verbose))
+        if filed.outcome == "identical":
+            printer.print_lines([visible_text(f"  Identical to the comparison that was in {filed.folder}.")])
+        elif summary.beside:
+            printer.print_lines([visible_text(f"  Beside {summary.beside}, which has other inputs.")])
+    if not quiet or code is not Exit.HELD:
+        say(conclusion(summary, filed.folder, again, code.value))
+    junit = comparison_junit(summary, planned.named, again)
+    return ComparisonDone(filed.folder, code, as_json(summary), junit, comparison_sheet(summary, again))
 
-    planned: PlannedComparison
-    filed: FiledComparison
-    made: int
-    took_us: Micros
-    reproduce: str
-    damaged: tuple[str, ...]
-    code: Exit
 
-
-def compare_and_file(
-    planned: PlannedComparison, settings: RunSettings, work: Work, look: Callable[[Standing], None]
-) -> ComparisonDone:
+def _play_and_save(
+    planned: PlannedComparison, settings: RunSettings, work: Work, again: str, look: Callable[[Standing], None]
+) -> tuple[Comparison, FiledComparison, Micros]:
     """Play the missing runs, judge all, and write the folder. Ctrl-C and SIGTERM keep the results so far.
 
     Raises ComputerError and InvariantViolation.
@@ -74,7 +92,7 @@ def compare_and_file(
         planned.scenario,
         cells=[cell.choice for cell in planned.cells],
         seeds=planned.seeds,
-        where=work.where,
+        where=WorkerPool(work.jobs, work.scheduler or None),
         signatures=settings.signatures,
         transport=settings.transport,
         speed=settings.speed,
@@ -86,7 +104,6 @@ def compare_and_file(
         allow_large=planned.selection.allow_large,
         progress=look,
     )
-    again = reproduce(planned, settings)
     stage = settings.runs / f".{slug(planned.scenario.name, LONGEST)}.kept"
     try:
         _keep_runs(comparison, settings, work, stage)
@@ -96,8 +113,7 @@ def compare_and_file(
         filed = file_comparison(comparison, settings.runs, making, again, kept, settings.language)
     finally:
         gone(stage)
-    told = tuple(str(damaged) for damaged in comparison.damaged)
-    return ComparisonDone(planned, filed, comparison.made, took_us, again, told, code_of(filed.summary))
+    return comparison, filed, took_us
 
 
 def code_of(summary: ComparisonSummary) -> Exit:
@@ -134,13 +150,6 @@ def reproduce(planned: PlannedComparison, settings: RunSettings) -> str:
     return shlex.join(words)
 
 
-def worker_pool(jobs: int | None, scheduler: str) -> WorkerPool:
-    """The worker pool for these flags. Raises UsageError if both are given."""
-    if scheduler and jobs is not None:
-        raise UsageError("--jobs and --scheduler exclude each other: a cluster knows how many workers it has")
-    return WorkerPool(jobs, scheduler or None)
-
-
 def _cache_path(planned: PlannedComparison, runs: Path) -> Path:
     """The cache file: one per scenario text and code version, which keeps it small."""
     made_by = hashlib.sha256(kept_source(planned.scenario) + code_sha256().encode()).hexdigest()[:12]
@@ -150,10 +159,10 @@ def _cache_path(planned: PlannedComparison, runs: Path) -> Path:
 def _keep_runs(comparison: Comparison, settings: RunSettings, work: Work, stage: Path) -> None:
     """Save the selected runs in full by playing them again. Live runs cannot be repeated, and are skipped."""
     gone(stage)
-    named = tuple(_named(comparison, settings.keep_trace))
+    named = tuple(_named(comparison, settings.keep_trace or "failures"))
     if not named or comparison.ended == "interrupted" or comparison.transport != "simulated":
         return
-    jobs = WorkerPool(work.where.jobs)
+    jobs = WorkerPool(work.jobs)
     tasks = wanted(comparison, named, stage, settings.command, settings.language)
     try:
         tuple(each(keep, tasks, jobs))

@@ -8,6 +8,7 @@ import msgspec
 from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Force, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.did import did_of, parts_of
@@ -17,7 +18,7 @@ from ipchain.identity.key_history import Renewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys import ConsortiumFile, consortium_of, read_card, read_consortium, renewed, write_consortium
 from ipchain.node.keys.changes import read_change
-from ipchain.report.visible_text import json_visible, visible_text
+from ipchain.report.visible_text import visible_text
 from ipchain.scenario.loader import load
 
 consortium = App(
@@ -112,7 +113,7 @@ def resolve(
     found = resolve_did(read.history, named[1], at) if named is not None and named[0] == read.network else None
     if found is None:
         raise UsageError(f"'{did}' is no member of '{read.network}'; there are {', '.join(read.members)}")
-    print(json_visible(msgspec.json.format(msgspec.json.encode(found), indent=2)).decode())
+    print_json(msgspec.json.format(msgspec.json.encode(found), indent=2))
     return Exit.HELD
 
 

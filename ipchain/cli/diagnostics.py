@@ -6,7 +6,8 @@ from typing import Literal
 
 import msgspec
 
-from ipchain.report.visible_text import json_visible, visible_text
+from ipchain.cli.json_output import print_json
+from ipchain.report.visible_text import visible_text
 from ipchain.scenario.yaml.problems import Problem, render
 
 Format = Literal["text", "json", "github"]
@@ -17,7 +18,7 @@ def print_problems(problems: Sequence[Problem], form: Format) -> None:
     match form:
         case "json":
             document = {"schema": "ipchain.problems/1", "problems": [problem.json() for problem in problems]}
-            print(json_visible(msgspec.json.format(msgspec.json.encode(document), indent=2)).decode())
+            print_json(msgspec.json.format(msgspec.json.encode(document), indent=2))
         case "github":
             for problem in problems:
                 print(visible_text(problem.github()))

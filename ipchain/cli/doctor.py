@@ -15,6 +15,7 @@ from typing import Annotated, Final, Literal
 import msgspec
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, RunsFolder, flag
 from ipchain.node.broker.errors import BrokerMissing
 from ipchain.node.broker.program import find_program
@@ -56,7 +57,7 @@ def doctor(
     """Check this computer and say how to fix it. Exit code 0, or 4 when something stops ipchain from running."""
     findings = tuple(_examine(runs))
     if output.json:
-        print(msgspec.json.encode([asdict(finding) for finding in findings]).decode())
+        print_json(msgspec.json.encode([asdict(finding) for finding in findings]))
     elif bug_report:
         print(_for_a_report(findings))
     else:

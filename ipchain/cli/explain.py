@@ -1,5 +1,7 @@
 """`ipchain explain`: a scenario, a word of the format, an office or an error code in plain language."""
 
+import sys
+from io import TextIOWrapper
 from pathlib import Path
 from typing import Annotated
 
@@ -31,6 +33,8 @@ def explain(
         return _say(_office(what) or plainly.explain(what))
     scenario = with_chaos(load(what, allow_large=allow_large))
     if resolved:
+        if isinstance(sys.stdout, TextIOWrapper) and not sys.stdout.isatty():
+            sys.stdout.reconfigure(encoding="utf-8")  # it becomes a scenario file, whatever the locale
         return _say(written_out(scenario))
     return _say("\n".join(plainly.timeline(scenario)) if timeline else plainly.explain_scenario(scenario))
 

@@ -5,7 +5,7 @@ import re
 import sys
 import traceback
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
+from contextlib import redirect_stdout, suppress
 from dataclasses import dataclass
 from functools import partial
 from hashlib import sha256
@@ -15,16 +15,17 @@ from typing import Annotated, Final
 
 from cyclopts import Parameter
 
+from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_budget_us
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.jobs import Deadline, terminated_like_interrupted, time_budget_us
 from ipchain.cli.options import PLAIN, Output, flag
-from ipchain.cli.shrink import REGRESSIONS, kept, told
+from ipchain.cli.shrink import REGRESSIONS, describe, save
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.fuzz.campaign import Breach, Campaign, Played, find_violations, play, schedule_of
 from ipchain.experiment.fuzz.overlay import not_judged
 from ipchain.experiment.plan import cells_where
 from ipchain.experiment.runner import Signatures
+from ipchain.experiment.shrinking.reproduction import CRASH
 from ipchain.experiment.shrinking.shrink import shrink
 from ipchain.experiment.workers import WorkerPool, each
 from ipchain.names import MINUTE
@@ -35,9 +36,6 @@ from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load
 from ipchain.scenario.writer import resolved
 from ipchain.scenario.yaml.problems import shortened
-
-OUR_FAULT: Final = "fault-in-ipchain"
-"""What stands in the place of a check where a schedule ended by a fault of ours."""
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
 _SHARD: Final = re.compile(r"(\d{1,6})/(\d{1,6})", re.ASCII)
@@ -113,7 +111,7 @@ def fuzz(
     findings: dict[tuple[str, tuple[str, ...]], int] = {}
     is_stopped, no_room = False, None
     try:
-        with terminated_like_interrupted():
+        with terminated_like_interrupted(), redirect_stdout(sys.stderr if output.json else sys.stdout):
             for played in _played(target, cells, seeds, search, deadline):
                 campaign.add(played)
                 digests.append(f"{played.seed} {played.digest}\n")
@@ -148,7 +146,7 @@ def fuzz(
     if is_stopped:
         print(f"interrupted after {len(campaign.seeds):,} of {len(seeds):,} schedules", file=sys.stderr)
         return Exit.INTERRUPTED
-    if campaign.broken[OUR_FAULT]:
+    if campaign.broken[CRASH]:
         return Exit.OUR_FAULT
     if campaign.violating:
         return Exit.NOT_HELD
@@ -216,7 +214,7 @@ def _one(target: str, cells: tuple[Choice, ...], search: Search, seed: int) -> P
         raise
     except Exception:  # noqa: BLE001 - the seed and all schedules before it are kept
         said = traceback.format_exc().rstrip()
-        return Played(seed, "", 0, 0, (OUR_FAULT,), (), (Breach(OUR_FAULT, said, (said.rpartition("\n")[2],)),))
+        return Played(seed, "", 0, 0, (CRASH,), (), (Breach(CRASH, said, (said.rpartition("\n")[2],)),))
     return played
 
 
@@ -225,15 +223,14 @@ def _tell(target: str, cells: tuple[Choice, ...], played: Played, search: Search
     for breach in played.breaches:
         print(f"seed {played.seed}: {breach.check}: {breach.observed}", flush=True)
     schedule = schedule_of(target, played.seed, cells, liars=search.liars)
-    is_ours = OUR_FAULT in played.broken
-    if not is_ours and (again := play(schedule, search.signatures)).digest != played.digest:
+    has_crashed = CRASH in played.broken
+    if not has_crashed and (again := play(schedule, search.signatures)).digest != played.digest:
         raise AssertionError(f"seed {played.seed} left two different traces: {played.digest}, {again.digest}")
     file = search.found / f"{schedule.name}{SUFFIX}"
     head = f"# Written by ipchain fuzz {target}, seed {played.seed}. Breaks {', '.join(played.broken)}.\n"
     write_whole(file, head + resolved(schedule), "another folder with --found DIR")
     print(f"  Reproduce: ipchain run {file}", flush=True)
-    if not is_ours:
-        print(f"  Keep the smallest case for pytest: ipchain shrink {file}", flush=True)
+    print(f"  Keep the smallest case for pytest: ipchain shrink {file}", flush=True)
 
 
 def _shrink(
@@ -241,13 +238,11 @@ def _shrink(
 ) -> None:
     """The smallest case of every kind of finding, from the first schedule that showed it."""
     for (check, _), seed in findings.items():
-        if check == OUR_FAULT:
-            continue  # there is no verdict to keep
         left = Deadline.after(_SHRUNK_WITHIN_US).left_us
         schedule = schedule_of(target, seed, cells, liars=search.liars)
         small = shrink(schedule, check, left=left, where=WorkerPool(search.jobs), signatures=search.signatures)
         if small is not None:
-            print(told(small, kept(small, REGRESSIONS)), flush=True)
+            print(describe(*save(small, REGRESSIONS, search.signatures)), flush=True)
 
 
 def _conclude(campaign: Campaign, record: dict[str, object], planned: int | None) -> None:

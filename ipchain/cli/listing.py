@@ -8,6 +8,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.interop_lists import Line, conflicting, mappings, pairs
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output
 from ipchain.consensus.catalogue import MODELS
 from ipchain.report.visible_text import visible_text
@@ -54,14 +55,12 @@ def show(
     lines = tuple(detailed()) if detailed is not None else ()
     rows = tuple((line.name, line.sentence) for line in lines) if detailed is not None else tuple(_LISTS[what]())
     if output.json and detailed is not None:
-        print(
-            msgspec.json.encode(
-                [{"name": line.name, "meaning": line.sentence, **line.values} for line in lines]
-            ).decode()
+        print_json(
+            msgspec.json.encode([{"name": line.name, "meaning": line.sentence, **line.values} for line in lines])
         )
         return Exit.HELD
     if output.json:
-        print(msgspec.json.encode([{"name": name, "meaning": meaning} for name, meaning in rows]).decode())
+        print_json(msgspec.json.encode([{"name": name, "meaning": meaning} for name, meaning in rows]))
         return Exit.HELD
     width = max((len(name) for name, _ in rows), default=0)
     for name, meaning in rows:

@@ -13,6 +13,7 @@ import msgspec
 from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.did import NETWORK_NAME
@@ -148,7 +149,7 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
             "problems": {office: problem for office, problem in problems.items() if problem},
             "warnings": warnings,
         }
-        print(msgspec.json.encode(report).decode())
+        print_json(msgspec.json.encode(report))
     elif warnings or not (is_healthy and output.quiet):
         for region, (took_us, reason) in answers.items():
             answer = reason if took_us is None else f"answers, round trip {_milliseconds(took_us)}"

@@ -1,6 +1,8 @@
-"""Play one planned run and save its folder."""
+"""Play planned runs in this process and save their folders."""
 
-from collections.abc import Callable
+import os
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from fractions import Fraction
@@ -8,11 +10,13 @@ from pathlib import Path
 from time import monotonic_ns
 from typing import Literal
 
+from ipchain.cli.deadline import Deadline
 from ipchain.cli.exit_codes import Exit
-from ipchain.experiment.plan import PlannedRun
+from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun
 from ipchain.experiment.runner import Progress, Signatures, run
 from ipchain.experiment.transports import Speed, Transport, budget_us
 from ipchain.names import Micros
+from ipchain.report.progress import Look
 from ipchain.report.provenance import Making, reproduce_run
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import Summary
@@ -30,7 +34,7 @@ class RunSettings:
 
     runs: Path
     signatures: Signatures
-    keep_trace: KeepTrace
+    keep_trace: KeepTrace | None
     strict: bool
     command: tuple[str, ...]
     language: Language | None = None
@@ -45,6 +49,48 @@ class Done:
     planned: PlannedRun
     shown: Shown
     code: Exit
+
+
+@dataclass(frozen=True, slots=True)
+class ComparisonDone:
+    """A finished, saved comparison, with its summary in each format."""
+
+    folder: Path
+    code: Exit
+    json: bytes
+    junit: bytes
+    markdown: str
+
+
+@dataclass(frozen=True, slots=True)
+class Batch:
+    """Runs and comparisons with the same settings. `compare` checks a repetition's folder against the stored one."""
+
+    runs: Plan
+    comparisons: tuple[PlannedComparison, ...]
+    settings: RunSettings
+    compare: Callable[[Path], Iterable[str]] | None = None
+
+
+ShouldStop = Callable[[Done], bool]
+"""True when no more runs shall begin after this one."""
+
+ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[Look]]
+
+
+def one_by_one(
+    plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, progress_display: ProgressDisplay
+) -> Iterator[Done]:
+    """Play the runs here, each with its progress shown, until there are enough or the deadline is over."""
+    for planned, scenario in plan:
+        if deadline.is_over:
+            return
+        with progress_display(planned) as look:
+            left_us = deadline.left_us()
+            done = play(planned, settings, scenario=scenario, progress=look, writes=look, wall_time_us=left_us)
+        yield done
+        if should_stop(done):
+            return
 
 
 def play(
@@ -77,11 +123,12 @@ def play(
     took_us = (monotonic_ns() - began_ns) // 1000
     if writes is not None:
         writes(Progress(result.ended_at_us, scenario.duration_us, 0, 0, is_over=True))
+    keep_trace = settings.keep_trace or ("failures" if is_ci() else "all")
     filed = file_run(
         result,
         settings.runs,
         Making(settings.command, began_at, took_us),
-        keep_trace=settings.keep_trace == "all" or (settings.keep_trace == "failures" and not result.ok),
+        keep_trace=keep_trace == "all" or (keep_trace == "failures" and not result.ok),
         language=settings.language,
     )
     again = reproduce_run(filed.summary, planned.scenario)
@@ -103,3 +150,8 @@ def code_of(summary: Summary) -> Exit:
 
 def _smaller(first: Micros | None, second: Micros | None) -> Micros | None:
     return min((bound for bound in (first, second) if bound is not None), default=None)
+
+
+def is_ci() -> bool:
+    """True on a build server."""
+    return os.environ.get("CI", "").lower() not in ("", "0", "false")

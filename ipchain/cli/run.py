@@ -2,8 +2,8 @@
 
 import os
 import sys
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
@@ -12,37 +12,28 @@ from typing import Annotated, Final, Literal
 import msgspec
 from cyclopts import Parameter
 
-from ipchain.cli.comparisons import ComparisonDone, Work, compare_and_file, worker_pool
+from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_budget_us
 from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
-from ipchain.cli.jobs import Deadline, in_processes, one_by_one, terminated_like_interrupted, time_budget_us
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, AllowLarge, Output, RunsFolder, flag
-from ipchain.cli.play import Done, RunSettings
+from ipchain.cli.play import Batch, ComparisonDone, Done, RunSettings, one_by_one
+from ipchain.cli.printer import Printer
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
-from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun, Selection, plan, seeds_of
+from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun, Selection, is_stored_run, plan, seeds_of
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import BY_PROCESSES, Speed, Transport
-from ipchain.report import progress
-from ipchain.report.comparison import progress as comparison_progress
-from ipchain.report.comparison.junit import comparison_junit, together_in_junit
-from ipchain.report.comparison.markdown import comparison_sheet
-from ipchain.report.comparison.summary import as_json as comparison_json
-from ipchain.report.comparison.terminal import comparison_lines
-from ipchain.report.comparison.terminal import conclusion as comparison_conclusion
-from ipchain.report.comparison.terminal import header as comparison_header
 from ipchain.report.folder import point_latest, ready, writable, write_whole
-from ipchain.report.github import annotations, append_job_summary, is_github
-from ipchain.report.junit import Suite, junit
+from ipchain.report.github import append_job_summary, is_github
+from ipchain.report.junit import Suite, junit, merged_junit
 from ipchain.report.markdown import sheets
 from ipchain.report.moments import clock
 from ipchain.report.summary import as_json, together
-from ipchain.report.terminal import Voice, conclusion, failures, header, one_of_several, one_run
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.comparison import comparison_told
 from ipchain.scenario.explain import timeline
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import language_of
-from ipchain.version import VERSION
 
 
 def print_plan(
@@ -55,7 +46,7 @@ def print_plan(
     """Print every run that would be played, and the story of each scenario once."""
     if as_json:
         rows = [*(_row(run, scenario) for run, scenario in planned), *map(_comparison_row, comparisons)]
-        print(msgspec.json.format(msgspec.json.encode(rows), indent=2).decode())
+        print_json(msgspec.json.format(msgspec.json.encode(rows), indent=2))
         return Exit.HELD
     told: set[str] = set()
     for run, scenario in planned:
@@ -186,6 +177,10 @@ class RunFlags:
     exit_zero: Annotated[bool, flag("--exit-zero", help="Exit 0 unless 2, 4 or 70.")] = False
     dry_run: Annotated[bool, flag("--dry-run", help="Print the plan and run nothing.")] = False
 
+    def stops_after(self, done: Done | ComparisonDone) -> bool:
+        """Whether no more runs may start after this result."""
+        return done.code is Exit.INTERRUPTED or (self.fail_fast and done.code is not Exit.HELD)
+
 
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -208,7 +203,7 @@ _FILE_FLAGS: Final = FileFlags()
 
 
 def run(
-    *scenarios: Annotated[str, Parameter(help="Files (*.ipchain.yaml), folders, or names of shipped scenarios.")],
+    *scenarios: Annotated[str, Parameter(help="Scenario files, folders or shipped names; or a run folder to repeat.")],
     choice: Choice = _CHOICE,
     flags: RunFlags = _RUN_FLAGS,
     files: FileFlags = _FILE_FLAGS,
@@ -220,37 +215,31 @@ def run(
         raise UsageError(f"--jobs {flags.jobs} is too few; write --jobs 1 or more")
     budget_us = time_budget_us(flags.time_budget) if flags.time_budget else None
     language = language_of(files.lang) if files.lang else None
-    work = Work(worker_pool(flags.jobs, flags.scheduler), budget_us, flags.fail_fast, flags.fresh)
-    planned, comparisons = plan(scenarios, _selection(choice), strict=flags.strict)
-    if comparisons and transport != "simulated" and flags.scheduler:
+    if flags.scheduler and flags.jobs is not None:
+        raise UsageError("--jobs and --scheduler exclude each other: a cluster knows how many workers it has")
+    command = ("ipchain", *sys.argv[1:])
+    settings = RunSettings(files.runs, flags.signatures, files.trace, flags.strict, command, language, transport, speed)
+    batches = list(_batches(scenarios, choice, settings))
+    planned = tuple(one for batch in batches for one in batch.runs)
+    comparisons = [one for batch in batches for one in batch.comparisons]
+    if flags.scheduler and any(batch.comparisons and batch.settings.transport != "simulated" for batch in batches):
         raise UsageError("a cluster plays simulated comparisons; live runs need a computer to themselves")
     if flags.dry_run:
         return print_plan(planned, comparisons, files.runs, as_json=output.json)
     ready(files.runs)
     for path in filter(None, (files.junit, files.summary_md)):
         writable(path, _ANOTHER)
-    settings = RunSettings(
-        runs=files.runs,
-        signatures=flags.signatures,
-        keep_trace=files.trace or ("failures" if _is_ci() else "all"),
-        strict=flags.strict,
-        command=("ipchain", *sys.argv[1:]),
-        language=language,
-        transport=transport,
-        speed=speed,
-    )
-    printer = _Printer(output, alone=len(planned) == 1 and not comparisons)
-    printer.open(planned, settings)
-    deadline = Deadline.after(budget_us)
+    printer = Printer(output, alone=len(planned) == 1 and not comparisons)
+    printer.open(planned, batches[0].settings)
     finished: list[Done] = []
     compared: list[ComparisonDone] = []
     try:
         with terminated_like_interrupted():
-            for done in _played(planned, settings, flags, deadline, printer):
-                finished.append(done)
-                printer.print_run(done)
-            usual = replace(settings, keep_trace=files.trace or "failures")
-            compared.extend(printer.compared(comparisons, usual, work, deadline, finished))
+            for done in _results(batches, flags, Deadline.after(budget_us), printer):
+                if isinstance(done, Done):
+                    finished.append(done)
+                else:
+                    compared.append(done)
     finally:
         # Write the reports of finished runs even after an error.
         _write_reports(finished, compared, files)
@@ -258,15 +247,52 @@ def run(
     if planned:
         printer.conclude(finished, len(planned), code)
     if output.json:
-        sys.stdout.write(_documents(finished, compared, len(planned)))
+        summaries = [done.shown.summary for done in finished]
+        if summaries:
+            print_json(as_json(summaries[0] if len(planned) == 1 else together(summaries)))
+        for comparison in compared:
+            print_json(comparison.json)
     return code
 
 
-def _documents(finished: Sequence[Done], compared: Sequence[ComparisonDone], planned: int) -> str:
-    """One document for one run or comparison, one for several runs; else each after the other."""
-    summaries = [done.shown.summary for done in finished]
-    told = [as_json(summaries[0] if planned == 1 else together(summaries))] if summaries else []
-    return b"".join((*told, *(comparison_json(done.filed.summary) for done in compared))).decode()
+def _batches(named: Sequence[str], choice: Choice, settings: RunSettings) -> Iterator[Batch]:
+    """One batch for all scenario files, and one for each stored run."""
+    stored = {Path(name).resolve(): name for name in named if is_stored_run(Path(name))}
+    others = [name for name in named if not is_stored_run(Path(name))]
+    if others or not stored:
+        yield Batch(*plan(others, _selection(choice), strict=settings.strict), settings)
+    for name in stored.values():
+        from ipchain.cli.repeat import StoredRun  # noqa: PLC0415 - loads the code of comparisons
+
+        if replace(choice, allow_large=False) != _CHOICE:
+            raise UsageError(f"{name} is repeated as it was; for other seeds, cells or settings, run its scenario file")
+        yield StoredRun(Path(name)).batch(settings)
+
+
+def _results(
+    batches: Sequence[Batch], flags: RunFlags, deadline: Deadline, printer: Printer
+) -> Iterator[Done | ComparisonDone]:
+    """Play and print the batches in order, until an interruption, the deadline or `--fail-fast` stops them."""
+    is_stopped = False
+    for batch in batches:
+        if is_stopped:
+            return
+        for done in _played(batch.runs, batch.settings, flags, deadline, printer):
+            yield done
+            printer.print_run(done)
+            printer.print_repetition(batch, done.shown.folder)
+            is_stopped |= flags.stops_after(done)
+        for planned in batch.comparisons:
+            from ipchain.cli.comparisons import Work, run_comparison  # noqa: PLC0415 - single runs do not need it
+
+            if is_stopped or deadline.is_over:
+                return
+            fresh = flags.fresh or batch.compare is not None
+            work = Work(flags.jobs, flags.scheduler, deadline.left_us(), flags.fail_fast, fresh)
+            compared = run_comparison(planned, batch.settings, work, printer)
+            yield compared
+            printer.print_repetition(batch, compared.folder)
+            is_stopped = flags.stops_after(compared)
 
 
 def _selection(choice: Choice) -> Selection:
@@ -279,17 +305,16 @@ def _selection(choice: Choice) -> Selection:
 
 
 def _played(
-    planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: "_Printer"
+    planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: Printer
 ) -> Iterator[Done]:
-    def should_stop(done: Done) -> bool:
-        return done.code is Exit.INTERRUPTED or (flags.fail_fast and done.code is not Exit.HELD)
-
     # Live runs at the same time would make one another late.
     usual = 1 if settings.transport != "simulated" else os.cpu_count() or 1
     jobs = min(len(planned), flags.jobs or usual)
     if jobs <= 1:
-        return one_by_one(planned, settings, deadline, should_stop, printer.progress_display)
-    return in_processes(planned, settings, deadline, should_stop, jobs)
+        return one_by_one(planned, settings, deadline, flags.stops_after, printer.progress_display)
+    from ipchain.cli.jobs import in_processes  # noqa: PLC0415 - a single run needs no multiprocessing
+
+    return in_processes(planned, settings, deadline, flags.stops_after, jobs)
 
 
 def _code(
@@ -310,128 +335,16 @@ def _write_reports(finished: Sequence[Done], compared: Sequence[ComparisonDone],
     """Update `latest`, and write the JUnit file and the Markdown summaries."""
     if not finished and not compared:
         return
-    newest = compared[-1].filed.folder if compared else finished[-1].shown.folder
+    newest = compared[-1].folder if compared else finished[-1].shown.folder
     point_latest(files.runs, newest.name)
     if files.junit is not None:
         suites = [Suite(done.shown.summary, done.planned.scenario, done.shown.took_us) for done in finished]
-        told = [comparison_junit(done.filed.summary, done.planned.named, done.reproduce) for done in compared]
-        write_whole(files.junit, together_in_junit([*([junit(suites)] if suites else []), *told]), _ANOTHER)
-    pages = [(done.shown.summary, Path(done.planned.scenario).name) for done in finished]
-    markdown = "\n".join(
-        [
-            *([sheets(pages)] if pages else []),
-            *(comparison_sheet(done.filed.summary, done.reproduce) for done in compared),
-        ]
-    )
+        write_whole(files.junit, merged_junit([junit(suites), *(done.junit for done in compared)]), _ANOTHER)
+    names = Counter(Path(path).name for path in {done.planned.scenario for done in finished})
+    paths = [(done.shown.summary, Path(done.planned.scenario)) for done in finished]
+    pages = [(summary, path.name if names[path.name] == 1 else str(path)) for summary, path in paths]
+    markdown = "\n".join([*([sheets(pages)] if pages else []), *(done.markdown for done in compared)])
     if files.summary_md is not None:
         write_whole(files.summary_md, markdown, _ANOTHER)
     if is_github(os.environ):
         append_job_summary(os.environ, markdown)
-
-
-def _is_ci() -> bool:
-    return os.environ.get("CI", "").lower() not in ("", "0", "false")
-
-
-def _how(settings: RunSettings) -> str:
-    """How runs are played, in two or three words."""
-    how = "simulated" if settings.transport == "simulated" else f"live over {settings.transport}"
-    return how if settings.speed == 1 else f"{how}, speed {settings.speed}"
-
-
-class _Printer:
-    """Prints progress, verdicts and the conclusion."""
-
-    def __init__(self, output: Output, *, alone: bool) -> None:
-        self._output = output
-        self._alone = alone
-        stream = sys.stderr if output.json else sys.stdout
-        self._terminal = stream.isatty() and os.environ.get("TERM") != "dumb" and not _is_ci()
-        colour = self._terminal and not output.no_color and not os.environ.get("NO_COLOR")
-        self._voice = Voice(stream, colour=colour)
-
-    def open(self, planned: Plan, settings: RunSettings) -> None:
-        """The first line, before anything runs; among several runs each has a line of its own instead."""
-        if self._alone and not self._output.quiet:
-            run, scenario = planned[0]
-            self._voice.say((header(replace(scenario, seed=run.seed), VERSION, _how(settings)),))
-
-    def progress_display(self, planned: PlannedRun) -> AbstractContextManager[progress.Look]:
-        """The progress display of this run."""
-        if self._output.quiet:
-            return nullcontext(progress.silence)
-        name = "running" if self._alone else f"{visible_text(Path(planned.scenario).name)} seed {planned.seed}"
-        shown = progress.bar if self._terminal else progress.plain_lines
-        return shown(self._voice.stream, name)
-
-    def print_run(self, done: Done) -> None:
-        """The verdicts of a run that is over."""
-        shown, verbose = done.shown, self._output.verbose
-        if self._output.quiet:
-            self._voice.say(failures(shown))
-        elif self._alone:
-            self._voice.say(one_run(shown, verbose=verbose))
-        else:
-            self._voice.say(one_of_several(shown, verbose=verbose))
-        if is_github(os.environ):
-            self.print_lines(annotations(shown.summary, done.planned.scenario))
-
-    def compared(
-        self,
-        comparisons: Sequence[PlannedComparison],
-        settings: RunSettings,
-        work: Work,
-        deadline: Deadline,
-        finished: Sequence[Done],
-    ) -> Iterator[ComparisonDone]:
-        """Run and print the comparisons in order, until an interruption or the deadline."""
-        if any(done.code is Exit.INTERRUPTED or (work.fail_fast and done.code is not Exit.HELD) for done in finished):
-            return
-        for planned in comparisons:
-            if deadline.is_over:
-                return
-            if not self._output.quiet:
-                names = [cell.name for cell in planned.cells]
-                overrides = planned.selection.overrides
-                name, how = planned.scenario.name, _how(settings)
-                told = comparison_header(name, VERSION, names, planned.seeds, overrides, how)
-                self._voice.say((told,))
-            with self._comparison_shower() as look:
-                done = compare_and_file(planned, settings, replace(work, budget_us=deadline.left_us()), look)
-            self._tell_comparison(done)
-            yield done
-            if done.code is Exit.INTERRUPTED or (work.fail_fast and done.code is not Exit.HELD):
-                return
-
-    def _comparison_shower(self) -> AbstractContextManager[comparison_progress.Look]:
-        if self._output.quiet:
-            return nullcontext(comparison_progress.silence)
-        shown = comparison_progress.bar if self._terminal else comparison_progress.plain_lines
-        return shown(self._voice.stream, "comparing")
-
-    def _tell_comparison(self, done: ComparisonDone) -> None:
-        for damaged in done.damaged:
-            self.print_lines([f"  damaged: {visible_text(damaged)}"])
-        summary, quiet = done.filed.summary, self._output.quiet
-        if not quiet:
-            self._voice.say(
-                comparison_lines(summary, made=done.made, took_us=done.took_us, verbose=self._output.verbose)
-            )
-            if done.filed.outcome == "identical":
-                self.print_lines([f"  Identical to the comparison that was in {visible_text(str(done.filed.folder))}."])
-            elif summary.beside:
-                self.print_lines([f"  Beside {visible_text(summary.beside)}, which was made from something else."])
-        if not quiet or done.code is not Exit.HELD:
-            self._voice.say(comparison_conclusion(summary, done.filed.folder, done.reproduce, done.code.value))
-
-    def conclude(self, finished: Sequence[Done], planned: int, code: Exit) -> None:
-        """The last lines."""
-        if len(finished) < planned:
-            self.print_lines([f"not started: {planned - len(finished)} of {planned} runs"])
-        quiet = self._output.quiet and code is Exit.HELD
-        if finished and not quiet:
-            verdict = together([done.shown.summary for done in finished]).verdict
-            self._voice.say(conclusion([done.shown for done in finished], verdict, code.value))
-
-    def print_lines(self, lines: Iterable[str]) -> None:
-        self._voice.say(((line, ""),) for line in lines)

@@ -7,6 +7,7 @@ from typing import Any, Final, Literal
 import msgspec
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.json_output import print_json
 from ipchain.report.comparison import summary as comparison_summary
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.summary import FORMAT, Summary
@@ -49,5 +50,5 @@ def schema(what: Literal["scenario", "summary", "comparison", "events"] = "scena
         "comparison": comparison_schema,
         "events": event_schema,
     }[what]()
-    print(msgspec.json.format(msgspec.json.encode(made), indent=2).decode())
+    print_json(msgspec.json.format(msgspec.json.encode(made), indent=2))
     return Exit.HELD

@@ -12,6 +12,7 @@ import msgspec
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Json, flag
 from ipchain.cli.running_office import (
     TIMEOUT_S,
@@ -26,7 +27,7 @@ from ipchain.cli.running_office import (
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import RightId
 from ipchain.node.control_messages import EntryTold, RightTold
-from ipchain.report.visible_text import json_visible, visible_text
+from ipchain.report.visible_text import visible_text
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.view import LicenceView, RightView
 from ipchain.scenario.yaml.problems import shortened
@@ -62,7 +63,7 @@ def show(
             raise UsageError(f"--on {on} is over: the registers stand at {read.on}, and cannot show earlier dates")
         if json:
             shown = {"on": read.on, "height": read.height, "right": read.view, "entries": read.entries}
-            print(json_visible(msgspec.json.encode(shown)).decode())
+            print_json(msgspec.json.encode(shown))
         elif read.view is None:
             print(visible_text(f"{office} knows no right '{right}'; its ledger has {_blocks(read)}"))
         else:

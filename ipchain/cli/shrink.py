@@ -3,22 +3,27 @@
 Not here: how it gets smaller (`ipchain.experiment.shrinking`).
 """
 
+import sys
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated, Final
 
+import msgspec
 from cyclopts import Parameter
 
+from ipchain.cli.deadline import Deadline, time_budget_us
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.jobs import Deadline, time_budget_us
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import UsageError
-from ipchain.experiment.fuzz.campaign import play
 from ipchain.experiment.runner import Signatures
+from ipchain.experiment.shrinking.reproduction import CRASH, failure
 from ipchain.experiment.shrinking.shrink import Shrunk, shrink
 from ipchain.experiment.workers import WorkerPool
 from ipchain.report.folder import ready, write_whole
 from ipchain.report.visible_text import visible_text
+from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.guarantees import built_in_guarantees
 from ipchain.scenario.loader import cells_of, load
 from ipchain.scenario.yaml.problems import ScenarioError, shortened
@@ -51,49 +56,62 @@ def shrink_scenario(
     if seed is not None and seed < 0:
         raise UsageError(f"a seed is a whole number from 0; {seed} is not")
     scenarios = tuple(cells_of(load(file, seed=seed)))
-    known = {*(one.id for one in scenarios[0].expect), *built_in_guarantees(scenarios[0])}
+    known = {CRASH, *(one.id for one in scenarios[0].expect), *built_in_guarantees(scenarios[0])}
     if check and check not in known:
         hint = did_you_mean(check, known) or f"checks: {listed(sorted(known))}"
         raise UsageError(f"{file} has no check '{shortened(check)}'; {hint}")
     ready(folder, _ELSEWHERE)
     deadline = Deadline.after(budget_us * 9 // 10)  # the rest is for tidying and verifying the result
+    stream = sys.stderr if output.json else sys.stdout
     for scenario in scenarios:
         small = shrink(scenario, check, left=deadline.left_us, where=WorkerPool(jobs), signatures=signatures)
         if small is not None:
-            path = kept(small, folder)
+            small, path = save(small, folder, signatures)
             if not output.quiet:
-                print(told(small, path))
+                print(describe(small, path), file=stream)
+            if output.json:
+                facts = {"check": small.check, "observed": small.observed, "before": small.before, "after": small.after}
+                print_json(msgspec.json.encode({"file": str(path), **facts, "complete": small.is_whole}))
             return Exit.HELD
     with suppress(OSError):
         folder.rmdir()  # only if it is empty
     what = f"'{check}' does not break" if check else "no check breaks"
-    print(visible_text(f"{file}: {what}, so there is nothing to shrink"))
+    print(visible_text(f"{file}: {what}, so there is nothing to shrink"), file=stream)
+    if output.json:
+        print_json(msgspec.json.encode({"file": None}))
     return Exit.NOT_TESTED
 
 
-def kept(small: Shrunk, folder: Path) -> Path:
-    """Save the small scenario and return its path. An existing file with the same failure is reused.
+def save(small: Shrunk, folder: Path, signatures: Signatures) -> tuple[Shrunk, Path]:
+    """Save the scenario, or reuse a file with the same failure. Returns its observation and its path.
 
     An existing file that passes is the regression test of a fixed bug. It stays, and the new file gets a longer name.
     """
+    if any((folder / name).exists() and (folder / name).read_bytes() != raw for name, raw in small.inputs):
+        folder /= small.longer_name.removesuffix(SUFFIX)  # another scenario needs the files that are there
     short, long = folder / small.name, folder / small.longer_name
     for path in (short, long):
-        if path.exists() and _breaks(path, small.check):
-            return path
+        if path.exists() and (observed := _observed(path, small.check, signatures)):
+            return replace(small, observed=observed), path
     # Only a damaged copy of this file can have the longer name, so it may be overwritten.
     path = long if short.exists() else short
+    for name, raw in small.inputs:
+        write_whole(folder / name, raw, _ELSEWHERE)
     write_whole(path, small.text(str(path)), _ELSEWHERE)
-    return path
+    # The file's name is the network's name, and so changes the digests that an observation may quote.
+    return replace(small, observed=_observed(path, small.check, signatures) or small.observed), path
 
 
-def _breaks(path: Path, check: str) -> bool:
+def _observed(path: Path, check: str, signatures: Signatures) -> str:
+    """How this file fails the check; empty if it does not."""
     try:
-        return check in play(load(path)).broken
+        found = failure(load(path), check, signatures)
     except ScenarioError:
-        return False
+        return ""
+    return found.observed if found is not None and found.check == check else ""
 
 
-def told(small: Shrunk, path: Path) -> str:
+def describe(small: Shrunk, path: Path) -> str:
     """The result, and the command that reproduces it."""
     late = "" if small.is_whole else ", then the time was over"
     lines = (

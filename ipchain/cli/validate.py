@@ -8,6 +8,7 @@ import msgspec
 
 from ipchain.checkers.verdict import Finding
 from ipchain.cli.exit_codes import Exit, strongest
+from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.validation.catalogue import MEASUREMENTS, rerun
@@ -45,7 +46,7 @@ def validate(
         if not output.json and (made.finding is not Finding.HOLDS or not output.quiet):
             voice.say(done(made, (monotonic_ns() - began_ns) // 1000))
     if output.json:
-        print(msgspec.json.encode(as_values(reruns)).decode())
+        print_json(msgspec.json.encode(as_values(reruns)))
     elif not output.quiet:
         voice.say([conclusion(reruns)])
     return strongest(_CODES[made.finding] for made in reruns)

@@ -4,6 +4,7 @@ Every file that may be asked for is read before the first run: a mistake in one 
 nothing is run.
 """
 
+import os
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -55,6 +56,8 @@ class PlannedComparison:
     cells: tuple[Cell, ...]
     seeds: tuple[int, ...]
     selection: Selection
+    command: str = ""
+    """For a repeated comparison: the command that first made it."""
 
 
 Plan = tuple[tuple[PlannedRun, Scenario], ...]
@@ -139,21 +142,33 @@ def seeds_of(text: str) -> tuple[int, ...]:
 
 
 def found(named: Sequence[str]) -> Iterator[str]:
-    """Names and files as they are; for a folder every scenario file below it, sorted."""
+    """Names and files as they are; for a folder every scenario file below it, sorted. No file comes twice."""
     if not named:
         raise UsageError(
             f"say which scenario to run: a file (*{SUFFIX}), a folder, or a name of 'ipchain list examples'\n"
             "More: ipchain list examples"
         )
-    for name in dict.fromkeys(named):
+    files: dict[tuple[str, str], str] = {}
+    for name in named:
         if "\0" in name:
             raise UsageError("a path holds no zero byte")
-        folder = Path(name)
-        if not folder.is_dir():
-            yield name
-            continue
-        below = sorted(path for path in folder.rglob(f"*{SUFFIX}") if path.is_file())
-        yield from (str(path) for path in below)
+        paths = [name]
+        if Path(name).is_dir():
+            below = sorted(Path(name).rglob(f"*{SUFFIX}"))
+            paths = [str(path) for path in below if path.is_file() and not is_stored_input(path)]
+        for path in paths:
+            files.setdefault((os.path.realpath(Path(path).parent), Path(path).name), path)
+    yield from files.values()
+
+
+def is_stored_run(folder: Path) -> bool:
+    """True for the folder of a run or comparison, even if one of its files is missing."""
+    return sum((folder / name).is_file() for name in ("provenance.json", "scenario.resolved.yaml", "summary.json")) > 1
+
+
+def is_stored_input(file: Path) -> bool:
+    """True for a run folder's copy of a file that its scenario named. It is not collected as a scenario."""
+    return any(folder.name == "beside" and is_stored_run(folder.parent) for folder in file.parents)
 
 
 _ANSWERED_BY_STRICT: Final = frozenset({"W601"})

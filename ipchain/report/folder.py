@@ -20,6 +20,10 @@ from ipchain.errors import ComputerError
 Contents = Iterable[tuple[str, Iterable[bytes]]]
 """Files in order: relative path, with `/`, and the pieces of the file. Consumed once, each file to its end."""
 
+PAGE: Final = "report.html"
+INPUTS: Final = "beside/"
+"""Holds a copy of every file that the scenario names."""
+
 LATEST: Final = "latest"
 LATEST_TEXT: Final = "latest.txt"
 PROVENANCE: Final = "provenance.json"

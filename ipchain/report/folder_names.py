@@ -18,6 +18,7 @@ from typing import Final, Literal
 
 import msgspec
 
+from ipchain.report.folder import INPUTS
 from ipchain.report.summary import Differs, MadeFrom
 
 LONGEST: Final = 64
@@ -55,6 +56,8 @@ class Kept:
     trace_sha256: str
     complete: bool
     code: str
+    inputs: dict[str, str]
+    """The checksums of the files that the scenario names."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,7 +102,8 @@ def read_kept(folder: Path) -> Kept | None:
     except (OSError, msgspec.MsgspecError, UnicodeDecodeError, RecursionError):
         return None
     complete = summary.ended == "completed"
-    return Kept(summary.made_from, summary.trace_sha256, complete, provenance.code_sha256)
+    inputs = {name: checksum for name, checksum in provenance.files_sha256.items() if name.startswith(INPUTS)}
+    return Kept(summary.made_from, summary.trace_sha256, complete, provenance.code_sha256, inputs)
 
 
 class _SummaryKept(msgspec.Struct):
@@ -111,6 +115,7 @@ class _SummaryKept(msgspec.Struct):
 
 class _ProvenanceKept(msgspec.Struct):
     code_sha256: str
+    files_sha256: dict[str, str]
 
 
 def _names(runs: Path, name: str, seed: int) -> Iterator[Path]:
@@ -122,7 +127,7 @@ def _names(runs: Path, name: str, seed: int) -> Iterator[Path]:
 
 
 def _is_again(kept: Kept, run: Kept) -> bool:
-    if kept.made_from != run.made_from:
+    if (kept.made_from, kept.inputs) != (run.made_from, run.inputs):
         return False
     if not kept.complete:
         return True
@@ -131,7 +136,7 @@ def _is_again(kept: Kept, run: Kept) -> bool:
 
 def _contradicts(kept: Kept, run: Kept) -> bool:
     both_whole = kept.complete and run.complete
-    same_origin = kept.made_from == run.made_from and kept.code == run.code
+    same_origin = (kept.made_from, kept.inputs, kept.code) == (run.made_from, run.inputs, run.code)
     return both_whole and same_origin and kept.trace_sha256 != run.trace_sha256
 
 
@@ -141,6 +146,8 @@ def _what_differs(kept: Kept | None, run: Kept) -> tuple[str, ...]:
         return ("unreadable",)
     theirs, ours = msgspec.structs.asdict(kept.made_from), msgspec.structs.asdict(run.made_from)
     names = [name for name, value in ours.items() if theirs[name] != value]
+    if kept.inputs != run.inputs:
+        names.append("inputs")
     # Every other change also changes the resolved scenario, so it is named only when it differs alone.
     if names != ["resolved_sha256"]:
         names = [name for name in names if name != "resolved_sha256"]

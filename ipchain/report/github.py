@@ -6,10 +6,13 @@ runner says that it is there (`GITHUB_ACTIONS`, `GITHUB_STEP_SUMMARY`). Nothing 
 
 from collections.abc import Iterator, Mapping
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from ipchain.errors import ComputerError
-from ipchain.report.summary import Summary
 from ipchain.report.visible_text import visible_text
+
+if TYPE_CHECKING:  # `ipchain check` imports this module, and needs no checkers
+    from ipchain.report.summary import Summary
 
 
 def is_github(environment: Mapping[str, str]) -> bool:
@@ -17,7 +20,7 @@ def is_github(environment: Mapping[str, str]) -> bool:
     return environment.get("GITHUB_ACTIONS", "").lower() == "true"
 
 
-def annotations(summary: Summary, path: str) -> Iterator[str]:
+def annotations(summary: "Summary", path: str) -> Iterator[str]:
     """One workflow command for every check that does not hold: an error for a `must`, a warning otherwise."""
     for check in summary.checks:
         if not check.needs_attention:

@@ -8,9 +8,10 @@ command also stand in the text of a failure, because some viewers drop propertie
 The copy in a run folder has no times: equal runs leave equal bytes. A copy asked for with `--junit` has them.
 """
 
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
-from xml.etree.ElementTree import Element, SubElement, indent, tostring
+from xml.etree.ElementTree import Element, SubElement, fromstring, indent, tostring
 
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Judged, Summary
@@ -29,16 +30,35 @@ class Suite:
 def junit(suites: Iterable[Suite]) -> bytes:
     """The bytes of a JUnit file over these runs, in order."""
     root = Element("testsuites", name="ipchain")
-    totals = dict.fromkeys(("tests", "failures", "errors", "skipped"), 0)
     for suite in suites:
-        counts = _suite(root, suite)
-        totals = {name: totals[name] + counts[name] for name in totals}
-    root.attrib |= {name: str(count) for name, count in totals.items()}
+        _suite(root, suite)
+    return _document(root)
+
+
+def merged_junit(documents: Iterable[bytes]) -> bytes:
+    """Several JUnit files as one. Build servers merge suites of equal name, so such suites are named by their paths."""
+    root = Element("testsuites", name="ipchain")
+    for document in documents:
+        root.extend(fromstring(document))  # noqa: S314 - our own output
+    uses = Counter(suite.get("name") for suite in root)
+    for suite in root:
+        name, cases = suite.get("name", ""), suite.findall("testcase")
+        if uses[name] > 1 and cases:
+            name = f"{cases[0].get('file')} {name[name.rindex('[') :]}"
+            suite.set("name", name)
+            for case in cases:
+                case.set("classname", name)
+    return _document(root)
+
+
+def _document(root: Element) -> bytes:
+    for count in ("tests", "failures", "errors", "skipped"):
+        root.set(count, str(sum(int(suite.get(count, "0")) for suite in root)))
     indent(root)
     return f'<?xml version="1.0" encoding="utf-8"?>\n{tostring(root, encoding="unicode")}\n'.encode()
 
 
-def _suite(root: Element, suite: Suite) -> dict[str, int]:
+def _suite(root: Element, suite: Suite) -> None:
     summary = suite.summary
     origin = summary.made_from
     name = f"{origin.scenario} [seed={origin.seed}]"
@@ -65,7 +85,6 @@ def _suite(root: Element, suite: Suite) -> dict[str, int]:
         if kind:
             counts[kind] += 1
     element.attrib |= {key: str(count) for key, count in counts.items()}
-    return counts
 
 
 def _case(parent: Element, check: Judged, suite: Suite, name: str) -> str:

@@ -37,6 +37,7 @@ DIFFERENCES: Final = {
     "ended": "how the run ended",
     "trace": "the trace, although everything else is the same: a bug in ipchain",
     "live": "its timing: a live run is never the same twice",
+    "inputs": "a file that the scenario names, such as its delay table",
     "unreadable": "everything: this version cannot read that folder",
 }
 """What may differ from an earlier run of the same name and seed, in words."""

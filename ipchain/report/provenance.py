@@ -9,12 +9,16 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from pathlib import Path
 from types import MappingProxyType
 from typing import Final
 
-from msgspec import Struct, json
+from msgspec import MsgspecError, Struct, json
 
+from ipchain.experiment.plan import is_stored_run
 from ipchain.report.build import commit, dependencies, python_line
+from ipchain.report.checksums import Damaged
+from ipchain.report.folder import PROVENANCE
 from ipchain.report.summary import Summary
 from ipchain.report.visible_text import json_visible
 from ipchain.version import VERSION, code_sha256
@@ -66,7 +70,7 @@ def provenance(
         platform=platform.platform(),
         processors=os.cpu_count() or 1,
         dependencies=dependencies(),
-        command=making.command,
+        command=tuple(word.encode(errors="backslashreplace").decode() for word in making.command),
         scenario_path=scenario_path,
         seed=seed,
         trace_sha256=trace_sha256,
@@ -76,6 +80,14 @@ def provenance(
         files_sha256=dict(files_sha256),
     )
     return json_visible(json.format(json.encode(made), indent=2)) + b"\n"
+
+
+def read_provenance(folder: Path) -> Provenance:
+    """The provenance of a stored run or comparison. Raises Damaged."""
+    try:
+        return json.decode((folder / PROVENANCE).read_bytes(), type=Provenance)
+    except (OSError, MsgspecError, UnicodeDecodeError, RecursionError) as error:
+        raise Damaged(f"{folder / PROVENANCE} is missing or damaged: {error}") from error
 
 
 def reproduce(
@@ -111,6 +123,8 @@ def reproduce(
 
 def reproduce_run(summary: Summary, scenario: str) -> str:
     """The command that makes the run of this summary again."""
+    if is_stored_run(Path(scenario)):
+        return shlex.join(("ipchain", "run", scenario))
     origin = summary.made_from
     return reproduce(
         scenario,

@@ -19,9 +19,6 @@ from ipchain.report.page.sections import Reader
 from ipchain.report.visible_text import json_visible
 from ipchain.sentences.catalogue import Language
 
-PAGE: Final = "report.html"
-"""The page that every run writes."""
-
 USUAL_READER: Final[Reader] = "member"
 
 

@@ -21,15 +21,14 @@ from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.report.data import file as dossier_file
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.folder import PROVENANCE, Contents, PlaceTaken, write_again, write_new
+from ipchain.report.folder import INPUTS, PAGE, PROVENANCE, Contents, PlaceTaken, write_again, write_new
 from ipchain.report.folder_names import Kept, Place, place_for
 from ipchain.report.junit import Suite, junit
 from ipchain.report.markdown import sheet
 from ipchain.report.page.render import page
 from ipchain.report.provenance import Making, provenance
-from ipchain.report.rewrite import PAGE
 from ipchain.report.summary import Summary, as_json, made_from, summarise
-from ipchain.scenario.writer import kept_source, resolved
+from ipchain.scenario.writer import kept_beside, kept_source, resolved
 from ipchain.sentences.catalogue import Language
 from ipchain.version import code_sha256
 
@@ -111,7 +110,8 @@ def file_run(
     """
     resolved_yaml = resolved(result.scenario).encode()
     origin = made_from(result, resolved_yaml)
-    kept = Kept(origin, result.digest, result.complete, code_sha256())
+    inputs = {INPUTS + name: hashlib.sha256(raw).hexdigest() for name, raw in kept_beside(result.scenario)}
+    kept = Kept(origin, result.digest, result.complete, code_sha256(), inputs)
     while True:
         place = place_for(runs, result.scenario.name, kept)
         summary = summarise(result, origin, place.differs)
@@ -158,6 +158,8 @@ def _files(
     yield "summary.md", (sheet(summary, file).encode(),)
     yield "junit.xml", (junit((Suite(summary, file),)),)
     yield "scenario.yaml", (kept_source(scenario),)
+    for name, raw in kept_beside(scenario):
+        yield INPUTS + name, (raw,)
     yield "scenario.resolved.yaml", (resolved_yaml,)
     if keep_trace:
         yield "data/events.jsonl", result.trace.journal_chunks()

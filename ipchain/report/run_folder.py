@@ -1,7 +1,7 @@
 """Read a run folder: its summary, scenario and events."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache, reduce
 from operator import or_
 from pathlib import Path
@@ -12,10 +12,11 @@ from msgspec import Struct
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros
-from ipchain.report.checksums import Damaged, written
+from ipchain.report.checksums import Damaged, matches_checksum, read_checksums, written
+from ipchain.report.folder import INPUTS
 from ipchain.report.summary import Summary
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_stored
+from ipchain.scenario.loader import cells_of, load_stored
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import ScenarioError
 from ipchain.trace import Event
@@ -42,23 +43,51 @@ class RunTold:
 def read_run(folder: Path) -> RunTold:
     """The run of this folder. Raises DamagedRun with the file that is missing or damaged."""
     summary = read_summary(folder)
-    resolved = _read(folder, "scenario.resolved.yaml", lambda raw: raw)
-    try:
-        scenario = load_stored(ScenarioText(summary.made_from.scenario, "scenario.resolved.yaml", resolved))
-    except ScenarioError as error:
-        raise DamagedRun(f"{folder / 'scenario.resolved.yaml'} is damaged: {error.problems[0].message}") from error
-    records = _read(folder, EVENTS, _records) if (folder / EVENTS).exists() else None
+    scenario = read_scenario(folder, summary.made_from.scenario)
+    records = read_file(folder, EVENTS, _records) if (folder / EVENTS).exists() else None
     return RunTold(summary, scenario, records)
+
+
+def read_scenario(folder: Path, name: str) -> Scenario:
+    """The stored scenario, with the defaults of the version that ran it. Raises DamagedRun."""
+    file = "scenario.resolved.yaml"
+    text = ScenarioText(name, file, read_file(folder, file, bytes), read_inputs(folder), allow_large=True)
+    try:
+        scenario = load_stored(text)
+        # The first release wrote no `law`, and its Raft had no commit notice.
+        if b"\nlaw:" not in text.source:
+            raft = [dict(one.cell) for one in cells_of(scenario, allow_large=True) if one.consensus.model == "raft"]
+            keys = {f"variants.consensus.{cell['consensus']}" if "consensus" in cell else "consensus" for cell in raft}
+            return load_stored(replace(text, overrides=tuple(f"{key}.commit_notice=no" for key in sorted(keys))))
+    except ScenarioError as error:
+        message = error.problems[0].message
+        hint = f"; copy that file into {folder / INPUTS}" if "carried" in message else ""
+        raise DamagedRun(f"{folder / file} cannot be loaded: {message}{hint}") from error
+    return scenario
+
+
+def read_inputs(folder: Path) -> tuple[tuple[str, bytes], ...]:
+    """The files that the stored scenario names. Raises DamagedRun if one was changed or removed.
+
+    The first release did not store them, so files that the user added are accepted without a checksum.
+    """
+    paths = sorted(path for path in (folder / INPUTS).rglob("*") if path.is_file() and not path.is_symlink())
+    inputs = {path.relative_to(folder).as_posix(): path.read_bytes() for path in paths}
+    for name in read_checksums(folder).files_sha256:
+        if name.startswith(INPUTS) and not (name in inputs and matches_checksum(folder, name, inputs[name])):
+            raise DamagedRun(f"{folder / name} was changed or removed after the run")
+    return tuple((name.removeprefix(INPUTS), raw) for name, raw in inputs.items())
 
 
 def read_summary(folder: Path) -> Summary:
     """The summary of a run folder. Raises DamagedRun."""
     if not folder.is_dir():
         raise DamagedRun(f"there is no run folder {folder}; 'ipchain run' makes one below runs/")
-    return _read(folder, "summary.json", msgspec.json.Decoder(Summary).decode)
+    return read_file(folder, "summary.json", msgspec.json.Decoder(Summary).decode)
 
 
-def _read(folder: Path, file: str, decode: Callable[[bytes], Read]) -> Read:
+def read_file(folder: Path, file: str, decode: Callable[[bytes], Read]) -> Read:
+    """Verify and decode one file of the folder. Raises DamagedRun."""
     path = folder / file
     try:
         return decode(written(folder, file))

@@ -68,7 +68,7 @@ class Differs(Struct, frozen=True):
     """Why this run has a folder of its own beside another of the same name and seed."""
 
     folder: str
-    what: Annotated[tuple[str, ...], Meta(description="fields of made_from; or code, ended, trace, unreadable")]
+    what: Annotated[tuple[str, ...], Meta(description="fields of made_from; or code, inputs, ended, trace, unreadable")]
 
 
 class Evidence(Struct, frozen=True):

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Final, Literal, TextIO
 
 from ipchain.names import Micros
+from ipchain.report.folder import PAGE
 from ipchain.report.markdown import ENDED, VERDICTS, differences, how_many_hold, how_played, lateness
 from ipchain.report.moments import clock, wall
-from ipchain.report.rewrite import PAGE
 from ipchain.report.run_files import Outcome
 from ipchain.report.summary import Judged, Summary, VerdictWord
 from ipchain.report.visible_text import visible_text

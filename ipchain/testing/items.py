@@ -16,7 +16,7 @@ import pytest
 
 from ipchain.errors import IpchainError, NothingToRun
 from ipchain.experiment import comparison, runner
-from ipchain.experiment.plan import cells_where, seeds_of
+from ipchain.experiment.plan import cells_where, is_stored_input, seeds_of
 from ipchain.experiment.tally import Check, worst
 from ipchain.experiment.workers import WorkerPool
 from ipchain.report.markdown import ENDED, VERDICTS, how_many_hold
@@ -124,6 +124,8 @@ class ScenarioFile(pytest.File):
 
     def collect(self) -> Iterator[pytest.Item]:
         """One test per cell and seed. Errors in the file are reported as by `ipchain check`."""
+        if is_stored_input(self.path):
+            return
         try:
             yield from self._items(load(_as_typed(self.path)))
         except NothingToRun:

@@ -428,7 +428,7 @@ def test_what_stops_a_later_run_does_not_lose_the_reports_of_earlier_ones(here, 
         played.append(words)
         return play(*words, **settings)
 
-    monkeypatch.setattr("ipchain.cli.jobs.play", second_fails)
+    monkeypatch.setattr("ipchain.cli.play.play", second_fails)
     said = ipchain(
         "run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", "--junit", "all.xml", "--json", cwd=here
     )

@@ -1,10 +1,18 @@
 """`ipchain shrink`: a few lines that break the same check, kept once."""
 
+import json
+from pathlib import Path
+
 import pytest
 
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
+from ipchain.errors import invariant
 from ipchain.experiment.fuzz.campaign import play
+from ipchain.experiment.shrinking.search import Search, TimeIsOver
+from ipchain.experiment.shrinking.shrink import shrink
+from ipchain.experiment.workers import WorkerPool
+from ipchain.office.state import State
 from ipchain.scenario.loader import load
 
 
@@ -91,3 +99,37 @@ def test_a_file_of_another_format_is_told_as_such(capsys, tmp_path):
     (tmp_path / "old.ipchain.yaml").write_text("ipchain: 0\ntitle: Old\n", encoding="utf-8")
     assert main(["shrink", "old.ipchain.yaml"]) == 2
     assert "old.ipchain.yaml:1:" in capsys.readouterr().err
+
+
+def test_the_result_is_never_longer_than_the_original_wherever_the_time_runs_out(monkeypatch):
+    """Here it runs out at the worst moment: just after the load was turned into steps."""
+    original = Path(__file__).with_name("inputs") / "shrink-grows.ipchain.yaml"
+
+    def story(search):
+        search._load_as_steps()
+        assert len(search.file["steps"]) > 100
+        raise TimeIsOver
+
+    monkeypatch.setattr(Search, "_story", story)
+    small = shrink(load(original), where=WorkerPool(1))
+    assert len(small.text(small.name).encode()) <= original.stat().st_size
+    assert small.after.steps == 0
+
+
+def test_the_observation_is_that_of_the_small_file(monkeypatch, capsys, tmp_path):
+    monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
+    (tmp_path / "ado.ipchain.yaml").write_text(STORY, encoding="utf-8")
+    assert main(["shrink", "ado", "--jobs", "1", "--json", "--check", "no-final-without-quorum"]) == 0
+    said = json.loads(capsys.readouterr().out)
+    assert said["observed"] in [breach.observed for breach in play(load(said["file"])).breaches]
+    assert said["observed"] not in [breach.observed for breach in play(load("ado")).breaches]
+
+
+def test_a_failed_assertion_is_shrunk_like_any_failure(monkeypatch, capsys, tmp_path):
+    monkeypatch.setattr(State, "apply", lambda *_, **__: invariant(False, "planted"))
+    (tmp_path / "ado.ipchain.yaml").write_text(STORY, encoding="utf-8")
+    assert main(["shrink", "ado", "--jobs", "1", "--json"]) == 0
+    said = json.loads(capsys.readouterr().out)
+    assert (said["check"], said["after"]["faults"], said["after"]["steps"]) == ("fault-in-ipchain", 0, 1)
+    assert main(["run", said["file"]]) == 70
+    assert "planted" in capsys.readouterr().err

@@ -131,3 +131,19 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
         assert f"IPCHAIN_{name.replace('-', '_').upper()}" in "".join(page.split())
     for code in ("0 holds", "1 does not hold", "3 not tested", "70 a bug"):
         assert code in page
+
+
+@pytest.mark.parametrize(
+    ("words", "unneeded"),
+    [
+        ("check healthy", "ipchain.checkers ipchain.metrics ipchain.simulation jinja2"),
+        ("run healthy --dry-run", "ipchain.report.comparison ipchain.simulation ipchain.node multiprocessing asyncio"),
+        ("fuzz raft --seeds 1", "ipchain.report.page ipchain.report.data jinja2 joblib"),
+    ],
+)
+def test_a_verb_loads_only_what_it_needs(words, unneeded, tmp_path):
+    said = process(*words.split(), cwd=tmp_path, PYTHONPROFILEIMPORTTIME="1")
+    loaded = {line.rpartition("|")[2].strip() for line in said.err.splitlines()}
+    assert said.code == 0
+    assert "ipchain.scenario.loader" in loaded
+    assert not loaded & set(unneeded.split())

@@ -115,3 +115,13 @@ def test_a_backup_is_restored(command):
     command(f"node restore JP pbft/backup.db --consortium pbft/consortium.yaml {home}")
     with network("pbft", ["JP"]):
         assert "owned by bob" in command(f"node show JP mark {home}")
+
+
+def test_a_stored_run_repeats_with_its_hash_and_names_its_commit(command):
+    said = command("run runs/design-7")
+    assert "commit e59e4f6" in said
+    assert "same trace hash" in said
+
+
+def test_a_stored_comparison_repeats_with_its_hash(command):
+    assert "same trace hash" in command("run runs/two --jobs 1")

@@ -41,7 +41,7 @@ def named(file: File, section: str) -> list[str]:
 
 
 def text_of(file: File) -> str:
-    """The file, each entry of a section on a few lines, everything else on one."""
+    """The file as YAML, with each item on one line where it fits."""
     return "\n".join(_lines(file)) + "\n"
 
 
@@ -71,7 +71,7 @@ def _lines(file: File) -> Iterator[str]:
 
 
 def _item(item: Plain) -> Iterator[str]:
-    if not isinstance(item, dict):
+    if not isinstance(item, dict) or len(_flow(item)) <= _WIDTH:
         yield f"  - {_flow(item)}"
         return
     for number, (key, value) in enumerate(item.items()):

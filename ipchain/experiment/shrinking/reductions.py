@@ -8,7 +8,8 @@ one by one.
 Not here: the order of attempts (`search`).
 """
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
+from functools import partial
 from typing import Final, cast
 
 from ipchain.experiment.shrinking.plain_data import File, Plain, bare, items
@@ -130,6 +131,17 @@ def optional(file: File) -> list[Path]:
                 inner = [(key, value) for key, value in item.items() if isinstance(value, dict)]
                 found += [(section, number, key, fact) for key, value in inner for fact in value]
     return found
+
+
+def abbreviations(file: File) -> Iterator[Callable[[File], File]]:
+    """Edits that may leave the meaning unchanged. A key leaves all items of a list at once, which bounds the work."""
+    yield lambda now: {**now, "offices": list(now["offices"])}
+    yield lambda now: {**now, "consensus": _at(now, ("consensus", "model"))}
+    ids: list[Path] = [(section, number, "id") for section in STORY[:3] for number in range(len(items(file, section)))]
+    groups: dict[Path, list[Path]] = {}
+    for path in (*optional(file), *ids, ("seed",)):
+        groups.setdefault(tuple(key for key in path if isinstance(key, str)), []).append(path)
+    yield from (partial(without_keys, paths=paths) for paths in groups.values())
 
 
 def harmless(file: File) -> list[Path]:

@@ -5,19 +5,25 @@ The same check must fail with the same kind of sentence. The scenario must also 
 """
 
 from dataclasses import dataclass, replace
+from pathlib import Path
+from traceback import extract_tb
+from typing import Final
 
-from ipchain.checkers.verdict import Finding, Verdict
+from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.errors import InvariantViolation
-from ipchain.experiment.runner import Result, Signatures, run_through
+from ipchain.errors import ComputerError, UsageError
+from ipchain.experiment.runner import Signatures, run_through
 from ipchain.names import Micros
-from ipchain.scenario.expectations import Eventually, Expectation
+from ipchain.scenario.expectations import Eventually, Expectation, is_needed
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.guarantees import promises
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import ScenarioError
 from ipchain.sentences.sentence import Sentence
+
+CRASH: Final = "fault-in-ipchain"
+"""The check name of a run that ended with an exception."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,8 +44,11 @@ class Goal:
 
 @dataclass(frozen=True, slots=True)
 class Broken:
-    """It breaks again: at which moment first, and after how many messages."""
+    """A failure: the check, its observation and kind of sentence, its first time, and the trace hash."""
 
+    check: str
+    observed: str
+    kind: tuple[str, ...]
     at_us: Micros | None
     digest: str
 
@@ -64,19 +73,31 @@ def breaks(goal: Goal, text: str, wall_time_us: Micros | None = None) -> Broken 
     scenario = read(goal, text)
     if scenario is None or (goal.is_fair and not is_fair(scenario, goal.check)):
         return None
+    found = failure(scenario, goal.check, goal.signatures, wall_time_us)
+    return found if found is not None and (found.check, found.kind) == (goal.check, goal.kind) else None
+
+
+def failure(
+    scenario: Scenario, check: str, signatures: Signatures, wall_time_us: Micros | None = None
+) -> Broken | None:
+    """Run the scenario and return the failure of this check, or without a name of the first `must` that fails.
+
+    An exception inside ipchain is a failure of `CRASH`; its kind is its type and the lines that raised it.
+    """
     try:
-        result = run_through(scenario, signatures=goal.signatures, wall_time_us=wall_time_us)
-    except InvariantViolation:
-        return None  # a crash is another finding
-    found = verdict_of(result, goal.check)
-    if result.ended == "budget" or found is None or kind_of(found.observed) != goal.kind:
+        result = run_through(scenario, signatures=signatures, wall_time_us=wall_time_us)
+    except (MemoryError, ComputerError, UsageError, ScenarioError):
+        raise
+    except Exception as error:  # noqa: BLE001 - a crash can be shrunk like any other failure
+        name = type(error).__name__
+        lines = [f"{Path(frame.filename).name}:{frame.lineno}" for frame in extract_tb(error.__traceback__)[-2:]]
+        return Broken(CRASH, f"{name} at {' > '.join(lines)}: {error}", (name, *lines), None, "")
+    if wall_time_us is not None and result.ended == "budget":
         return None
-    return Broken(found.first_bad_at, result.digest)
-
-
-def verdict_of(result: Result, check: str) -> Verdict | None:
-    """The verdict of this check if it does not hold."""
-    return next((one for one in result.verdicts if one.id == check and one.finding is Finding.DOES_NOT_HOLD), None)
+    for one in result.verdicts:
+        if one.finding is Finding.DOES_NOT_HOLD and (one.id == check if check else is_needed(one.severity)):
+            return Broken(one.id, str(one.observed), kind_of(one.observed), one.first_bad_at, result.digest)
+    return None
 
 
 def expectation(scenario: Scenario, check: str) -> Expectation | None:

@@ -15,10 +15,11 @@ from itertools import islice
 from typing import Final, TypeVar
 
 from ipchain.experiment.runner import run
-from ipchain.experiment.shrinking.plain_data import File, Plain, items, named, text_of
+from ipchain.experiment.shrinking.plain_data import File, Plain, file_of, items, named, text_of
 from ipchain.experiment.shrinking.reductions import (
     ROUND_TO,
     STORY,
+    abbreviations,
     ended,
     filed,
     harmless,
@@ -30,13 +31,17 @@ from ipchain.experiment.shrinking.reductions import (
     without,
     without_keys,
 )
-from ipchain.experiment.shrinking.reproduction import Broken, Goal, breaks, read
+from ipchain.experiment.shrinking.reproduction import CRASH, Broken, Goal, breaks, read
 from ipchain.experiment.workers import WorkerPool, each
 from ipchain.names import MILLISECOND, SECOND, Micros
+from ipchain.scenario.writer import resolved
 from ipchain.trace import Requested
 
 OTHER_SEEDS: Final = range(1, 11)
 """The seeds under which the removal of a remaining part is retried."""
+
+MOST_STEPS_FOR_LOAD: Final = 10
+"""More steps than these are harder to read than the load that they replace."""
 
 Part = TypeVar("Part")
 TimeLeft = Callable[[], Micros | None]
@@ -58,6 +63,7 @@ class Search:
         self.file = file
         self.broken = first
         self.played = 0
+        self._with_load: File | None = None
         self._goal = goal
         self._left = left
         self._where = where
@@ -75,11 +81,21 @@ class Search:
             self._settings()
             self._take({**self.file, "seed": str(seed)} for seed in OTHER_SEEDS if seed < self._seed)
         except TimeIsOver:
-            self._left = endless
-            self._tidy()
             return False
-        self._tidy()
+        finally:
+            self._left = endless
         return True
+
+    def results(self) -> Iterator[File]:
+        """The smallest file, tidied; then the smallest one that still had its load, which may be shorter."""
+        files = [self.file]
+        if self._with_load is not None:
+            added = len(items(self.file, "steps")) - len(items(self._with_load, "steps"))
+            files = [self._with_load] if added > MOST_STEPS_FOR_LOAD else [self.file, self._with_load]
+        for file in files:
+            self.file = file
+            self._tidy()
+            yield self.file
 
     @property
     def _seed(self) -> int:
@@ -110,26 +126,34 @@ class Search:
         """Tidy the file, and let it pass once the bug is fixed: give it enough time and name the check."""
         self._take([{key: value for key, value in self.file.items() if value not in ([], {})}])
         self._take([short_names(self.file)])
-        self._without_defaults()
         if not self._goal.is_timed:
             now_us = length(self.file["duration"])
             self._take({**self.file, "duration": f"{end} s"} for end in (30, 10, 5, 2) if end * SECOND > now_us)
-        if self._goal.check not in named(self.file, "expect"):
+        if self._goal.check not in {CRASH, *named(self.file, "expect")}:
             # A built-in guarantee passes when it has nothing to check. A named one is NOT TESTED instead.
             asked: Plain = {"id": self._goal.check, "always": self._goal.check}
             self._take([{**self.file, "expect": [*items(self.file, "expect"), asked]}])
+        self._without_defaults()
 
     def _without_defaults(self) -> None:
-        """Remove settings that equal their default."""
-        now = read(self._goal, text_of(self.file))
-        for path in optional(self.file):
-            file = without_keys(self.file, [path])
-            then = read(self._goal, text_of(file)) if path[0] in {"consensus", "network"} else None
-            if now is not None and then is not None and (then.consensus, then.network) == (now.consensus, now.network):
+        """Remove whatever the loader would fill in by itself. This needs no run."""
+
+        def meaning(file: File) -> File | None:
+            scenario = read(self._goal, text_of(file))
+            return None if scenario is None else file_of(resolved(scenario))
+
+        wanted = meaning(self.file)
+        for shorten in abbreviations(self.file):
+            file = shorten(self.file)
+            if file != self.file and meaning(file) == wanted:
                 self.file = file
 
     def _end_early(self) -> None:
         """End the run soon after the break."""
+        # A crash has no time, so halve the run while it still crashes.
+        while self._goal.check == CRASH and (half_s := length(self.file["duration"]) // SECOND // 2):
+            if not self._take([ended(self.file, half_s * SECOND)]):
+                break
         if self._goal.is_timed or self.broken.at_us is None:
             return
         ends = [self.broken.at_us // unit * unit + unit for unit in (100 * MILLISECOND, SECOND)]
@@ -137,10 +161,13 @@ class Search:
 
     def _load_as_steps(self) -> None:
         scenario = read(self._goal, text_of(self.file))
-        if scenario is None or not scenario.load:
+        if scenario is None or not scenario.load or self._goal.check == CRASH:
             return
+        self._left_us()
+        before = self.file
         trace = run(scenario, signatures=self._goal.signatures, keep_messages=False, measured=False).trace
-        self._take([filed(self.file, [event for _, event in trace if isinstance(event, Requested)])])
+        if self._take([filed(self.file, [event for _, event in trace if isinstance(event, Requested)])]):
+            self._with_load = before
 
     def _under_other_seeds(self) -> bool:
         """Try to remove one more part under other seeds; False if none can go."""
@@ -177,7 +204,7 @@ class Search:
             left_us = self._left_us()
             texts = [text for _, _, text in batch]
             self.played += len(texts)
-            results = list(each(partial(_broken, self._goal, left_us), texts, self._where))
+            results = list(each(partial(_broken, self._goal, left_us), texts, self._where, reuse=True))
             for (place, file, text), broken in zip(batch, results, strict=True):
                 if broken is not None:
                     self.file, self.broken = file, broken

@@ -9,21 +9,20 @@ always gets the same name.
 
 import hashlib
 import json
+import sys
 from dataclasses import dataclass, replace
 from math import ceil
 from typing import Final
 
-from ipchain.checkers.verdict import Finding
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.runner import Signatures, run_through
+from ipchain.experiment.runner import Signatures
 from ipchain.experiment.shrinking.plain_data import File, Plain, file_of, text_of
-from ipchain.experiment.shrinking.reproduction import Broken, Goal, breaks, is_fair, is_timed, kind_of, read
+from ipchain.experiment.shrinking.reproduction import Goal, breaks, failure, is_fair, is_timed, read
 from ipchain.experiment.shrinking.search import Search, TimeLeft, endless
 from ipchain.experiment.workers import WorkerPool
 from ipchain.names import SECOND
 from ipchain.scenario.captions import fault_caption, step_caption
 from ipchain.scenario.display_names import Names
-from ipchain.scenario.expectations import is_needed
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import text_of as source_of
 from ipchain.scenario.model import Scenario
@@ -66,6 +65,9 @@ class Shrunk:
     origin: str
     played: int
     is_whole: bool
+    most_bytes: int
+    inputs: tuple[tuple[str, bytes], ...]
+    """The files that the scenario names, which belong beside it."""
 
     @property
     def name(self) -> str:
@@ -85,13 +87,15 @@ class Shrunk:
         return ", ".join(pairs).capitalize()
 
     def text(self, path: str) -> str:
-        """The whole file, to be written at `path`."""
-        more = "" if self.is_whole else " More might be spared."
-        return (
+        """The whole file, to be written at `path`. The header is shortened to stay within `most_bytes`."""
+        more = "" if self.is_whole else " The time ran out."
+        full = (
             f"# Written by ipchain shrink. Smallest known scenario that breaks '{self.check}'.{more}\n"
             f"# From {self.origin}, ipchain {VERSION}. {self.changes}.\n"
-            f"# Reproduce: ipchain run {path}\n{self.body}"
+            f"# Reproduce: ipchain run {path}\n"
         )
+        texts = (header + self.body for header in (full, f"# Written by ipchain shrink.\n# From {self.origin}.\n"))
+        return next((text for text in texts if len(text.encode()) <= self.most_bytes), self.body)
 
 
 def shrink(
@@ -106,41 +110,47 @@ def shrink(
 
     When no time is `left`, the smallest scenario so far is returned.
     """
-    scenario = with_chaos(scenario)
-    result = run_through(scenario, signatures=signatures)
-    wanted = [one for one in result.verdicts if (one.id == check if check else is_needed(one.severity))]
-    broken = [one for one in wanted if one.finding is Finding.DOES_NOT_HOLD]
-    if not broken:
+    original, scenario = scenario, with_chaos(scenario)
+    first = failure(scenario, check, signatures)
+    if first is None:
         return None
-    verdict = broken[0]
-    goal = Goal(
-        verdict.id,
-        kind_of(verdict.observed),
-        replace(source_of(scenario, allow_large=True), overrides=()),
-        signatures,
-        is_fair(scenario, verdict.id),
-        is_timed(scenario, verdict.id),
-    )
+    check = first.check
+    text = replace(source_of(scenario, allow_large=True), overrides=())
+    goal = Goal(check, first.kind, text, signatures, is_fair(scenario, check), is_timed(scenario, check))
     file = file_of(resolved(_without_made_captions(scenario)))
-    file["title"] = json.dumps(f"Breaks {verdict.id}")
-    search = Search(goal, file, Broken(verdict.first_bad_at, result.digest), left, where)
+    file["title"] = json.dumps(f"Breaks {check}")
+    search = Search(goal, file, first, left, where)
     is_whole = search.shrink()
-    body = text_of(search.file)
-    first, second = breaks(goal, body), breaks(goal, body)
-    small = read(goal, body)
-    if small is None or first is None or first != second:
-        raise InvariantViolation("shrinking.breaks-again", first=first, second=second, scenario=body)
+    source = _self_contained_source(original, goal)
+    most_bytes = len(source.encode()) or sys.maxsize
+    body = next((one for one in map(text_of, search.results()) if len(one.encode()) <= most_bytes), source)
+    broken, again, small = breaks(goal, body), breaks(goal, body), read(goal, body)
+    if small is None or broken is None or again is None or broken.digest != again.digest:
+        raise InvariantViolation("shrinking.breaks-again", first=broken, second=again, scenario=body)
     return Shrunk(
-        check=verdict.id,
-        observed=str(verdict.observed),
+        check=check,
+        observed=broken.observed,
         body=body,
-        outline=outline(verdict.id, search.file),
+        outline=outline(check, file_of(body)),
         before=size_of(scenario),
-        after=size_of(small),
+        after=size_of(with_chaos(small)),
         origin=f"{scenario.name}{SUFFIX}, seed {scenario.seed}",
         played=search.played,
         is_whole=is_whole,
+        most_bytes=most_bytes,
+        inputs=small.beside,
     )
+
+
+def _self_contained_source(scenario: Scenario, goal: Goal) -> str:
+    """The original file, if it alone describes this run; else empty. The result is never longer than this."""
+    source = scenario.source.decode(errors="replace")
+    found = read(goal, source)
+    if found is None or found.compare is not None or "extends" in file_of(source):
+        return ""
+    if file_of(resolved(replace(found, seed=scenario.seed))) != file_of(resolved(scenario)):
+        return ""
+    return source if found.seed == scenario.seed else text_of({**file_of(source), "seed": str(scenario.seed)})
 
 
 def size_of(scenario: Scenario) -> Size:

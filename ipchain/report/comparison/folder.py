@@ -29,9 +29,9 @@ from ipchain.report.comparison.markdown import comparison_sheet
 from ipchain.report.comparison.page import comparison_page
 from ipchain.report.comparison.summary import ComparisonSummary, as_json
 from ipchain.report.comparison.tables import comparison_tables
-from ipchain.report.folder import PROVENANCE, PlaceTaken, write_again, write_new
+from ipchain.report.folder import PAGE, PROVENANCE, PlaceTaken, write_again, write_new
 from ipchain.report.provenance import Making, provenance
-from ipchain.report.rewrite import PAGE, SHOWN, shown_as_json
+from ipchain.report.rewrite import SHOWN, shown_as_json
 from ipchain.report.tables import as_csv
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored

@@ -1,0 +1,81 @@
+"""The terminal output of `ipchain run`."""
+
+import os
+import sys
+from collections.abc import Iterable, Sequence
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import replace
+from pathlib import Path
+
+from ipchain.cli.exit_codes import Exit
+from ipchain.cli.options import Output
+from ipchain.cli.play import Batch, Done, RunSettings, is_ci
+from ipchain.experiment.plan import Plan, PlannedRun
+from ipchain.report import progress
+from ipchain.report.github import annotations, is_github
+from ipchain.report.summary import together
+from ipchain.report.terminal import Voice, conclusion, failures, header, one_of_several, one_run
+from ipchain.report.visible_text import visible_text
+from ipchain.version import VERSION
+
+
+def transport_label(settings: RunSettings) -> str:
+    """How runs are played, in two or three words."""
+    how = "simulated" if settings.transport == "simulated" else f"live over {settings.transport}"
+    return how if settings.speed == 1 else f"{how}, speed {settings.speed}"
+
+
+class Printer:
+    """Prints progress, verdicts and the conclusion."""
+
+    def __init__(self, output: Output, *, alone: bool) -> None:
+        self.output = output
+        self._alone = alone
+        stream = sys.stderr if output.json else sys.stdout
+        self.is_terminal = stream.isatty() and os.environ.get("TERM") != "dumb" and not is_ci()
+        colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
+        self.voice = Voice(stream, colour=colour)
+
+    def open(self, planned: Plan, settings: RunSettings) -> None:
+        """The first line, before anything runs; among several runs each has a line of its own instead."""
+        if self._alone and not self.output.quiet:
+            run, scenario = planned[0]
+            self.voice.say((header(replace(scenario, seed=run.seed), VERSION, transport_label(settings)),))
+
+    def progress_display(self, planned: PlannedRun) -> AbstractContextManager[progress.Look]:
+        """The progress display of this run."""
+        if self.output.quiet:
+            return nullcontext(progress.silence)
+        name = "running" if self._alone else f"{visible_text(Path(planned.scenario).name)} seed {planned.seed}"
+        shown = progress.bar if self.is_terminal else progress.plain_lines
+        return shown(self.voice.stream, name)
+
+    def print_run(self, done: Done) -> None:
+        """The verdicts of a run that is over."""
+        shown, verbose = done.shown, self.output.verbose
+        if self.output.quiet:
+            self.voice.say(failures(shown))
+        elif self._alone:
+            self.voice.say(one_run(shown, verbose=verbose))
+        else:
+            self.voice.say(one_of_several(shown, verbose=verbose))
+        if is_github(os.environ):
+            self.print_lines(annotations(shown.summary, done.planned.scenario))
+
+    def print_repetition(self, batch: Batch, folder: Path) -> None:
+        """If the batch repeats a stored run, say how the new folder compares with it."""
+        if batch.compare is not None and not self.output.quiet:
+            self.print_lines([*map(visible_text, batch.compare(folder)), ""])
+
+    def conclude(self, finished: Sequence[Done], planned: int, code: Exit) -> None:
+        """The last lines."""
+        if len(finished) < planned:
+            self.print_lines([f"not started: {planned - len(finished)} of {planned} runs"])
+        quiet = self.output.quiet and code is Exit.HELD
+        if finished and not quiet:
+            verdict = together([done.shown.summary for done in finished]).verdict
+            self.voice.say(conclusion([done.shown for done in finished], verdict, code.value))
+
+    def print_lines(self, lines: Iterable[str]) -> None:
+        """Print lines without colour."""
+        self.voice.say(((line, ""),) for line in lines)

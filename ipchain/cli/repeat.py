@@ -1,0 +1,124 @@
+"""`ipchain run FOLDER`: plan a stored run or comparison again, and compare the result with the stored one."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from fractions import Fraction
+from itertools import zip_longest
+from pathlib import Path
+
+import msgspec
+
+from ipchain.cli.play import Batch, RunSettings
+from ipchain.experiment.plan import PlannedComparison, PlannedRun, Selection
+from ipchain.report.comparison.folder import is_comparison
+from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.data.file import FILE
+from ipchain.report.provenance import read_provenance
+from ipchain.report.rewrite import SHOWN
+from ipchain.report.run_folder import EVENTS, read_file, read_inputs, read_scenario, read_summary
+from ipchain.report.summary import Summary
+from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.loader import cell_of, load_text
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.yaml.problems import ScenarioError
+from ipchain.version import code_sha256
+
+
+class StoredRun:
+    """A run or comparison folder. It is read at once, because an identical repetition replaces it."""
+
+    def __init__(self, folder: Path) -> None:
+        """Raises UsageError for a damaged folder."""
+        self._name = str(folder)
+        self._folder = folder.resolve()  # `latest` will move
+        self._provenance = read_provenance(folder)
+        self._summary: Summary | ComparisonSummary = (
+            read_file(folder, "summary.json", msgspec.json.Decoder(ComparisonSummary).decode)
+            if is_comparison(folder)
+            else read_summary(folder)
+        )
+
+    def batch(self, settings: RunSettings) -> Batch:
+        """The work that repeats it. `settings` supplies what the folder does not decide."""
+        summary, scenario, files = self._summary, self._scenario(), self._provenance.files_sha256
+        origin = summary.made_from
+        settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
+        for page_data in {FILE, SHOWN} & files.keys():
+            language = read_file(self._folder, page_data, msgspec.json.decode)["language"]
+            settings = replace(settings, language=settings.language or language)
+        traces = sum(name.endswith(EVENTS) for name in files)
+        if isinstance(summary, Summary):
+            if summary.live is not None and settings.speed == 1:
+                speed = summary.live.speed
+                settings = replace(settings, speed="max" if speed == "max" else Fraction(speed))
+            run = PlannedRun(self._name, summary.made_from.seed)
+            return Batch(
+                ((run, scenario),), (), replace(settings, keep_trace="all") if traces else settings, self.compare
+            )
+        assert scenario.compare is not None
+        seeds = summary.made_from.seeds
+        cells = tuple(cell for cell in scenario.compare.cells if cell.name in summary.made_from.cells)
+        if traces == len(cells) * len(seeds):
+            settings = replace(settings, keep_trace="all")
+        command = read_file(self._folder, SHOWN, msgspec.json.decode)["command"]
+        selection = Selection(overrides=origin.overrides, allow_large=True)
+        comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, seeds, selection, command)
+        return Batch((), (comparison,), settings, self.compare)
+
+    def _scenario(self) -> Scenario:
+        summary, path = self._summary, self._provenance.scenario_path
+        origin = summary.made_from
+        source = read_file(self._folder, "scenario.yaml", bytes)
+        # Other code may have other defaults, so it gets the resolved file, which states them all.
+        if self._provenance.code_sha256 == code_sha256():
+            inputs = read_inputs(self._folder)
+            text = ScenarioText(origin.scenario, path, source, inputs, origin.overrides, allow_large=True)
+            cell = tuple(summary.made_from.cell.items()) if isinstance(summary, Summary) else ()
+            try:
+                return cell_of(text, cell) if cell else load_text(text)
+            except ScenarioError:
+                pass  # it extends a file with a confidential text, which is not stored
+        return read_scenario(self._folder, origin.scenario)
+
+    def compare(self, folder: Path) -> Iterator[str]:
+        """Lines that say how the repetition in `folder` compares with this one."""
+        new = StoredRun(folder)
+        was, now = self._provenance, new._provenance
+        if was.code_sha256 != now.code_sha256:
+            for subject, one in ((f"{self._name} was made by", was), ("This is", now)):
+                yield f"{subject} ipchain {one.ipchain}, commit {one.commit or 'unknown'}, code {one.code_sha256[:12]}."
+        if self._summary.made_from.transport != "simulated":
+            yield f"Repeated {self._name}: live runs have no trace hash to compare."
+        elif was.trace_sha256 == now.trace_sha256:
+            yield f"Repeated {self._name}: same trace hash, {now.trace_sha256}."
+        else:
+            yield f"Repeated {self._name}: the trace hash differs; was {was.trace_sha256}, is {now.trace_sha256}."
+            if b"confidential" in read_file(folder, "scenario.resolved.yaml", bytes):
+                yield "  Folders store no confidential texts, so this run used stand-ins for them."
+            yield from _first_different_event(self._folder, folder)
+        before, after = self._facts(), new._facts()
+        for name in before | after:
+            if before.get(name) != after.get(name):
+                yield f"  {name}: was {before.get(name, 'absent')}, is {after.get(name, 'absent')}"
+
+    def _facts(self) -> dict[str, str]:
+        summary, provenance = self._summary, self._provenance
+        return {
+            "verdict": summary.verdict,
+            "ended": summary.ended,
+            **{f"check {check.id}": check.verdict for check in summary.checks},
+            "Python": provenance.python,
+            **{f"package {name}": version for name, version in provenance.dependencies.items()},
+        }
+
+
+def _first_different_event(old: Path, new: Path) -> Iterator[str]:
+    if not ((old / EVENTS).is_file() and (new / EVENTS).is_file()):
+        return
+    with (old / EVENTS).open("rb") as before, (new / EVENTS).open("rb") as after:
+        for number, (was, now) in enumerate(zip_longest(before, after, fillvalue=b"absent"), 1):
+            if was != now:
+                yield f"  First difference, line {number} of {EVENTS}:"
+                yield f"    was {was.decode(errors='replace').strip()[:200]}"
+                yield f"    is  {now.decode().strip()[:200]}"
+                return
