@@ -10,6 +10,7 @@ from ipchain.cli.backups import backup, restore
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.filing import file
 from ipchain.cli.key_changes import Keys, Office, agree, enter, revoke, rotate
+from ipchain.cli.law import law
 from ipchain.cli.options import flag
 from ipchain.cli.passphrases import ASKED, Passphrase
 from ipchain.cli.running_office import office_code
@@ -32,7 +33,7 @@ node = App(
 )
 node.default(running.run)
 
-for command in (rotate, revoke, agree, enter, file, show, backup, restore):
+for command in (rotate, revoke, agree, enter, file, show, law, backup, restore):
     node.command(command)
 
 

@@ -39,6 +39,8 @@ from ipchain.node.control_messages import (
     Happened,
     Heard,
     KeyTold,
+    LawQuery,
+    LawStatus,
     NodeStatus,
     ReadRight,
     Refused,
@@ -202,6 +204,10 @@ class ControlClient(asyncio.Protocol):
     async def standing(self) -> NodeStatus:
         """The status of the office."""
         return await self._ask(StatusQuery, NodeStatus)
+
+    async def law(self) -> LawStatus:
+        """The law of the office's ledger."""
+        return await self._ask(LawQuery, LawStatus)
 
     async def follow(self, *, messages: bool = False) -> None:
         """Subscribe to events, and with `messages` also to sent and received messages."""

@@ -165,9 +165,15 @@ class ReadRight(Struct, frozen=True, array_like=True, tag=226):
     legal_day: int
 
 
+class LawQuery(Struct, frozen=True, array_like=True, tag=228):
+    """Ask for the `LawStatus`."""
+
+    call: int
+
+
 Asked = (
     Begin | HandIn | WantCertificate | ShowCertificate | WantRight | StatusQuery | Follow | ShowEnd | Stop
-    | SetClockErrors | WantContents | ShowContents | TakeKey | WantKey | Copy | ReadRight
+    | SetClockErrors | WantContents | ShowContents | TakeKey | WantKey | Copy | ReadRight | LawQuery
 )  # fmt: skip
 
 
@@ -248,6 +254,8 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     unheard_by: tuple[OfficeId, ...] = ()
     needed_height: Height = 0
     """Requests wait until it has this block."""
+    disagreement: str = ""
+    """How its clock or state differs from that of most peers; empty if they agree."""
 
 
 class EndShown(Struct, frozen=True, array_like=True, tag=216):
@@ -320,10 +328,46 @@ class RightTold(Struct, frozen=True, array_like=True, tag=227):
     entries: tuple[EntryTold, ...]
 
 
+class LawMotion(Struct, frozen=True):
+    """A motion to adopt a law. `awaited` are the offices that can still vote."""
+
+    name: str
+    law: str
+    status: str
+    ballots: dict[OfficeId, str]
+    awaited: tuple[OfficeId, ...]
+
+
+class LawStatus(Struct, frozen=True, array_like=True, tag=229):
+    """The law in force with its first block, the newest motion on the law, and an unused name for the next one.
+
+    For `editions`, see `peer_checks.PeerChecks`.
+    """
+
+    call: int
+    law: str
+    since: Height
+    motion: LawMotion | None
+    free_name: str
+    members: tuple[OfficeId, ...]
+    editions: dict[OfficeId, int]
+
+
 Told = (
-    Refused | Done | RequestAccepted | Answered | NodeStatus | EndShown | KeyTold | RightTold | Happened | Spoke | Heard
+    Refused
+    | Done
+    | RequestAccepted
+    | Answered
+    | NodeStatus
+    | EndShown
+    | KeyTold
+    | LawStatus
+    | RightTold
+    | Happened
+    | Spoke
+    | Heard
 )
-Answer = Refused | Done | RequestAccepted | Answered | NodeStatus | EndShown | KeyTold | RightTold
+Answer = Refused | Done | RequestAccepted | Answered | NodeStatus | EndShown | KeyTold | LawStatus | RightTold
 
 
 # ---- as bytes -----------------------------------------------------------------------------------

@@ -40,6 +40,8 @@ from ipchain.node.control_messages import (
     Happened,
     Heard,
     KeyTold,
+    LawQuery,
+    LawStatus,
     NodeStatus,
     ReadRight,
     Refused,
@@ -134,6 +136,10 @@ class ControlledNode(Protocol):
 
     def take_key(self, seed: bytes, role: str) -> bool:
         """Add a secret key. False if keys cannot change."""
+        ...
+
+    def law_status(self, call: int) -> LawStatus:
+        """The law of the ledger."""
         ...
 
     def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
@@ -304,6 +310,8 @@ class ControlServer:
                     client.reply(Done(call))
                 else:
                     client.reply(Refused(call, "key", "this office cannot take a key"))
+            case LawQuery(call):
+                client.reply(node.law_status(call))
             case WantKey(call, office, role):
                 client.reply(node.key_told(call, office, role))
             case Copy(call, path):

@@ -15,20 +15,22 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import date
+from itertools import count
 from pathlib import Path
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import CoreStatus, Message
 from ipchain.encoding import encode
+from ipchain.governance.motions import Upgrade
 from ipchain.identity.confidential import TextCipher
 from ipchain.identity.keys import SEED_BYTES
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.config import EXECUTES_AFTER_US, NodeConfig, office_config_of, recorder_of, restart_of
-from ipchain.node.control_messages import Heard, KeyTold, NodeStatus, Refused, Spoke
+from ipchain.node.control_messages import Heard, KeyTold, LawMotion, LawStatus, NodeStatus, Refused, Spoke
 from ipchain.node.control_server import ControlServer
 from ipchain.node.failpoints import FailingPort, FailingWriter
 from ipchain.node.host import AsyncOfficeHost, Port
@@ -38,6 +40,7 @@ from ipchain.node.keys.event_keys import put
 from ipchain.node.keys.key_store import ON_LEDGER
 from ipchain.node.log import Log
 from ipchain.node.mqtt.port import MqttPort
+from ipchain.node.peer_checks import CHECK_EVERY_S, CLOCK_BOUND_US, CheckedPort, ClockWasSet, PeerChecks
 from ipchain.node.peer_recovery import PeerRecovery
 from ipchain.node.quarantine import LearnerPort, LearnerWriter
 from ipchain.node.record_writer import RecordWriter, StoreWriter
@@ -49,14 +52,15 @@ from ipchain.node.wire.frame import Header
 from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.last_heard import counted, header_in
-from ipchain.node.wire.node_messages import Aside, Gone
+from ipchain.node.wire.node_messages import Aside, Gone, PeerReport
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
 from ipchain.recovery.restart import State
+from ipchain.rights.law import law_in
 from ipchain.scenario_driver.end_state import OfficeAtEnd as AtEnd
 from ipchain.scenario_driver.end_state import record_end_state
 from ipchain.scenario_driver.office_setup import config_at_start
-from ipchain.trace import Event, OfficeStarted
+from ipchain.trace import BlockCommitted, Event, OfficeStarted
 
 
 def leadership_transfer(
@@ -119,6 +123,7 @@ class Node:
         self._recovery = PeerRecovery(
             self, self._restart, instances, lambda proof: header_in(proof, past, config.me), opened.store, thread
         )
+        self._checks = PeerChecks(config.me, self.office, self.port, self.now, log)
         self.control = ControlServer(self, config.folder)
         self.page = StatusPage(self.figures, lambda: ailment(self.standing(0)), self.fail)
         self.host: AsyncOfficeHost | None = None
@@ -139,10 +144,11 @@ class Node:
             if self._config.waits:
                 self.note("waiting")
             else:
-                self.begin(RunClock.since_1970())
+                self.begin(self._system_clock())
             await run_until_one_ends(
                 self.port.run(),
                 self._watch_disk(),
+                self._watch_peers(),
                 self._watch_backlog(),
                 self._recovery.run(),
                 self._until_ended(),
@@ -167,6 +173,23 @@ class Node:
             if had_room and not self._has_room:
                 self.note("little-room")
             await asyncio.sleep(LOOKS_AT_ROOM_EVERY_S)
+
+    async def _watch_peers(self) -> None:
+        """Raise ClockWasSet or StatesDiffer when necessary."""
+        while True:
+            await asyncio.sleep(CHECK_EVERY_S)
+            if self._was_clock_set():
+                self.note("clock-set")
+                raise ClockWasSet
+            self._checks.tick()
+
+    def _system_clock(self) -> RunClock:
+        return RunClock.since_1970()
+
+    def _was_clock_set(self) -> bool:
+        """True if the system clock jumped since the start. A wrong clock may need only a small correction."""
+        bound_us = SECOND if self._checks.is_clock_wrong else CLOCK_BOUND_US
+        return not self._config.waits and abs(self._system_clock().now() - self.now()) > bound_us
 
     async def _watch_backlog(self) -> None:
         """Check for overload periodically. Messages may queue up while the office is asking its peers."""
@@ -216,6 +239,17 @@ class Node:
             return Refused(call, "key", f"this office knows no keys of {office}")
         return KeyTold(call, tenures[-1].key, tenures[-1].until_height is None, self.office.height)
 
+    def law_status(self, call: int) -> LawStatus:
+        """The law of the ledger."""
+        council, motion = self.office.state.council, None
+        for poll in council.polls:
+            if isinstance(content := poll.motion.content, Upgrade) and (law := law_in(content.version)):
+                awaited = tuple(one for one in poll.electorate.entitled if not (poll.closed or one in poll.choices))
+                motion = LawMotion(poll.motion.name, law, poll.status, dict(poll.choices), awaited)
+        free_name = next(name for number in count(1) if council.poll(name := f"law-{number}") is None)
+        law, since = self.office.state.adopted_law or (self._config.scenario.law, 1)
+        return LawStatus(call, law, since, motion, free_name, council.constitution.members, self._checks.editions)
+
     def now(self) -> Micros:
         """The current time of the run."""
         return 0 if self._clock is None else self._clock.now()
@@ -226,7 +260,7 @@ class Node:
             return False
         self.reach("before-begin")
         self._clock = clock
-        port: Port = self.port
+        port: Port = self.port if self._config.waits else CheckedPort(self.port, self._checks)
         writer: RecordWriter = StoreWriter(self._store, self._thread, self._ledger)
         if not self._found.may_promise:
             port, writer = LearnerPort(port), LearnerWriter()
@@ -261,6 +295,7 @@ class Node:
             waiting=office.waiting(),
             hears=self.port.is_connected,
             has_room=self._has_room,
+            disagreement=self._checks.problem,
             certificate_expires_s=0 if expiry is None else int(expiry.at.timestamp()),
             registers=tuple(one.code for one in self._config.scenario.offices),
             may_vote=self._found.may_promise,
@@ -282,6 +317,11 @@ class Node:
         """Why requests are refused now, as a code and a message; None if they are accepted."""
         if not self._found.may_promise:
             return "quarantine", f"this office signs nothing new: {self._found}"
+        if self._was_clock_set():
+            return "clock", "its clock has just jumped and is not yet compared with the others; ask again"
+        # While the office asks, requests wait: the only peer heard so far may be the faulty one.
+        if not self._is_asking and (problem := self._checks.problem):
+            return "clock" if self._checks.is_clock_wrong else "state", problem
         if not self._has_room:
             return "little-room", "the disk has little room left; make room, and ask again"
         if not self.port.keeps_up:
@@ -351,6 +391,9 @@ class Node:
             if transfer is not None and self.host is not None:
                 self.note("stands-for-leader", gone=peer)
                 self.port.suppose(peer, transfer)
+        elif isinstance(message, PeerReport):
+            if not self._config.waits:
+                self._checks.receive(peer, message)
         else:
             self._recovery.receive(peer, message)
 
@@ -361,6 +404,8 @@ class Node:
 
     def heard(self, envelope: Envelope) -> None:
         """A message came."""
+        if not self._config.waits:
+            self._checks.heard(envelope)
         self.control.publish_message(Heard(self.now(), envelope.sender, envelope.instance, envelope.sequence))
 
     def note(self, reason: str, /, **facts: str | int) -> None:
@@ -387,5 +432,7 @@ class Node:
 
     def _record_event(self, at: Micros, event: Event) -> None:
         self.events[type(event).__name__] += 1
+        if type(event) is BlockCommitted:
+            self._checks.durable_height = event.height
         self.control.publish_event(at, event)
         self.control.submit_postponed()

@@ -15,16 +15,20 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from typing import Final
 
+from ipchain.errors import ComputerError
 from ipchain.node.broker.errors import BrokerUnreachable
 from ipchain.node.broker.probe import SLOW_US, probe
 from ipchain.node.config import NodeConfig
 from ipchain.node.instances import Instances
 from ipchain.node.log import Log
 from ipchain.node.node import Node
+from ipchain.node.peer_checks import ClockWasSet
 from ipchain.node.peer_recovery import StoreRepaired, StoreRolledBack
 from ipchain.node.storage.errors import RecordDamaged, StorageStopped
 from ipchain.node.storage.opening import OpenedStore, create_store, open_store
+from ipchain.office.office import ReplayMismatch
 from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.scenario.law_editions import edition_of
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
 TURN_S: Final = 0.0001
@@ -52,7 +56,7 @@ async def run_node(
     rollback is detected or a record is found damaged or repaired.
     """
     while True:
-        with suppress(StoreRolledBack, StoreRepaired, RecordDamaged):
+        with suppress(ClockWasSet, StoreRolledBack, StoreRepaired, RecordDamaged):
             await _run_once(config, identity, log, ready, is_new=is_new)
             return
         is_new = False
@@ -84,6 +88,15 @@ async def _run_once(
     except StoreRepaired:
         log.note("mended")
         raise
+    except ClockWasSet:
+        raise
+    except ReplayMismatch as error:
+        why = (
+            f"block {error.height} replays to another state under the consortium file's law "
+            f"({edition_of(config.scenario.law)}) and rules; use the consortium file that this ledger began with"
+        )
+        log.note("failed", error=type(error).__name__, why=why)
+        raise ComputerError(why) from error
     except RecordDamaged as error:
         log.note("record-damaged", why=str(error))
         raise

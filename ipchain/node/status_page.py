@@ -79,6 +79,8 @@ def ailment(standing: NodeStatus) -> str:
     """Why the office is unhealthy; empty if it is healthy."""
     if standing.certificate_expires_s and (expiry := Expiry.at_second(standing.certificate_expires_s)).has_passed:
         return f"its TLS certificate {expiry}; {RENEW}, and copy the new one to the office"
+    if standing.disagreement:
+        return standing.disagreement
     if not standing.has_room:
         return "its disk is nearly full, so it refuses requests; free some space"
     if not standing.role:

@@ -120,7 +120,9 @@ def _facts(law: str, office: OfficeId) -> Facts:
     edition, _, rest = law.partition(" ")
     if edition not in EDITIONS:
         known = ", ".join(EDITIONS)
-        raise UnknownEdition(f"this version of ipchain has no law edition '{shortened(edition)}', only {known}")
+        raise UnknownEdition(
+            f"this version of ipchain has no law edition '{shortened(edition)}', only {known}; upgrade it"
+        )
     name = _name(office)
     try:
         corrected = msgspec.json.decode(rest or "{}", type=dict[str, dict[str, tuple[str, ...]]]).get(name, {})

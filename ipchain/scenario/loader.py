@@ -315,7 +315,7 @@ def _with_law(scenario: Scenario, top: Block, report: ProblemReport) -> Scenario
         try:
             return profiles_under(law, codes)
         except (InvalidLaw, UnknownEdition) as error:
-            report.add("E205", spot, str(error), "name a known edition, or get a newer ipchain")
+            report.add("E205", spot, str(error), f"write an edition, such as '{FIRST_EDITION}'")
             return {}
 
     steps = top.fields.get("steps")

@@ -21,7 +21,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.node.wire.frame import FIELD_BYTES, HEADER_BYTES, Header
 from ipchain.node.wire.last_heard import SHOWN_BYTES, Recall, Recalled
-from ipchain.node.wire.node_messages import Gone, RecordGiven, RecordWanted, StartHints
+from ipchain.node.wire.node_messages import Gone, PeerReport, RecordGiven, RecordWanted, StartHints
 from ipchain.node.wire.sealing import Sealer
 from ipchain.office.messages import Relay
 
@@ -148,6 +148,7 @@ SAMPLES = {
     "record-wanted": RecordWanted(_bytes("record", 16)),
     "record-given": RecordGiven(b"body of a record"),
     "gone": Gone(),
+    "peer-report": PeerReport(1_798_000_000_000_000, 7, _bytes("block", 32), 2),
     "start-hints": StartHints(1200, 1_700_000_000_000_000),
 }
 TO_ONE = {"request-vote-reply": ME, "catch-up": ME, "held": ME, "standing": ME, "missed": ME}

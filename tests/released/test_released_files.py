@@ -125,3 +125,23 @@ def test_a_stored_run_repeats_with_its_hash_and_names_its_commit(command):
 
 def test_a_stored_comparison_repeats_with_its_hash(command):
     assert "same trace hash" in command("run runs/two --jobs 1")
+
+
+def test_a_ledger_with_a_polish_design_keeps_its_law_until_its_members_adopt_the_new_one(command):
+    def at(office, verb, words="", exit_code=0):
+        return command(f"node {verb} {office} {words} --folder raft/offices/{office}", exit_code)
+
+    command("network up raft.ipchain.yaml --folder raft --no-start")
+    with network("raft"):
+        assert "opposition-not-offered" in at("PL", "file", "oppose right=chair by=bob", 1)
+        assert "PL registers.design.opposition.mode: none -> post" in at("PL", "law")
+        for office in ("PL", "EM", "JP"):
+            at(office, "file", f"register right=lamp-{office} kind=design owner=ann")
+            shown = at(office, "law", "--propose" if office == "PL" else "--vote yes")
+        assert shown.splitlines()[0].endswith("law 2026-12")
+        at("PL", "file", "register right=table kind=design owner=ann")
+    with network("raft"):
+        assert "challenged" in at("PL", "file", "oppose right=table by=bob")
+        assert "window-closed" in at("PL", "file", "oppose right=chair by=bob", 1)
+        words = "register right=third kind=trade-mark owner=dan words=Aurora nice_classes=29"
+        assert "earlier-mark" in at("JP", "file", words, 1)

@@ -23,7 +23,7 @@ from ipchain.consensus.raft import messages as raft
 from ipchain.consensus.tendermint import messages as tendermint
 from ipchain.errors import invariant
 from ipchain.node.wire.last_heard import Recall, Recalled
-from ipchain.node.wire.node_messages import Gone, RecordGiven, RecordWanted, StartHints
+from ipchain.node.wire.node_messages import Gone, PeerReport, RecordGiven, RecordWanted, StartHints
 from ipchain.office.messages import Relay
 
 
@@ -126,6 +126,7 @@ KINDS: Final[tuple[Kind, ...]] = (
     Kind(244, 1, "record-given", RecordGiven, None, SYNC),
     Kind(245, 1, "gone", Gone, None, CONSENSUS),
     Kind(246, 1, "start-hints", StartHints, None, CONSENSUS),
+    Kind(249, 1, "peer-report", PeerReport, None, CONSENSUS),
 )  # fmt: skip
 
 

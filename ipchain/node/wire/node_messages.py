@@ -43,6 +43,15 @@ class StartHints(Struct, frozen=True, array_like=True, tag=246):
     voter: int
 
 
-Aside = StartHints | Recall | Recalled | RecordWanted | RecordGiven | Gone
-ASIDES: Final = (StartHints, Recall, Recalled, RecordWanted, RecordGiven, Gone)
+class PeerReport(Struct, frozen=True, array_like=True, tag=249):
+    """The sender's clock, the hash of its block at a durable height, and the number of law editions that it knows."""
+
+    time_us: int
+    height: int
+    block: bytes
+    editions: int
+
+
+Aside = PeerReport | StartHints | Recall | Recalled | RecordWanted | RecordGiven | Gone
+ASIDES: Final = (PeerReport, StartHints, Recall, Recalled, RecordWanted, RecordGiven, Gone)
 """All of them."""

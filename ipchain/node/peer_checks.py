@@ -1,0 +1,188 @@
+"""Compares a deployed office's clock and state with those of its peers, whatever the consensus model.
+
+An office sends a `PeerReport` before each answer to a `Recall`, which its peers send at their start and then
+periodically. So an office knows whether its clock is right before it dates an entry or proposes a block.
+
+- A clock is wrong if it is more than `CLOCK_BOUND_US` away from most other known clocks. Its office refuses requests,
+  and no protocol message passes between it and its peers.
+- Two offices with different blocks at one height pass no protocol messages either. An office stops if half of the
+  members or more differ from it, so a single faulty member cannot stop the others.
+- The first release sends no reports and ignores new law. Once new law is adopted, it is cut off too.
+
+The last report of a peer stays valid while it is unreachable: losing the connection does not make a clock right.
+
+Not here: the bound that the registers put on dates (`ipchain.rights.calendar.latest_day`).
+"""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable
+from datetime import timedelta
+from statistics import median_low
+from typing import Final
+
+from ipchain.consensus.core import Message
+from ipchain.errors import ComputerError, IpchainError
+from ipchain.ledger.block import GENESIS
+from ipchain.names import MINUTE, SECOND, Digest, Height, Micros, OfficeId
+from ipchain.node.host import Port
+from ipchain.node.log import Log
+from ipchain.node.wire.inbox import Envelope
+from ipchain.node.wire.last_heard import Recall
+from ipchain.node.wire.node_messages import Gone, PeerReport
+from ipchain.office.office import Office
+from ipchain.scenario.law_editions import EDITIONS
+
+CLOCK_BOUND_US: Final[Micros] = MINUTE
+CHECK_EVERY_S: Final = 1
+
+
+class ClockWasSet(IpchainError):
+    """The system clock jumped. The node opens again, to read it anew and compare it with its peers."""
+
+
+class StatesDiffer(ComputerError):
+    """This office's state cannot be that of a majority."""
+
+
+class PeerChecks:
+    """One office's comparisons. `now` reads its clock, `port` sends its reports."""
+
+    def __init__(self, me: OfficeId, office: Office, port: Port, now: Callable[[], Micros], log: Log) -> None:
+        self._me = me
+        self._office = office
+        self._port = port
+        self._now = now
+        self._log = log
+        self.durable_height = office.height
+        """Set by the owner. Later blocks are not compared, because a crash may still replace them."""
+        self.editions: dict[OfficeId, int] = {me: len(EDITIONS)}
+        """How many law editions each running office knows; 0 until it reports."""
+        self._ahead_us: dict[OfficeId, Micros] = {me: 0}
+        self._wrong_clocks: set[OfficeId] = set()
+        self._differs_at: dict[OfficeId, Height] = {}
+        self._instances: dict[OfficeId, int] = {}
+        self._outdated: set[OfficeId] = set()
+        self._is_stopping = False
+
+    def tick(self) -> None:
+        """Call periodically. Raises StatesDiffer one period after it became certain, so that peers hear it."""
+        members = self._office.roster.newest
+        is_outvoted = 2 * sum(peer in members for peer in self._differs_at) >= len(members)
+        if is_outvoted and self._is_stopping:
+            raise StatesDiffer(f"{self._me} stops: {self._state_problem()}")
+        self._is_stopping = is_outvoted
+        outdated = set(filter(self._is_outdated, self.editions))
+        # A peer's first report may follow its first frame.
+        for peer in sorted(outdated & self._outdated):
+            self._log.note("peer-outdated", peer=peer)
+        self._outdated = outdated
+        for peer, height in self._differs_at.items():
+            # A peer that is behind cannot compare the newest block.
+            self._port.send(peer, self._report(height))
+
+    def heard(self, envelope: Envelope) -> None:
+        """Note any frame of a peer, before it is answered."""
+        peer = envelope.sender
+        is_new = envelope.instance > self._instances.get(peer, 0)
+        if is_new:
+            # It may have another store or version now.
+            self._instances[peer], self.editions[peer] = envelope.instance, 0
+            self._differs_at.pop(peer, None)
+        if isinstance(envelope.message, Gone):
+            self.editions.pop(peer, None)
+        elif is_new or peer not in self.editions or isinstance(envelope.message, Recall):
+            self.editions.setdefault(peer, 0)
+            self._port.send(peer, self._report(self.durable_height))
+
+    def receive(self, peer: OfficeId, report: PeerReport) -> None:
+        """Compare a peer's report with this office."""
+        self.editions[peer] = report.editions
+        self._ahead_us[peer] = report.time_us - self._now()
+        self._compare_clocks()
+        if report.height > self.durable_height:
+            return
+        if report.block == self._block_at(report.height):
+            if report.height >= self._differs_at.get(peer, 0):
+                self._differs_at.pop(peer, None)
+        elif peer not in self._differs_at:
+            self._differs_at[peer] = report.height
+            self._log.note("state-differs", peer=peer, height=report.height)
+
+    def accepts(self, peer: OfficeId) -> bool:
+        """True if protocol messages may pass between this office and the peer."""
+        return not (
+            self.is_clock_wrong or peer in self._wrong_clocks or peer in self._differs_at or self._is_outdated(peer)
+        )
+
+    @property
+    def is_clock_wrong(self) -> bool:
+        """True if this office's own clock is wrong."""
+        return self._me in self._wrong_clocks
+
+    @property
+    def problem(self) -> str:
+        """Why this office accepts no requests; empty if it does."""
+        if self.is_clock_wrong:
+            return (
+                f"its clock is {self._clock_error(self._me)} most other offices, and {CLOCK_BOUND_US // SECOND} s are "
+                "allowed; it dates no entries until the clocks are corrected"
+            )
+        return self._state_problem() if 2 * len(self._differs_at) >= len(self._ahead_us) else ""
+
+    def _is_outdated(self, peer: OfficeId) -> bool:
+        return self._office.state.adopted_law is not None and not self.editions.get(peer)
+
+    def _state_problem(self) -> str:
+        return (
+            f"its state at block {max(self._differs_at.values())} differs from that of "
+            f"{', '.join(sorted(self._differs_at))}; compare 'ipchain consortium show' and 'ipchain --version' at "
+            "these offices"
+        )
+
+    def _compare_clocks(self) -> None:
+        clocks = sorted(self._ahead_us.values())
+        for office, ahead_us in self._ahead_us.items():
+            near = bisect_right(clocks, ahead_us + CLOCK_BOUND_US) - bisect_left(clocks, ahead_us - CLOCK_BOUND_US)
+            is_wrong = 2 * (len(clocks) - near) > len(clocks) - 1
+            if is_wrong and office not in self._wrong_clocks:
+                self._wrong_clocks.add(office)
+                self._log.note("clock-differs", of=office, by=f"{self._clock_error(office)} the others")
+            elif not is_wrong and office in self._wrong_clocks:
+                self._wrong_clocks.remove(office)
+                self._log.note("clock-agrees", of=office)
+
+    def _clock_error(self, office: OfficeId) -> str:
+        errors = (self._ahead_us[office] - other for other in self._ahead_us.values())
+        error_us = median_low(error for error in errors if abs(error) > CLOCK_BOUND_US)
+        return f"{timedelta(seconds=round(abs(error_us) / SECOND))} {'ahead of' if error_us > 0 else 'behind'}"
+
+    def _report(self, height: Height) -> PeerReport:
+        return PeerReport(max(0, self._now()), height, self._block_at(height), len(EDITIONS))
+
+    def _block_at(self, height: Height) -> Digest:
+        return self._office.decisions.chain.at(height).header.digest if height else GENESIS
+
+
+class CheckedPort:
+    """A `host.Port` that drops the messages which `PeerChecks` does not accept."""
+
+    def __init__(self, port: Port, checks: PeerChecks) -> None:
+        self._port = port
+        self._checks = checks
+
+    def send(self, to: OfficeId, message: Message) -> None:
+        """Send to one peer."""
+        if self._checks.accepts(to):
+            self._port.send(to, message)
+
+    def broadcast(self, message: Message) -> None:
+        """Send to all peers."""
+        if not self._checks.is_clock_wrong:
+            self._port.broadcast(message)
+
+    def next(self) -> tuple[OfficeId, Message] | None:
+        """Return the next message of an accepted peer."""
+        while (received := self._port.next()) is not None:
+            if self._checks.accepts(received[0]):
+                return received
+        return None

@@ -1,0 +1,171 @@
+"""Deployed offices compare clocks and states, and change their law by a vote. All run over a real broker."""
+
+import asyncio
+import json
+from contextlib import AsyncExitStack, suppress
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from msgspec.structs import replace as changed
+from nodes_room import PATIENCE_S, mark, room, until
+
+from ipchain.cli.law import law
+from ipchain.consensus.catalogue import MODELS
+from ipchain.errors import ComputerError, UsageError
+from ipchain.governance.motions import Ballot, Motion, Upgrade
+from ipchain.names import DAY, SECOND
+from ipchain.node import control_server
+from ipchain.node.clock import RunClock
+from ipchain.node.control_client import RequestRefused
+from ipchain.node.node import Node
+from ipchain.node.peer_checks import StatesDiffer
+from ipchain.node.status_page import ailment
+from ipchain.scenario.law_editions import UnknownEdition
+from ipchain.scenario.loader import load_text, text_of
+
+pytestmark = pytest.mark.asyncio
+
+OFFICES = ("AU", "EM", "JP", "PL")
+TODAY = datetime.now(UTC).date()
+
+
+@pytest.fixture
+def ahead_us(monkeypatch):
+    """The error of the system clock, by office."""
+    errors, read = {}, RunClock.since_1970
+    monkeypatch.setattr(Node, "_system_clock", lambda node: RunClock(read().started_ns - 1000 * errors.get(node.me, 0)))
+    monkeypatch.setattr(control_server, "is_to_come", lambda _day: False)
+    return errors
+
+
+async def start(stack, network, offices, edition="2026-11"):
+    scenario = load_text(replace(text_of(network.consortium.scenario), overrides=(f"law={edition}",)))
+    network.consortium = replace(network.consortium, scenario=scenario)
+    for office in offices:
+        await stack.enter_async_context(network.living(office))
+
+
+async def submit(network, office, request, on=TODAY):
+    async with network.window(office) as client:
+        await client.hand_in(on, repr(request), request)
+
+
+async def everywhere(network, offices, holds):
+    async def check():
+        return all(holds(network.running[office]) for office in offices)
+
+    await until(check)
+
+
+def has(right):
+    return lambda node: node.office.registers.right(right)
+
+
+def logged(network, office, reason):
+    return [line for line in map(json.loads, network.lines[office]) if line["reason"] == reason]
+
+
+@pytest.mark.parametrize(("model", "days"), [*((model, 800) for model in MODELS), ("raft", -3)])
+async def test_an_office_with_a_wrong_clock_dates_nothing_until_it_is_corrected(tmp_path, ahead_us, model, days):
+    """AU is the first leader, and the hub."""
+    ahead_us.update(AU=days * DAY, PL=SECOND // 10)
+    with room(tmp_path, OFFICES, model) as network:
+        async with AsyncExitStack() as stack:
+            await start(stack, network, OFFICES)
+            with pytest.raises(RequestRefused, match=r"its clock is \d+ days.* " + ("ahead" if days > 0 else "behind")):
+                await submit(network, "AU", mark(1), TODAY + timedelta(days))
+            assert "clock" in ailment(network.running["AU"].standing(0))
+            await everywhere(network, OFFICES[1:], lambda node: len(node.law_status(0).editions) == len(OFFICES))
+            await everywhere(
+                network, ["EM"], lambda node: node.standing(0).role != "asking" and not node.refuses_work()
+            )
+            await submit(network, "EM", mark(2))
+            if model != "hub":
+                await everywhere(network, OFFICES[1:], has("mark-2"))
+            assert "AU" in {line["of"] for line in logged(network, "EM", "clock-differs")}
+
+            ahead_us.clear()
+            await everywhere(network, OFFICES, has("mark-2"))
+            for node in network.running.values():
+                assert node.office.registers.today == TODAY
+                assert all(block.header.time < node.now() + DAY for block in node.office.decisions.chain)
+
+
+async def test_a_clock_that_jumps_while_the_office_runs_is_noticed_before_the_next_entry(tmp_path, ahead_us):
+    with room(tmp_path, OFFICES[:3]) as network:
+        async with AsyncExitStack() as stack:
+            await start(stack, network, OFFICES[:3])
+            await submit(network, "EM", mark(1))
+            async with network.window("EM") as client:
+                ahead_us["EM"] = 800 * DAY
+                with pytest.raises(RequestRefused, match="clock"):
+                    await client.hand_in(TODAY + timedelta(800), "early", mark(2))
+            await everywhere(network, ["EM"], lambda node: "ahead" in node.standing(0).disagreement)
+
+
+@pytest.mark.usefixtures("ahead_us")
+@pytest.mark.parametrize(("edition", "is_bounded"), [("2026-11", False), ("2026-12", True)])
+async def test_under_raft_only_new_law_bounds_a_signed_date(tmp_path, edition, is_bounded):
+    with room(tmp_path, ["EM"]) as network:
+        async with AsyncExitStack() as stack:
+            await start(stack, network, ["EM"], edition)
+            await submit(network, "EM", mark(1), TODAY + timedelta(800))
+            await everywhere(network, ["EM"], has("mark-1"))
+            assert (network.running["EM"].office.registers.today <= TODAY + timedelta(2)) == is_bounded
+
+
+@pytest.mark.parametrize(("others", "stopping"), [(["AU", "EM"], ["PL"]), (["EM"], ["EM", "PL"])])
+async def test_offices_whose_states_differ_stop_unless_they_are_the_majority(tmp_path, others, stopping):
+    with room(tmp_path, [*others, "PL"]) as network:
+        with suppress(StatesDiffer):
+            async with AsyncExitStack() as stack:
+                await start(stack, network, others)
+                await start(stack, network, ["PL"], "2026-12")
+                await submit(network, "PL", changed(mark(1), kind="design"))
+                await asyncio.wait([network.lives[office] for office in stopping], timeout=PATIENCE_S)
+                if "EM" not in stopping:
+                    await submit(network, "EM", mark(2))
+                    await everywhere(network, others, has("mark-2"))
+        assert [office for office in network.offices if logged(network, office, "failed")] == stopping
+        assert bool(network.running["EM"].office.registers.right("mark-2")) == ("EM" not in stopping)
+        assert f"differs from that of {', '.join(others)}" in logged(network, "PL", "failed")[0]["why"]
+        assert logged(network, "EM", "state-differs")[0]["peer"] == "PL"
+        with pytest.raises(ComputerError, match="the consortium file that this ledger began with"):
+            await start(AsyncExitStack(), network, ["PL"], "2026-11")
+
+
+async def test_a_vote_on_the_law_needs_every_office_and_can_be_lost(tmp_path, capsys):
+    async def command(office, **flags):
+        await asyncio.to_thread(law, office, data=network.data(office), **flags)
+        return capsys.readouterr().out
+
+    with room(tmp_path, OFFICES) as network:
+        async with AsyncExitStack() as stack:
+            await start(stack, network, OFFICES[:3])
+            await submit(network, "EM", mark(1))
+            with pytest.raises(UsageError, match="no law is proposed"):
+                await command("EM", vote="yes")
+            with pytest.raises(ComputerError, match="PL is down"):
+                await command("EM", propose=True)
+            for _ in range(2):
+                assert "open (EM yes)" in await command("EM", propose=True, without="PL")
+            with pytest.raises(UsageError, match="voted already"):
+                await command("EM", vote="no")
+            await everywhere(network, OFFICES[:3], lambda node: node.law_status(0).motion)
+            await command("AU", vote="no")
+            assert "rejected" in await command("JP", vote="no")
+            assert network.running["JP"].law_status(0).law == "2026-11"
+
+
+async def test_invalid_law_has_no_effect_and_an_unknown_edition_stops_the_office(tmp_path):
+    with room(tmp_path, ["EM"]) as network:
+        with suppress(UnknownEdition):
+            async with AsyncExitStack() as stack:
+                await start(stack, network, ["EM"])
+                for name, text in (("invalid", '2026-12 {"EM": {"licence.effect": []}}'), ("future", "2099-01")):
+                    await submit(network, "EM", Motion(name, Upgrade(f"law {text}")))
+                    await submit(network, "EM", Ballot(name, "yes"))
+                await asyncio.wait([network.lives["EM"]], timeout=PATIENCE_S)
+        assert "no law edition '2099-01'" in logged(network, "EM", "failed")[0]["why"]
+        assert network.running["EM"].office.state.adopted_law is None

@@ -1,0 +1,120 @@
+"""Editions of the law: frozen, named by stored scenarios, and adopted in a run."""
+
+import hashlib
+import json
+import shutil
+
+import pytest
+
+import ipchain
+from ipchain.cli.app import main
+from ipchain.rights.legal_profile import Kind, Term
+from ipchain.scenario import law_editions, offices
+from ipchain.scenario.files import ScenarioText, shipped
+from ipchain.scenario.law_editions import EDITIONS, installed_law, profiles_under
+from ipchain.scenario.loader import load_stored, parse
+from ipchain.scenario.offices import known_codes, load_profile
+from ipchain.scenario.writer import resolved
+
+HEAD = """\
+ipchain: 1
+title: New law
+duration: 40 s
+offices: [EM, JP, PL, US]
+parties: {ann: {name: Ann, home: PL}, bob: {name: Bob, home: JP}}
+"""
+MARK = "kind: trade-mark, words: <b>Nova, nice_classes: [9]"
+ADOPTION = f"""{HEAD}\
+law: 2026-11
+steps:
+  - {{at: 1 s, register: {{right: old, kind: design, at_office: PL, owner: ann}}}}
+  - {{register: {{right: first, {MARK}, at_office: JP, owner: ann}}}}
+  - {{id: reform, propose: {{at_office: PL, decision: upgrade, version: law 2026-12}}}}
+  - {{vote: {{proposal: reform, ballots: {{EM: yes, JP: yes, PL: yes, US: yes}}}}}}
+  - {{register: {{right: new, kind: design, at_office: PL, owner: ann}}}}
+  - {{id: too-old, oppose: {{right: old, at_office: PL, by: bob}}}}
+  - {{id: copied, register: {{right: second, {MARK}, at_office: JP, owner: bob}}}}
+  - {{register: {{right: first-em, {MARK}, at_office: EM, owner: ann}}}}
+  - {{register: {{right: second-em, {MARK}, at_office: EM, owner: bob}}}}
+  - {{id: opposed, oppose: {{right: new, at_office: PL, by: bob}}}}
+faults:
+  - {{at: 30 s, for: 2 s, crash: PL}}
+expect:
+  - outcome: {{step: too-old, is: refused, because: window-closed}}
+  - outcome: {{step: copied, is: refused, because: earlier-mark}}
+  - at_end: {{right: new, status: challenged, at_offices: [PL]}}
+"""
+
+
+def test_the_rows_of_an_edition_never_change():
+    rows = (shipped("nodes") / "law-editions.csv").read_bytes().splitlines()
+    digests = [hashlib.sha256(b"".join(row for row in rows if row.startswith(one.encode()))) for one in EDITIONS]
+    assert [digest.hexdigest()[:16] for digest in digests] == ["362451310f75d3e7", "7419efe02a69f217"]
+
+
+def test_the_installed_law_gives_the_profiles_of_the_office_files():
+    codes = known_codes()
+    assert profiles_under(installed_law(codes), codes) == {code: load_profile(code).legal for code in codes}
+
+
+def test_a_stored_scenario_keeps_its_law_when_an_office_file_changes(tmp_path, monkeypatch):
+    def forget_files():
+        for cached in (offices.law_tree, offices.load_profile, law_editions._installed):
+            cached.cache_clear()
+
+    def reloaded(scenario):
+        written = resolved(scenario).encode()
+        sources = ((written, None), (HEAD.encode(), written))
+        return [load_stored(ScenarioText("s", "s", source), beside).offices for source, beside in sources]
+
+    before = parse(HEAD, "s")[0]
+    file = shutil.copytree(shipped("nodes"), tmp_path / "nodes") / "offices" / "PL.yaml"
+    text = file.read_text(encoding="utf-8").replace("value: 6 months", "value: 7 months")
+    file.write_text(text.replace("note: Art. 246(1)}", "note: 'Urz\u0105d''s \"text\" #1'}"), encoding="utf-8")
+    try:
+        with monkeypatch.context() as patch:
+            patch.setattr(offices, "shipped", lambda name: tmp_path / name)
+            forget_files()
+            after = parse(HEAD, "s")[0]
+            assert reloaded(before) == [before.offices] * 2
+    finally:
+        forget_files()
+    window = after.offices[2].legal.opposition[Kind.DESIGN].window
+    assert (window.value, window.note[-2:]) == (Term(months=7), "#1")
+    assert reloaded(after) == [after.offices] * 2
+
+
+@pytest.mark.parametrize(
+    ("line", "cause"),
+    [
+        ("law: 2099-01", "no law edition '2099-01'"),
+        ("law: '2026-12 {'", "cannot be read"),
+        ("""law: '2026-12 {"PL": {"licence.effect": ["none"]}}'""", "must be the path of a fact"),
+        ("""law: '2026-12 {"PL": {"licence.effect": []}}'""", "'licence' has no 'effect'"),
+        ("steps: [{id: a, propose: {at_office: PL, decision: upgrade, version: law 2099-01}}]", "no law edition"),
+    ],
+)
+def test_a_wrong_law_is_reported_with_its_line(line, cause):
+    (problem,) = (one for one in parse(HEAD + line, "s")[1] if one.code.startswith("E"))
+    assert (problem.code, problem.line) == ("E205", 6)
+    assert cause in problem.message
+
+
+@pytest.mark.parametrize("model", ["pbft", "hotstuff", "tendermint", "authority", "hub"])
+def test_adopted_law_applies_from_the_next_block_and_survives_a_restart(tmp_path, model):
+    file = tmp_path / "new.ipchain.yaml"
+    file.write_text(f"{ADOPTION}consensus: {model}\n")
+    assert ipchain.run(file).verdict == "holds"
+
+
+def test_the_report_says_where_both_marks_stand(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "new.ipchain.yaml").write_text(ADOPTION)
+    assert main(["run", "new.ipchain.yaml"]) == 0
+    legal = json.loads((tmp_path / "runs/new-1/data/dossier.json").read_bytes())["legal"]
+    assert legal["coexisting"] == [
+        {"office": "EM", "later": "second-em", "earlier": "first-em", "words": "<b>Nova", "classes": [9]}
+    ]
+    page = (tmp_path / "runs/new-1/report.html").read_text(encoding="utf-8")
+    assert "both stand" in page
+    assert "<b>Nova" not in page
