@@ -43,13 +43,14 @@ from ipchain.scenario.comparison import where_of
 from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text
 from ipchain.scenario.governance import DECISIONS, OFFICES_OR_NONE, distinct_offices
 from ipchain.scenario.law_expectations import LAW_CHECKS, LawCheck
-from ipchain.scenario.metric_words import METRICS, STATS, Unit
+from ipchain.scenario.metric_words import METRICS, STATS
 from ipchain.scenario.parsed import Block, Leaf, ProblemReport
 from ipchain.scenario.steps import OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, with_ids
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.values import InvalidValue
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces, quoted
+from ipchain.sentences.amounts import Unit
 
 AGREE_AFTER_FAULTS: Final = "registers-agree-after-faults"
 

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from types import MappingProxyType
-from typing import Final, Literal
+from typing import Final
 
-Unit = Literal["time", "entries", "count", "share", "per second", "bytes"]
+from ipchain.sentences.amounts import Unit
 
 
 @dataclass(frozen=True, slots=True)

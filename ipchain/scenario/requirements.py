@@ -25,7 +25,8 @@ from ipchain.scenario.expectations import (
 )
 from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text
 from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Settles
-from ipchain.scenario.metric_words import METRICS, Unit
+from ipchain.scenario.metric_words import METRICS
+from ipchain.sentences.amounts import Unit
 from ipchain.sentences.catalogue import ENGLISH, section
 from ipchain.sentences.sentence import Sentence, sentence, translate
 

@@ -251,3 +251,10 @@ def test_a_dossier_of_which_one_byte_was_changed_is_found_out(tmp_path):
 def test_the_comparison_of_the_story_is_sound():
     assert COMPARED.count("qq") > 20
     assert comparison().verdict == "does-not-hold"
+
+
+def test_no_language_counts_an_observer_among_the_offices_that_agree():
+    text = HOLDING.replace("variants:", "  QS: {name: qqobserver, near: JP}\nvariants:")
+    text = text.replace("{model: raft}", "{model: raft, members: [QM, QN, QP, QR]}")
+    promise = shown(text, (1,)).withstands["qqraft+near"]
+    assert re.findall(r"\d+", promise.in_language("zh")) == re.findall(r"\d+", promise.en) == ["4", "1"]
