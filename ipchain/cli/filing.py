@@ -267,13 +267,10 @@ async def _entered(client: ControlClient, office: str, action: Action, on: date,
         why = f"{REASONS.get(taken.refusal, taken.refusal)} ({taken.refusal})"
         print(visible_text(f"'{outcome.reference}' was refused before: {why} Use another --reference to try again."))
         return Exit.NOT_HELD
-    if taken.was_in and not taken.is_pending:
-        print(
-            visible_text(
-                f"{office} took in '{outcome.reference}' before, and takes each name in once: nothing new is entered."
-            )
-        )
-        return Exit.HELD
+    if taken.was_in:
+        print(visible_text(f"{office} already has the reference '{outcome.reference}': nothing new is entered."))
+        if not taken.is_pending:
+            return Exit.HELD
     if not taken.is_in:
         print(visible_text(f"{office} refused it: {_REFUSED.get(outcome.refused, outcome.refused)}"))
         return Exit.NOT_HELD

@@ -39,8 +39,9 @@ def give_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
     if had_store(keys, identity) and not (data / DATABASE).exists():
         raise UsageError(
             f"{identity.office} had a store under this key, and there is none in {data}; with an empty one it would "
-            "vote as if it had never spoken. Put the folder back if it was moved. If it is lost, replace the key: "
-            f"{new_key_words(identity.office, keys, 'FILE')}"
+            "forget its votes. Put the folder back if it was moved. If it is lost, replace the key: "
+            f"{new_key_words(identity.office, keys, 'FILE')}; then stop all offices and enter the change in their "
+            "consortium file with 'ipchain consortium renew', also if the ledger has it already"
         )
     create_store(data, identity)
     remember_store(keys, data, identity)

@@ -20,6 +20,7 @@ from ipchain.errors import ComputerError
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.wire.sealing import next_instance
+from ipchain.recovery.restart import OBJECTION_STEP
 
 _NEWEST: Final = "life"
 _LATEST: Final = "instances"
@@ -48,12 +49,13 @@ class Instances:
         """The number in this process's frames."""
         return self.latest[-1]
 
-    def raise_above(self, number: int) -> None:
-        """Choose and store a higher number."""
+    def raise_above(self, number: int, *, objects: bool = False) -> None:
+        """Choose and store a higher number; see `restart.RaiseInstance`."""
         step = 1 + int.from_bytes(randombytes(_STEP_BYTES))
+        chosen = number + 1 + step % OBJECTION_STEP if objects else next_instance(number, time.time_ns() // 1000, step)
         # A folder that lost both files may have used `number` itself, so its list begins anew.
         earlier = () if self._is_unnumbered else self.latest
-        latest = (*earlier, next_instance(number, time.time_ns() // 1000, step))[-_MOST_KEPT:]
+        latest = (*earlier, chosen)[-_MOST_KEPT:]
         self._write(_LATEST, "".join(f"{one}\n" for one in latest).encode())
         self._write(_NEWEST, f"{latest[-1]}\n".encode())
         self.latest = latest

@@ -325,7 +325,7 @@ class Node:
         if not self._has_room:
             return "little-room", "the disk has little room left; make room, and ask again"
         if not self.port.keeps_up:
-            return "overloaded", "more comes in than this office can deal with; ask again later"
+            return "overloaded", "this office is overloaded; try again later"
         return None
 
     def reach(self, place: str) -> None:

@@ -137,10 +137,10 @@ class PeerRecovery:
                     if self._machine.state is restart.State.VOTING:
                         self._instances.store_location()
                     node.pause_while_asking()
-                case restart.RaiseInstance(peer, above):
+                case restart.RaiseInstance(peer, above, objects):
                     node.note("surpassed", peer=peer)
                     node.pause_while_asking()
-                    self._instances.raise_above(above)
+                    self._instances.raise_above(above, objects=objects)
                     node.port.set_instance(self._instances.current)
                     self._carry_out(self._machine.instance_raised(self._instances.latest))
                 case restart.Unconfirmed(peer):

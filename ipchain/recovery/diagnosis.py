@@ -134,7 +134,7 @@ class RecoveryRule(NamedTuple):
     remedy: str
 
 
-_READMIT: Final = "have the office readmitted with a new consensus key, and create a new store for it"
+_READMIT: Final = "have the office readmitted with a new consensus key and a new store (docs/operating.md, 'Lost disk')"
 _REPAIR: Final = "ask peers for the records listed as missing, then open again; else readmit with a new key"
 
 
@@ -205,7 +205,7 @@ RECOVERY: Final = (
         "database refuses to open, or is malformed",
         "storage failure",
         Action.HALT,
-        "look after the disk; " + _READMIT,
+        "check the disk; " + _READMIT,
     ),
     RecoveryRule(
         StoreState.ROOT_DIFFERS,
@@ -227,7 +227,7 @@ RECOVERY: Final = (
         StoreState.RESTORED,
         lambda facts: facts.is_copy,
         "restored from a backup",
-        "this node may have spoken since",
+        "this node may have sent messages since",
         Action.QUARANTINE,
         _READMIT,
     ),
@@ -245,7 +245,7 @@ RECOVERY: Final = (
         "both witness slots invalid",
         "witness damaged",
         Action.QUARANTINE,
-        "let the other offices run: it votes again once they have confirmed all that it had said. Who started again "
+        "let the other offices run: it votes again once they have confirmed its store. Offices that restarted "
         "meanwhile cannot; then " + _READMIT,
     ),
     RecoveryRule(
@@ -268,7 +268,7 @@ RECOVERY: Final = (
         StoreState.TORN_TAIL,
         lambda facts: bool(facts.faults) and facts.faults[0].place > facts.witnessed,
         "first bad record after the witness",
-        "torn write of something never spoken of",
+        "torn write of a record that no message depends on",
         Action.CUT,
         "",
     ),
@@ -276,7 +276,7 @@ RECOVERY: Final = (
         StoreState.TAIL_DAMAGED,
         lambda facts: facts.only_the_tail_is_bad,
         "last record bad, witness at or after it",
-        "spoken of, then damaged",
+        "damaged after messages depended on it",
         Action.REPAIR,
         _REPAIR,
     ),
@@ -300,9 +300,9 @@ RECOVERY: Final = (
         StoreState.COPY_DAMAGED,
         lambda facts: facts.damaged_copies,
         "a copy of a hash bad, every record proven by the others",
-        "damage that took nothing",
+        "damage without loss",
         Action.MEND,
-        "look after the disk",
+        "check the disk",
     ),
     RecoveryRule(
         StoreState.NORMAL,

@@ -46,6 +46,9 @@ COPY_TICKS: Final = 2 * POLL_TICKS
 UNHEARD_TICKS: Final = 3 * POLL_TICKS
 """How long an answer proves that a peer hears this office."""
 
+OBJECTION_STEP: Final = 1 << 12
+"""A voter raises its instance by at most this above a rival's. Other steps are a million times as large."""
+
 
 class State(StrEnum):
     """See the table above."""
@@ -119,6 +122,8 @@ class RaiseInstance:
 
     peer: OfficeId
     above: int
+    objects: bool = False
+    """Stay within `OBJECTION_STEP`, which tells the rival that a voter is running."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -307,13 +312,14 @@ class Restart:
         return bool(self._instances) and instance > self._instances[0] and instance not in self._instances
 
     def _superseded(self, peer: OfficeId, instance: int, *, rival_votes: bool) -> list[Output]:
+        is_objection = instance - self._instances[-1] <= OBJECTION_STEP
         # If the peer accepted this process before, the higher number is not left over from an earlier one.
-        if peer in self._answered_at and (rival_votes or not self._has_voted):
+        if is_objection or (peer in self._answered_at and (rival_votes or not self._has_voted)):
             return self._stop(Exit())
         if self.state in {State.ASKING, State.VOTING}:
             self.state = State.ASKING
             self._await_all()
-        return [RaiseInstance(peer, instance)]
+        return [RaiseInstance(peer, instance, objects=self._has_voted)]
 
     def _has_enough_answers(self) -> bool:
         if self.state is State.CONFIRMING:

@@ -51,9 +51,11 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
         mistyped = ipchain("node", "file", "EM", *typed.split(), cwd=cwd)
         assert (mistyped.code, advice in mistyped.err, mistyped.out) == (2, True, ""), mistyped
 
-    refused = ipchain("node", "file", "EM", "renew", "right=mark-2", cwd=cwd)
+    refused = ipchain("node", "file", "EM", "renew", "right=mark-2", "--reference", "no", cwd=cwd)
     assert refused.code == 1, refused
     assert "No right of this name is on the ledger. (unknown-right)" in refused.out
+    repeated = ipchain("node", "file", "EM", "renew", "right=mark-2", "--reference", "no", cwd=cwd)
+    assert (repeated.code, "unknown-right" in repeated.out) == (1, True), repeated
 
     once = ("node", "file", "RU", "register", "right=mark-3", "kind=patent", "owner=ann", "--reference", "once")
     assert "final in block" in ipchain(*once, cwd=cwd).out

@@ -87,7 +87,7 @@ def test_an_office_that_was_set_back_does_not_help_to_forget_what_it_had_acknowl
 
 @pytest.mark.parametrize(
     ("lost", "restored", "is_found"),
-    [(5, 100, True), (100, 5, True), (7, 7, False)],
+    [(5, 10**9, True), (10**9, 5, True), (7, 7, False)],
     ids=["a later number", "an earlier number", "planted: the same number"],
 )
 def test_a_clock_that_was_ahead_once_hides_no_folder_that_was_set_back(lost, restored, is_found, tmp_path, monkeypatch):

@@ -9,7 +9,7 @@ from ipchain.recovery.record_chain import Fault
 from ipchain.recovery.restart import AskLastHeard, AskRecord, Deployment, Exit, RaiseInstance, Reopen, Start, State
 
 PEERS = ("AU", "JP", "RU")
-EARLIER, FOREIGN, CURRENT, HIGHER = 10, 15, 20, 30
+EARLIER, FOREIGN, CURRENT, HIGHER = 10, 15, 20, 10**9
 
 
 def started(model="pbft", facts=None, **deployment):
@@ -100,17 +100,21 @@ def test_a_start_goes_above_an_old_instance_but_gives_way_to_a_running_one(facts
     assert machine.last_heard("AU", 6, HIGHER) == [RaiseInstance("AU", HIGHER)]
     assert machine.instance_raised((EARLIER, CURRENT, HIGHER + 1)) == [AskLastHeard(peer) for peer in PEERS]
     confirm(machine, ["AU"])
-    assert machine.last_heard("AU", None, HIGHER + 2) == [Exit()]
+    assert machine.last_heard("AU", None, 2 * HIGHER) == [Exit()]
+
+
+def test_an_objection_ends_a_process_that_no_peer_has_answered_yet():
+    assert started().last_heard("AU", None, CURRENT + restart.OBJECTION_STEP) == [Exit()]
 
 
 def test_a_voter_asks_again_after_a_rival_that_did_not_vote_and_ends_after_one_that_did():
     machine = started()
     confirm(machine)
-    assert machine.last_heard("AU", None, HIGHER) == [RaiseInstance("AU", HIGHER)]
+    assert machine.last_heard("AU", None, HIGHER) == [RaiseInstance("AU", HIGHER, objects=True)]
     machine.instance_raised((EARLIER, CURRENT, HIGHER + 1))
     assert Start() not in wait(machine, 3)
     assert Start() in confirm(machine)
-    assert machine.last_heard("AU", 6, HIGHER + 2) == [Exit()]
+    assert machine.last_heard("AU", 6, 2 * HIGHER) == [Exit()]
 
 
 @pytest.mark.parametrize(("is_copy", "voter"), [(True, EARLIER), (False, FOREIGN)])

@@ -1,0 +1,139 @@
+"""A slice of the recovery campaign, the faults that it must catch, and cases that it does not draw."""
+
+import asyncio
+import shutil
+from functools import partial
+from unittest.mock import patch
+
+import pytest
+import recoveries
+from recoveries import Schedule, mosquitto, play_for_real, simulate
+
+from ipchain.node.status_page import ailment
+from ipchain.node.wire.last_heard import Recalled
+from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.reasons import Reason, WireError
+
+LOSE_DISK = partial(Schedule.lose_disk, office="AU")
+COPY = partial(Schedule.start_copy, office="EM", how="beside")
+UNNOTICED_COPY = partial(Schedule.start_copy, office="EM", how="unnoticed")
+RESTORE = partial(Schedule.restore, office="EM", how="backup")
+FIRST_NUMBER = "ipchain.node.config.NodeConfig.first_number"
+RESTART = "ipchain.recovery.restart.Restart."
+
+
+@pytest.mark.parametrize("seed", range(0, 36, 7))
+def test_every_model_and_every_order_of_incidents_loses_nothing(seed):
+    assert simulate(seed).counts["repeated"]
+
+
+@pytest.mark.slow
+def test_real_processes_survive_a_copy_a_restore_and_a_lost_disk(tmp_path):
+    async def incidents(schedule):
+        for incident in (COPY, RESTORE, partial(LOSE_DISK, office="EM")):
+            await incident(schedule)
+            await schedule.settle()
+
+    with mosquitto(tmp_path) as broker:
+        assert asyncio.run(play_for_real(1, broker, incidents, "raft")).counts["repeated"]
+
+
+async def roll_back_unnoticed(schedule):
+    """All offices restart, and one of them from a snapshot that lacks its last filing."""
+    schedule.copy("EM", "snapshot")
+    schedule.file("EM")
+    await schedule.settle()
+    await schedule.kill(*schedule.offices)
+    shutil.rmtree(schedule.data("EM"))
+    schedule.data("snapshot").rename(schedule.data("EM"))
+    await schedule.start_all()
+    schedule.file("EM")
+
+
+PLANTED = {
+    "numbers from 1": (FIRST_NUMBER, lambda *_: 0, LOSE_DISK, "raft", "every acknowledged filing"),
+    # The office signs the refused entries again, so this loses nothing.
+    "one range for all starts": (FIRST_NUMBER, lambda *_: 1, LOSE_DISK, "raft", "number was used twice"),
+    "no catching up": ("ipchain.node.node.Node.is_catching_up", False, roll_back_unnoticed, "raft", "entered twice"),
+    "a hub orders at once": ("ipchain.recovery.new_store.decides_alone", lambda *_: False, LOSE_DISK, "hub", "never"),
+    "a copy does not wait": (RESTART + "_waits_for_original", lambda _: False, COPY, "raft", "voting process ended"),
+    "a higher instance is ignored": (RESTART + "_superseded", lambda *_, **__: [], RESTORE, "raft", "EM is heard"),
+    "both processes go on": (RESTART + "_stop", lambda *_: [], COPY, "raft", "one of two"),
+    "quarantine keeps filings back": (
+        "ipchain.node.quarantine.LearnerPort.broadcast", lambda *_: None, UNNOTICED_COPY, "raft", "acknowledged filing",
+    ),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(("name", "fault", "incident", "model", "finding"), PLANTED.values(), ids=PLANTED)
+def test_a_planted_fault_is_caught(name, fault, incident, model, finding, monkeypatch):
+    monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
+    simulate(0, incident, model)
+    with patch(name, fault), pytest.raises(AssertionError, match=finding):
+        simulate(0, incident, model)
+
+
+def test_a_filing_that_the_ledger_once_refused_for_its_number_can_be_repeated(monkeypatch):
+    monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
+    monkeypatch.setattr(FIRST_NUMBER, lambda *_: 0)
+
+    async def incidents(schedule):
+        with pytest.raises(AssertionError, match="acknowledged filing"):
+            await schedule.lose_disk("AU")
+        monkeypatch.undo()
+        await schedule.kill("AU")
+        schedule.start("AU")
+        for name, office in list(schedule.acknowledged.items()):
+            await schedule.submit(office, name)
+        await schedule.settle()
+
+    with pytest.raises(AssertionError, match="number was used twice"):  # the refused entry stays on the ledger
+        simulate(0, incidents, "raft")
+
+
+def test_an_office_that_is_connected_but_rejected_says_so_until_it_is_heard_again():
+    async def incidents(schedule):
+        def deaf(opener, sender, *frame, honest=Opener.open):
+            return WireError(Reason.MUTED, sender) if sender == "EM" else honest(opener, sender, *frame)
+
+        with patch.object(Opener, "open", deaf):
+            await asyncio.sleep(7)
+            status = await schedule.status("EM")
+            assert (status.hears, status.is_heard, status.unheard_by) == (True, False, ("AU", "JP", "RU"))
+            assert "not heard" in ailment(status)
+            assert not ailment(await schedule.status("AU"))
+        await asyncio.sleep(3)
+        assert not ailment(await schedule.status("EM"))
+        assert [line["reason"] for line in schedule.log("EM") if "heard" in line["reason"]] == ["not-heard", "heard"]
+
+    simulate(0, incidents, "pbft")
+
+
+@pytest.mark.parametrize(
+    "answer", [lambda life, _: Recalled(life, b"forged"), lambda life, shown: Recalled(life - 1, shown)]
+)
+def test_forged_and_outdated_answers_do_not_let_an_office_vote(answer):
+    async def incidents(schedule):
+        await schedule.kill("EM")
+        with patch("ipchain.node.mqtt.port.Recalled", answer):
+            schedule.start("EM")
+            await asyncio.sleep(5)
+            assert (await schedule.status("EM")).role == "asking"
+
+    simulate(0, incidents, "hub")
+
+
+def test_a_lost_disk_that_turns_up_again_does_not_silence_its_successor():
+    async def incidents(schedule):
+        old = schedule.consortium
+        schedule.copy("EM", "EM-old")
+        (schedule.data("EM-old") / "life").write_text(str(10**17))
+        await schedule.lose_disk("EM")
+        with patch.object(schedule, "consortium", old):
+            schedule.start("EM-old")
+        await asyncio.sleep(5)
+        await schedule.kill("EM-old")
+        await schedule.heard("EM")
+        schedule.file("EM")
+
+    simulate(0, incidents, "raft")
