@@ -99,15 +99,14 @@ class Network:
     """The lanes between the offices and the chance that rules them."""
 
     __slots__ = (
-        "_bases",
         "_links",
         "_offices",
         "_plain",
         "_random",
+        "_rows",
         "_sent_at",
         "_shape",
         "_single",
-        "_spreads",
         "_table",
         "_until_tables",
         "_uplink_bps",
@@ -130,8 +129,8 @@ class Network:
         self._shape = shape
         self._table: array[int] = _TABLES[shape]()
         self._plain: dict[OfficeId, bool] = {}
-        self._bases: dict[OfficeId, list[Micros]] = {}
-        self._spreads: dict[OfficeId, list[Micros]] = {}
+        self._rows: dict[OfficeId, list[tuple[int, Micros, Micros]]] = {}
+        """For a sender on the fast path: position, mean delay and spread of each of its links."""
         self._single: dict[OfficeId, array[int]] = {}
         self._until_tables = _TABLE_AFTER_BROADCASTS
         self._update_fast_path()
@@ -166,8 +165,7 @@ class Network:
             )
             self._plain[office] = plain
             if plain:
-                self._bases[office] = [link.mean_us for link in row]
-                self._spreads[office] = [link.spread_us for link in row]
+                self._rows[office] = [(place, link.mean_us, link.spread_us) for place, link in enumerate(row)]
         if self._until_tables <= 0:
             self._make_tables()
 
@@ -175,9 +173,9 @@ class Network:
         """For senders whose lanes are all alike: what is added to the moment, for each number that can be drawn."""
         tables: dict[tuple[Micros, Micros], array[int]] = {}
         for office, plain in self._plain.items():
-            if not plain or len(set(self._bases[office])) != 1 or len(set(self._spreads[office])) != 1:
+            if not plain or len({row[1:] for row in self._rows[office]}) != 1:
                 continue
-            kind = base, spread = self._bases[office][0], self._spreads[office][0]
+            kind = base, spread = self._rows[office][0][1:]
             if kind not in tables:
                 delays = [base + (spread * number >> 16) for number in self._table] if spread else [base]
                 # Looked up at random: the smaller the table, the more of it stays close to the processor.
@@ -190,18 +188,24 @@ class Network:
         if not self._plain[sender]:
             return None
         single = self._single.get(sender)
-        bases = self._bases[sender]
-        random = self._random.take16(len(bases))
+        rows = self._rows[sender]
+        random = self._random.take16(len(rows))
         if single is not None:
             return [now + single[number] for number in random]
         self._until_tables -= 1
         if not self._until_tables:
             self._make_tables()
         table = self._table
-        return [
-            now + base + (spread * table[number] >> 16)
-            for base, spread, number in zip(bases, self._spreads[sender], random, strict=True)
-        ]
+        return [now + base + (spread * table[random[place]] >> 16) for place, base, spread in rows]
+
+    def send(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> Micros | None:
+        """The arrival of one message by the fast path; None if the sender has no fast path."""
+        if not self._plain[sender]:
+            return None
+        link = self._links[sender, receiver]
+        if not link.spread_us:
+            return now + link.mean_us
+        return now + link.mean_us + (link.spread_us * self._table[self._random.one16()] >> 16)
 
     def copies(
         self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], size_bytes: int

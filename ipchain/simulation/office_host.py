@@ -6,6 +6,7 @@ before the record is durable. Inputs wait in the inbox while the disk syncs or t
 
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Final
 
 from ipchain.adversary.byzantine_office import ByzantineOffice
@@ -110,7 +111,7 @@ class OfficeHost:
         self._garbles = garbles
         self._receivers: Mapping[OfficeId, Receiver] = {}
         self._peers: tuple[Receiver, ...] = ()
-        self._timers: dict[str, int] = {}
+        self._timers = _Timers(self, scheduler)
         self._behaviours: tuple[str, ...] = ()
         self._suspended: tuple[Effects, int] | None = None
         """Where to continue after a sync that ended during a pause."""
@@ -144,7 +145,7 @@ class OfficeHost:
     def cancel_pending(self) -> None:
         """Cancel timers, waiting inputs and a running sync."""
         self.start_number += 1
-        self._timers.clear()
+        self._timers.running.clear()
         self.inbox.clear()
         self.busy = False
         self._suspended = None
@@ -207,24 +208,21 @@ class OfficeHost:
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def carry_out(self, now: Micros, effects: Sequence[Effect]) -> None:
-        """Do what an office wants done; afterwards give it what waited meanwhile."""
-        self._do(now, effects, 0)
-        if self.inbox:
-            self._drain(now)
-
-    def _do(self, now: Micros, effects: Effects, place: int) -> None:
+    def carry_out(self, now: Micros, effects: Effects, place: int = 0) -> None:
         """Effects in their order from `place` on; at a record that is not durable at once, stop and come back."""
         if self.crash_point is not None and not place:
             cut = cut_at(self.crash_point, effects, self.peer_ids)
             if cut is not None:
                 self.crash_point, effects = None, cut
-        record = self._trace.record
-        count = len(effects)
-        for following, effect in enumerate(effects[place:] if place else effects, place + 1):
+        for effect in effects[place:] if place else effects:
+            place += 1
             # Asked in the order of how often they come.
             if type(effect) is Observe:
-                record(now, effect.event)
+                self._trace.record(now, effect.event)
+            elif type(effect) is Send:
+                self._send(now, effect.to, effect.message)
+            elif type(effect) is SetTimer:
+                self._timers.set(effect.timer, now + effect.after_us)
             elif type(effect) is Persist:
                 if self.disk.is_full:
                     self.disk.write(effect.record)
@@ -235,17 +233,13 @@ class OfficeHost:
                     continue
                 self.disk.write(effect.record)
                 # Records that follow one another directly are written by one sync.
-                if following == count or type(effects[following]) is not Persist:
-                    self._wait_for_disk(now, effects, following)
+                if place == len(effects) or type(effects[place]) is not Persist:
+                    self._wait_for_disk(now, effects, place)
                     return
             elif type(effect) is Broadcast:
                 self._broadcast(now, effect.message)
-            elif type(effect) is Send:
-                self._send(now, effect.to, effect.message)
-            elif type(effect) is SetTimer:
-                self._set_timer(now, effect)
             elif type(effect) is CancelTimer:
-                self._timers.pop(effect.timer, None)
+                self._timers.running.pop(effect.timer, None)
             elif type(effect) is CrashNow:
                 self.crash(now)
                 self._stopped(now, self.office_id)
@@ -274,7 +268,7 @@ class OfficeHost:
         """The disk is done: the rest of the list, which may need the disk again."""
         self.disk.sync()
         self.busy = False
-        self._do(now, effects, place)
+        self.carry_out(now, effects, place)
         self.update_receiver()
 
     def _drain(self, now: Micros) -> None:
@@ -283,7 +277,7 @@ class OfficeHost:
             call = self.inbox.popleft()
             effects = call(now)
             if effects:
-                self._do(now, effects, 0)
+                self.carry_out(now, effects)
 
     def _broadcast(self, now: Micros, message: Message) -> None:
         size = size_bytes(message)
@@ -300,8 +294,15 @@ class OfficeHost:
 
     def _send(self, now: Micros, to: OfficeId, message: Message) -> None:
         size = size_bytes(message)
-        receivers, arrivals = self._network.copies(now, self.office_id, (to,), size)
-        self._deliver(now, message, receivers, arrivals, size)
+        sender = self.office_id
+        arrival = self._network.send(now, sender, to)
+        if arrival is None:
+            self._deliver(now, message, *self._network.copies(now, sender, (to,), size), size)
+            return
+        self._trace.record_message(now, Sent(sender, type(message).__name__, size, (to,), [arrival]))
+        if self.sent is not None:
+            self.sent(now, self, (to,), (arrival,))
+        self._scheduler.put(arrival, self._receivers[to], sender, message)
 
     def _deliver(
         self,
@@ -319,28 +320,6 @@ class OfficeHost:
             if arrival == NEVER or (garbles is not None and garbles(arrival, sender, receiver, message)):
                 continue
             put(arrival, hosts[receiver], sender, message)
-
-    def _set_timer(self, now: Micros, effect: SetTimer) -> None:
-        timer = effect.timer
-        # A start forgets all timers, so a setting that still stands is one of the present life.
-        setting = self._timers[timer] = self._scheduler.serial
-
-        def ring(then: Micros) -> None:
-            if self._timers.get(timer) != setting or self.office is None:
-                return
-            if self.inbox or not self.is_free:
-                self.enqueue(then, answer)
-            elif effects := answer(then):
-                self.carry_out(then, effects)
-
-        def answer(then: Micros) -> Sequence[Effect]:
-            # It may have been cancelled, or set again, while the input waited.
-            if self._timers.get(timer) != setting or self.wrapped is None:
-                return ()
-            del self._timers[timer]
-            return self.wrapped.timeout(self.local_time(then), timer)
-
-        self._scheduler.at(now + effect.after_us, ring)
 
     # ---- incoming messages -----------------------------------------------------------------------
 
@@ -369,3 +348,35 @@ class OfficeHost:
     def _wrapped(self) -> WrappedOffice:
         assert self.wrapped is not None
         return self.wrapped
+
+
+class _Timers:
+    """The timers of one host. The scheduler delivers an expiry like a message, which saves a closure per timer."""
+
+    __slots__ = ("_host", "_scheduler", "running")
+
+    def __init__(self, host: OfficeHost, scheduler: Scheduler) -> None:
+        self._host = host
+        self._scheduler = scheduler
+        self.running: dict[str, int] = {}
+        """The serial number of each timer's latest setting. An expiry with another number is ignored."""
+
+    def set(self, timer: str, expiry: Micros) -> None:
+        serial = self.running[timer] = self._scheduler.serial
+        self._scheduler.put(expiry, self, timer, serial)
+
+    def receive(self, now: Micros, timer: str, serial: int) -> None:
+        host = self._host
+        self._scheduler.now = now
+        if host.is_free and not host.inbox:
+            if effects := self._expire(now, timer, serial):
+                host.carry_out(now, effects)
+        elif host.office is not None and self.running.get(timer) == serial:
+            host.enqueue(now, partial(self._expire, timer=timer, serial=serial))
+
+    def _expire(self, now: Micros, timer: str, serial: int) -> Sequence[Effect]:
+        host = self._host
+        if self.running.get(timer) != serial or host.wrapped is None:
+            return NOTHING
+        del self.running[timer]
+        return host.wrapped.timeout(now if host.clock is None else host.clock.reads(now), timer)

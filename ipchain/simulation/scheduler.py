@@ -12,13 +12,15 @@ message whether it is one: the scheduler is its host, what to do its sender, and
 from bisect import insort
 from collections.abc import Callable
 from heapq import heappop, heappush
-from itertools import repeat
 from operator import itemgetter
 from typing import Any, Final
 
 from ipchain.names import Micros
 
 BUCKET_BITS: Final = 13
+
+SPARSE_BUCKET_BITS: Final = 19
+"""Half a second: for a few offices, which would leave most short buckets with a single entry."""
 
 Action = Callable[[Micros], None]
 Entry = tuple[Micros, Any, Any, Any]
@@ -33,9 +35,10 @@ class Stop(Exception):
 class Scheduler:
     """What is still to happen, in order."""
 
-    __slots__ = ("_acting", "_buckets", "_current", "_current_number", "_order", "now", "serial")
+    __slots__ = ("_acting", "_bits", "_buckets", "_current", "_current_number", "_order", "now", "serial")
 
-    def __init__(self) -> None:
+    def __init__(self, bucket_bits: int = BUCKET_BITS) -> None:
+        self._bits = bucket_bits
         self.now: Micros = 0
         self.serial = 0
         self._acting = 0
@@ -58,30 +61,30 @@ class Scheduler:
         """One entry; `time` is not in the past."""
         self.serial += 1
         entry = (time, host, sender, message)
-        bucket = self._buckets.get(time >> BUCKET_BITS)
-        if bucket is not None:
-            bucket.append(entry)
+        number = time >> self._bits
+        if number == self._current_number:
+            insort(self._current, entry, key=_time)
+        elif number in self._buckets:
+            self._buckets[number].append(entry)
         else:
-            self._open(entry)
+            self._open(number, entry)
 
     def put_all(self, times: list[Micros], hosts: tuple[Any, ...], sender: Any, message: Any) -> None:
         """One message to many hosts: `times[i]` is its arrival at `hosts[i]`; none is in the past."""
-        buckets = self._buckets
-        for entry in zip(times, hosts, repeat(sender), repeat(message), strict=False):
-            try:
-                buckets[entry[0] >> BUCKET_BITS].append(entry)
-            except KeyError:
-                self._open(entry)
+        buckets, bits, current = self._buckets, self._bits, self._current_number
+        for time, host in zip(times, hosts):  # noqa: B905 - a keyword makes the call twice as slow
+            number = time >> bits
+            if number == current:
+                insort(self._current, (time, host, sender, message), key=_time)
+            elif number in buckets:
+                buckets[number].append((time, host, sender, message))
+            else:
+                self._open(number, (time, host, sender, message))
         self.serial += len(times)
 
-    def _open(self, entry: Entry) -> None:
-        """The entry's bucket does not wait: it is the one being worked through, or a new one."""
-        number = entry[0] >> BUCKET_BITS
-        if number == self._current_number:
-            insort(self._current, entry, key=_time)
-        else:
-            self._buckets[number] = [entry]
-            heappush(self._order, number)
+    def _open(self, number: int, entry: Entry) -> None:
+        self._buckets[number] = [entry]
+        heappush(self._order, number)
 
     def remove(self, unwanted: Callable[[Entry], bool]) -> list[Entry]:
         """Take out the waiting entries that are unwanted; they are returned in order. Only actions may call this."""

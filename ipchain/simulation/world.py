@@ -7,6 +7,7 @@ trace; the checkers judge it.
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
+from typing import Final
 
 from ipchain.consensus.core import CoreStatus, Effect, Message
 from ipchain.identity.key_ring import KeyRing
@@ -41,7 +42,7 @@ from ipchain.simulation import recovery, service_queue
 from ipchain.simulation.fault_injector import SimulatedFaultInjector
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.recovery import Recovery
-from ipchain.simulation.scheduler import Entry, Scheduler, Stop
+from ipchain.simulation.scheduler import BUCKET_BITS, SPARSE_BUCKET_BITS, Entry, Scheduler, Stop
 from ipchain.simulation.service_queue import ServiceQueue
 from ipchain.trace import (
     Event,
@@ -53,6 +54,8 @@ from ipchain.trace import (
     Trace,
     Watcher,
 )
+
+_FEW_OFFICES: Final = 7
 
 Noise = Callable[[Micros, OfficeId, OfficeId, Message], str]
 """Garbles a message and returns why the receiver refuses it. Takes the time, the sender and the receiver."""
@@ -81,7 +84,9 @@ class SimulatedWorld:
         calendar: RunCalendar | None = None,
     ) -> None:
         self.scenario = scenario
-        self.scheduler = scheduler or Scheduler()
+        self.scheduler = scheduler or Scheduler(
+            SPARSE_BUCKET_BITS if len(scenario.offices) <= _FEW_OFFICES else BUCKET_BITS
+        )
         topology = topology_of(scenario)
         signers, self.verifier = signers_and_verifier(scenario, signatures)
         self.driver = ScenarioDriver(self, topology, calendar)

@@ -99,7 +99,7 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(model, monkeypat
     watch = DurableFirst()
 
     def watch_do(do):
-        def watched(host, now, effects, place):
+        def watched(host, now, effects, place=0):
             if place == 0:
                 watch.wants(host.office_id, effects)
             return do(host, now, effects, place)
@@ -113,7 +113,7 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(model, monkeypat
 
         return watched
 
-    monkeypatch.setattr(OfficeHost, "_do", watch_do(OfficeHost._do))
+    monkeypatch.setattr(OfficeHost, "carry_out", watch_do(OfficeHost.carry_out))
     monkeypatch.setattr(OfficeHost, "_broadcast", watch_send(OfficeHost._broadcast, 0))
     monkeypatch.setattr(OfficeHost, "_send", watch_send(OfficeHost._send, 1))
     played = world(model, seconds=40, faults=(fault("crash", Crash(TargetRole("leader")), 8, 6),))
