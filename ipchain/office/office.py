@@ -348,7 +348,10 @@ class Office:
 
     def _apply_effects(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Replace each `Commit` among the core's effects with a block to persist and its trace events."""
-        if Commit not in map(type, effects):
+        for effect in effects:
+            if type(effect) is Commit:
+                break
+        else:
             return effects  # the common case
         applied: list[Effect] = []
         epoch, keys = self._epochs.roster.newest, self._keys.history

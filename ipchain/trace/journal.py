@@ -6,14 +6,13 @@ digest, on every machine.
 
 import hashlib
 from collections.abc import Callable, Iterator, Mapping
-from itertools import chain, islice
 from typing import Final
 
-from msgspec import json, msgpack
+from msgspec import msgpack
 
 from ipchain.names import Micros
 from ipchain.trace.events import Event, Lost, Sent
-from ipchain.trace.packed_messages import PackedMessages, Store, in_memory, pack
+from ipchain.trace.packed_messages import PackedMessages, Store, in_memory, json_lines, pack
 
 Watcher = Callable[[Micros, Event], None]
 """What looks at events while they happen: a checker's `observe`."""
@@ -122,7 +121,7 @@ class Trace:
         return len(self.compact) + self._packed_away
 
     def __iter__(self) -> Iterator[tuple[Micros, Event]]:
-        return iter(self.compact) if self._pack_from == NEVER_PACKED else chain.from_iterable(self._parts())
+        return iter(self.compact) if self._pack_from == NEVER_PACKED else self._unpack()
 
     def journal_lines(self) -> Iterator[bytes]:
         """The events as JSON lines: `{"at": microseconds, "event": ..., ...}`; bytes are base64."""
@@ -131,11 +130,11 @@ class Trace:
 
     def journal_chunks(self) -> Iterator[bytes]:
         """The bytes of `journal_lines`, many lines at a time."""
-        records, encode = iter(self), json.Encoder().encode_lines
-        while part := list(islice(records, _LINES_PER_CHUNK)):
+        for packed, records in self._parts():
+            lines = json_lines(records) if packed is None else packed.lines()
             # Turn each `[5,{"event":...}]` into `{"at":5,"event":...}`. No string can contain either pattern,
             # because JSON escapes quotes and line feeds.
-            inner = encode(part)[1:-2].replace(b"]\n[", b'\n{"at":').replace(b',{"event":', b',"event":')
+            inner = lines[1:-2].replace(b"]\n[", b'\n{"at":').replace(b',{"event":', b',"event":')
             yield b'{"at":%b\n' % inner
 
     def _pack(self) -> None:
@@ -144,17 +143,30 @@ class Trace:
         self._pack_from = len(self.compact)
         self._packed_away += before - len(self.compact)
 
-    def _parts(self) -> Iterator[list[tuple[Micros, Event]]]:
-        """All records in their original order, one unpacked part at a time."""
-        records = iter(self.compact)
-        for now, event in records:
+    def _parts(self) -> Iterator[tuple[PackedMessages | None, list[tuple[Micros, Event]]]]:
+        """`compact` in order: packed messages with the other records of their part, or None with unpacked records."""
+        compact, start = self.compact, 0
+        while start < len(compact):
+            event = compact[start][1]
             if type(event) is PackedMessages:
-                part: list[tuple[Micros, Event]] = [*event.unpack()]
-                for position, record in zip(event.positions, records, strict=False):
-                    part.insert(position, record)
-                yield part
+                end = start + 1 + len(event.positions)
+                yield event, compact[start + 1 : end]
             else:
-                yield [(now, event)]
+                end = start + _LINES_PER_CHUNK
+                if start < NEVER_PACKED:
+                    end = min(end, NEVER_PACKED)
+                yield None, compact[start:end]
+            start = end
+
+    def _unpack(self) -> Iterator[tuple[Micros, Event]]:
+        for packed, records in self._parts():
+            if packed is None:
+                yield from records
+                continue
+            part: list[tuple[Micros, Event]] = [*packed.unpack()]
+            for position, record in zip(packed.positions, records, strict=True):
+                part.insert(position, record)
+            yield from part
 
     def _who_sees(self, kind: type[Event]) -> tuple[Watcher, ...]:
         """Everybody who is to see events of this kind, in their order."""

@@ -7,7 +7,7 @@ import zlib
 from collections.abc import Callable, Sequence
 from typing import Final
 
-from msgspec import msgpack
+from msgspec import json
 
 from ipchain.names import Micros
 from ipchain.trace.events import NEVER, Event, Lost, Sent
@@ -15,7 +15,7 @@ from ipchain.trace.events import NEVER, Event, Lost, Sent
 Store = Callable[[bytes], Callable[[], bytes]]
 """Keeps bytes and returns a function that reads them back."""
 
-_DECODER: Final = msgpack.Decoder(list[tuple[Micros, Sent | Lost]])
+_DECODER: Final = json.Decoder(tuple[Micros, Sent | Lost])
 
 
 class PackedMessages(Event, frozen=True):
@@ -36,7 +36,17 @@ class PackedMessages(Event, frozen=True):
 
     def unpack(self) -> list[tuple[Micros, Sent | Lost]]:
         """The messages, in order."""
-        return _DECODER.decode(zlib.decompress(self.read()))
+        others = set(self.positions)
+        return [_DECODER.decode(line) for place, line in enumerate(self.lines().splitlines()) if place not in others]
+
+    def lines(self) -> bytes:
+        """All records of the part as `json_lines`, from which the journal is written without decoding them."""
+        return zlib.decompress(self.read())
+
+
+def json_lines(records: Sequence[tuple[Micros, Event]]) -> bytes:
+    """One line `[moment,{"event":...}]` per record."""
+    return json.Encoder().encode_lines(records)
 
 
 def in_memory(data: bytes) -> Callable[[], bytes]:
@@ -57,7 +67,6 @@ def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Mi
             lost += 1
         else:
             positions.append(position)
-    messages = [record for record in records if type(record[1]) in {Sent, Lost}] if positions else records
     packed = PackedMessages(
         first_us=records[0][0],
         last_us=records[-1][0],
@@ -66,6 +75,6 @@ def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Mi
         size_bytes=size_bytes,
         lost=lost + arrivals.count(NEVER),
         positions=tuple(positions),
-        read=store(zlib.compress(msgpack.encode(messages), 1)),
+        read=store(zlib.compress(json_lines(records), 1)),
     )
     return [(packed.first_us, packed), *(records[position] for position in positions)]

@@ -76,7 +76,7 @@ def test_a_packed_run_leaves_the_same_files(file, tmp_path, monkeypatch):
     assert len(packed.trace) == len(records)
 
 
-def test_run_and_report_unpack_the_whole_trace_only_to_write_it(file, tmp_path, monkeypatch):
+def test_run_and_report_unpack_only_the_messages_that_the_page_shows(file, tmp_path, monkeypatch):
     pack_early(monkeypatch)
     monkeypatch.setattr(messages, "MOST", 100)
     unpacked, unpack = [], PackedMessages.unpack
@@ -85,7 +85,7 @@ def test_run_and_report_unpack_the_whole_trace_only_to_write_it(file, tmp_path, 
     result = ipchain.run(file)
     result.save(tmp_path / "run")
 
-    assert 10 < parts_of(result.trace) <= len(unpacked) < 2 * parts_of(result.trace)
+    assert 0 < len(unpacked) < parts_of(result.trace) // 3
 
 
 def test_messages_stay_in_memory_when_there_is_no_room_for_the_temporary_file(file, monkeypatch):
