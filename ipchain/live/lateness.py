@@ -1,14 +1,8 @@
-"""Was the computer in time? What was due in a live run, and how much later it was done.
+"""Measures how late a live run is.
 
-A simulated run has all the time it needs; a live one shares a computer with whatever else goes on there. When that
-is busy, messages, timers and faults come later than the scenario says, and what is found then is found about the
-computer, not about the offices. So a live run measures how late it is, and says so when it was too late.
-
-The bound is relative to the scenario: nothing may come later than by the longest time that a message takes between two
-of its offices, or by a tenth of a second where all lines are short. Whoever waits for a colleague in this scenario has
-to put up with such a delay anyway.
-
-Not here: what a run that was too late leaves untested (`ipchain.checkers.judge`).
+On a busy computer, messages, timers and faults come later than the scenario says, and the results then describe the
+computer rather than the offices. The allowed lateness is the longest link delay of the scenario, which the offices must
+tolerate anyway, but at least 100 ms. `ipchain.checkers.judge` decides what a later run leaves untested.
 """
 
 from collections.abc import Iterable
@@ -20,28 +14,28 @@ from ipchain.scenario_driver.network import DirectedLink
 from ipchain.trace.lateness import Lateness
 
 LEAST_ALLOWED_US: Final = 100 * MILLISECOND
-"""Where lines are short: an office waits ten times as long, and longer, before it gives a silent colleague up."""
+"""The bound for short links. Timeouts for a silent peer are at least ten times as long."""
 
 
 @dataclass(slots=True)
 class LatenessMeter:
-    """Watches how late a live run is, in its own time."""
+    """Tracks the worst lateness, in the time of the run."""
 
     allowed_us: Micros
     worst_us: Micros = 0
     worst_at: Micros = 0
 
     def note(self, due: Micros, now: Micros) -> None:
-        """What was due then is done now."""
+        """Note that something due at `due` happens at `now`."""
         if now - due > self.worst_us:
             self.worst_us, self.worst_at = now - due, now
 
     @property
     def lateness(self) -> Lateness:
-        """What came latest so far."""
+        """The worst lateness so far."""
         return Lateness(self.worst_us, self.worst_at, self.allowed_us)
 
 
 def allowed_us(links: Iterable[DirectedLink]) -> Micros:
-    """How late things may be on these lines: as late as the slowest of them is slow."""
+    """The allowed lateness: the delay of the slowest link, or `LEAST_ALLOWED_US`."""
     return max(LEAST_ALLOWED_US, *(link.delay_us for link in links if link.is_open), 0)

@@ -1,11 +1,8 @@
-"""What is still to happen in a live run, in order: steps, faults, and messages under way.
+"""The ordered schedule of a live run: steps, faults and messages in flight.
 
-An event loop keeps no order among things that are due at the same moment, and after a halt of the computer it would do
-everything overdue at once. So there is one list, in the order of moments and then of planning, and the loop only rings
-for its head. Between two moments of the list the offices have their turn, however late it is: a slow computer changes
-when things happen, not what comes before what.
-
-Not here: the timers of offices, which are theirs (`ipchain.node.host`).
+asyncio does not order callbacks with equal times, and after a stall it runs all overdue ones at once. This schedule
+orders entries by time, then by insertion, and yields to the offices between two times. So a slow computer changes when
+things happen, but not their order. Offices keep their own timers (`ipchain.node.host`).
 """
 
 import asyncio
@@ -21,19 +18,18 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import Action
 
 InFlight = tuple[OfficeId, OfficeId, Message]
-"""A message under way: from whom, to whom, what."""
+"""Sender, receiver and message."""
 
 Deliver = Callable[[Micros, InFlight], None]
-"""Told that a message has arrived."""
+"""Called when a message arrives."""
 
 _LONGEST_SLEEP_S: Final = 3600.0
-"""Longer than that no loop needs to sleep in one go."""
 
 
 class RunSchedule:
-    """One run's list. `deliver` takes the messages that arrive; `lateness` is told how late everything is.
+    """The schedule of one run. `deliver` gets arriving messages, and `lateness` the delay of each entry.
 
-    It can be written on before the run begins; nothing of it happens before `begin`.
+    Entries can be added at any time, but none runs before `begin`.
     """
 
     __slots__ = ("_clock", "_deliver", "_fires_at", "_lateness", "_timer", "_waiting", "serial")
@@ -48,12 +44,12 @@ class RunSchedule:
         self.serial = 0
 
     def begin(self, clock: RunClock) -> None:
-        """The run has begun, at moment 0 of this clock."""
+        """Start running entries by this clock."""
         self._clock = clock
         self._wait(clock)
 
     def put(self, moment: Micros, what: Action | InFlight) -> None:
-        """Do or deliver this then. What is past already comes after everything that was due before now."""
+        """Schedule an action or a message. A moment in the past counts as now."""
         self.serial += 1
         clock = self._clock
         if clock is None:
@@ -65,7 +61,7 @@ class RunSchedule:
             self._wait(clock)
 
     def remove(self, is_lost: Callable[[InFlight], bool]) -> list[InFlight]:
-        """Messages under way that will never arrive, in the order in which they would have."""
+        """Remove the lost messages and return them in order of arrival."""
         lost = sorted(entry for entry in self._waiting if isinstance(entry[2], tuple) and is_lost(entry[2]))
         if lost:
             gone = {entry[1] for entry in lost}
@@ -74,7 +70,7 @@ class RunSchedule:
         return [entry[2] for entry in lost if isinstance(entry[2], tuple)]
 
     def close(self) -> None:
-        """Nothing happens any more."""
+        """Cancel all entries."""
         self._waiting.clear()
         if self._timer is not None:
             self._timer.cancel()
@@ -90,7 +86,7 @@ class RunSchedule:
             self._timer = asyncio.get_running_loop().call_later(min(wait_s, _LONGEST_SLEEP_S), self._fire, clock)
 
     def _fire(self, clock: RunClock) -> None:
-        """Everything of the first moment that is due; then the loop, and with it the offices, before the next one."""
+        """Run the entries of the earliest due moment, then yield to the event loop."""
         self._timer = None
         now = clock.now()
         if self._waiting and self._waiting[0][0] <= now:
@@ -108,7 +104,7 @@ class RunSchedule:
 def schedule_end(
     scenario: Scenario, schedule: RunSchedule, lateness: LatenessMeter, end: Callable[[str], None]
 ) -> None:
-    """Plan the end. A run goes on for as long as it was late: so what began late has all of its time, too."""
+    """Schedule the end. The run is extended by its worst lateness, so that late steps get their full time."""
 
     def extend(_now: Micros) -> None:
         schedule.put(scenario.duration_us + lateness.worst_us, lambda _now: end("completed"))

@@ -14,7 +14,7 @@ UNKNOWN_RIGHT = "unknown-right"
 
 @dataclass(frozen=True, slots=True)
 class CertificateQuery:
-    """A certificate of the newest entry on a right, please; the legal date is `on`."""
+    """Asks for a certificate of the newest entry on a right, as of the legal date `on`."""
 
     right: RightId
     on: date
@@ -22,14 +22,14 @@ class CertificateQuery:
 
 @dataclass(frozen=True, slots=True)
 class CertificateCheck:
-    """Whether this certificate stands, please."""
+    """Asks whether a certificate is valid."""
 
     certificate: Certificate
 
 
 @dataclass(frozen=True, slots=True)
 class RightQuery:
-    """What the office knows of a right on a legal date, please."""
+    """Asks for the state of a right on a legal date."""
 
     right: RightId
     on: date
@@ -37,7 +37,7 @@ class RightQuery:
 
 @dataclass(frozen=True, slots=True)
 class ContentsQuery:
-    """What the confidential contents say that came with an office's entry of this reference, please."""
+    """Asks for the confidential contents of the entry that an office made under this reference."""
 
     entered_by: OfficeId
     reference: str
@@ -45,13 +45,13 @@ class ContentsQuery:
 
 @dataclass(frozen=True, slots=True)
 class ContentsCheck:
-    """Whether this is what the office entered, please."""
+    """Asks whether disclosed contents match the ledger."""
 
     shown: Disclosure
 
 
 Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | ContentsCheck
-"""What one office answers by itself, from its own copy. It enters nothing."""
+"""Any query. None of them changes the ledger."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +69,7 @@ class Answer:
 
 
 def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
-    """What the office says, from its own copy alone; `cipher` is its own."""
+    """Answer a query from the office's own copy, with the office's own cipher."""
     match question:
         case CertificateQuery(right, on):
             certificate = office.certify(right, on)

@@ -1,9 +1,7 @@
-"""Clients that do not wait: what was handed in is handed in again and again, and at other offices too.
+"""The fault `insist`: clients resubmit their requests repeatedly, also at other offices.
 
-An office takes a request in once under its reference, also after a crash; another office enters it as its own, and the
-law there says what becomes of it. So nothing may take effect twice, however often it is asked for.
-
-Not here: who asks in the first place (`clients`).
+An office accepts each reference once, even across a crash. Another office enters the request as its own, and its law
+decides the outcome. No request may take effect twice.
 """
 
 from collections import deque
@@ -18,11 +16,11 @@ from ipchain.scenario_driver.host import Calendar, DriverHost
 from ipchain.trace import Event, FaultBegan, FaultEnded, FaultHit, Listeners
 
 REMEMBERED: Final = 50
-"""So many of the latest requests at each office are asked for again."""
+"""How many of the latest requests at each office are retried."""
 
 
 class ClientRetries:
-    """Listens for its faults to begin and end. `filed` tells it of every request."""
+    """Retries requests while an `insist` fault is active. Call `filed` for every request."""
 
     def __init__(self, world: DriverHost, on: Calendar) -> None:
         self._world = world
@@ -32,15 +30,15 @@ class ClientRetries:
             office.code: deque(maxlen=REMEMBERED) for office in world.scenario.offices
         }
         self._times: dict[str, int] = {}
-        """How often each fault in force has asked again."""
+        """The number of retries, by active fault."""
 
     @property
     def listeners(self) -> Listeners:
-        """The events it wants to see; none without such a fault."""
+        """The events to observe; none if the scenario has no such fault."""
         return dict.fromkeys((FaultBegan, FaultEnded), (self.observe,)) if self._faults else {}
 
     def filed(self, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
-        """Somebody has handed this in."""
+        """Remember a submitted request."""
         if self._faults:
             self._filed[office].append((reference, request))
 
@@ -53,7 +51,7 @@ class ClientRetries:
             self._world.record(now, FaultHit(event.fault, self._times.pop(event.fault)))
 
     def close(self, now: Micros) -> None:
-        """The run is over: say how often those asked that are still in force."""
+        """Record the retry counts of the faults that are still active."""
         for name, times in self._times.items():
             self._world.record(now, FaultHit(name, times))
 
@@ -63,7 +61,7 @@ class ClientRetries:
         what = self._faults[name]
         for office in targets:
             for reference, request in tuple(self._filed[office]):
-                # A ballot or a motion is the office's own; everything else a client may take elsewhere.
+                # Ballots and motions belong to one office. Other requests can go to any.
                 moves = what.elsewhere and isinstance(request, Action)
                 for place in self._filed if moves else (office,):
                     if self._world.is_up(place):
@@ -72,5 +70,5 @@ class ClientRetries:
         self._world.at(now + what.every_us, lambda then: self._retry(then, name, targets))
 
 
-def _ignore(_now: Micros, _is_in: bool) -> None:  # noqa: FBT001 - as the stage says it
-    """Whoever insists does not listen."""
+def _ignore(_now: Micros, _is_in: bool) -> None:  # noqa: FBT001 - the signature of `OnAccepted`
+    """A retry ignores its acknowledgement."""

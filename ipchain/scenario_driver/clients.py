@@ -1,9 +1,8 @@
-"""Those who ask: the steps of the scenario and the filings of its background load.
+"""The clients of the offices: submits the steps and the background load, and records how each step ends.
 
-A request is due at a moment, whether or not its office can take it: its delay counts from then. An office that
-is down takes it when it is up again; a request whose office lost it in a crash is handed in again under the
-same reference, which an office takes in once. A step is decided when its entry is executed at its own
-office; an extension when every designated office has answered there; ballots as `ballots` says.
+The latency of a request counts from when it is due, even if its office is down. After a restart, the client resubmits
+lost requests under the same reference, which an office accepts only once. A step is decided when its own office
+executes its entry; an extension when that office has executed the answers of all designated offices.
 """
 
 from dataclasses import dataclass, field
@@ -60,15 +59,6 @@ from ipchain.trace import (
     StepDecided,
 )
 
-# The ballots of a `vote` step, each handed in at its own office, and when the step is over.
-#
-# It ends with the motion's result as soon as one of the voting offices knows it and every ballot was executed at its
-# own office; or, once the time to vote is over, without the ballots that are still missing, such as those of an
-# office that is down. It is refused when none of its ballots was taken.
-#
-# Not here: handing in (`clients`), and what a ballot does (`ipchain.governance`).
-
-
 TAKEN: Final = "taken"
 WAITING: Final = "waiting"
 
@@ -78,14 +68,18 @@ StepResult = tuple[str, str, tuple[tuple[OfficeId, str], ...]]
 
 @dataclass(slots=True)
 class VoteStep:
-    """One `vote` step under way. `outcomes` are known by office: `taken`, or the reason code of the refusal."""
+    """A `vote` step in progress. `outcomes` has, by office, `taken` or the reason for the refusal.
+
+    The step ends when a voting office knows the motion's result and each ballot was executed at its own office. After
+    the deadline it no longer waits for missing ballots. It is refused if no ballot was taken.
+    """
 
     step: Step
     act: Vote
     outcomes: dict[OfficeId, str] = field(default_factory=dict)
     accepted: set[OfficeId] = field(default_factory=set)
     has_deadline_check: bool = False
-    """True once somebody will look again when the time to vote is over."""
+    """True once a check is scheduled for the voting deadline."""
 
     @property
     def voters(self) -> tuple[OfficeId, ...]:
@@ -93,7 +87,7 @@ class VoteStep:
         return tuple(office for office, _ in self.act.ballots)
 
     def accept(self, office: OfficeId) -> bool:
-        """The office has taken the ballot in; True when all have."""
+        """Note that the office accepted its ballot. True when all have."""
         self.accepted.add(office)
         return len(self.accepted) == len(self.act.ballots)
 
@@ -118,13 +112,13 @@ class VoteStep:
 
 @dataclass(slots=True)
 class MotionStatus:
-    """A motion as those outside see it: until when one can vote, and which offices know what became of it."""
+    """The voting deadline of a motion, and its result at each office that knows it."""
 
     closes_at: Micros = 0
     known: dict[OfficeId, str] = field(default_factory=dict)
 
     def observe(self, event: MotionOpened | MotionDecided) -> None:
-        """It was opened, or decided, at one office."""
+        """Note that an office opened or decided the motion."""
         if isinstance(event, MotionOpened):
             self.closes_at = event.closes_at
         else:
@@ -141,7 +135,7 @@ class Extension:
 
 
 class Clients:
-    """Everybody outside the offices. Its host starts it with `plan` and shows it what it listens for."""
+    """All clients of one run. The driver calls `plan` and passes on the events named by `listeners`."""
 
     def __init__(self, world: DriverHost, calendar: RunCalendar) -> None:
         self._world = world
@@ -159,13 +153,13 @@ class Clients:
         self._awaited: dict[str, tuple[Extension, OfficeId]] = {}
         self._motions: dict[str, MotionStatus] = {}
         self._votes: dict[str, VoteStep] = {}
-        """By step, those that are under way."""
+        """The `vote` steps in progress, by id."""
         self._calendar = calendar
         self._keys = OfficeKeys(world, self) if changes_keys(scenario) else None
         self._retries = ClientRetries(world, self.legal_date)
 
     def plan(self) -> None:
-        """Say which steps are one deal, and schedule what has a moment of its own."""
+        """Record which steps form a deal. Schedule the load, and the steps that wait for no other step."""
         for deal, steps in deals_of(self._world.scenario.steps).items():
             self._world.record(0, DealAnnounced(deal, steps))
         for step in self._world.scenario.steps:
@@ -182,7 +176,7 @@ class Clients:
 
     @property
     def listeners(self) -> Listeners:
-        """The events it wants to see."""
+        """The events to observe."""
         own: Listeners = dict.fromkeys(
             (EntryExecuted, OfficeStarted, MotionOpened, MotionDecided, CopyConfirmed), (self.observe,)
         )
@@ -191,11 +185,11 @@ class Clients:
         return {kind: tuple(see for part in parts for see in part.get(kind, ())) for kind in kinds}
 
     def close(self, now: Micros) -> None:
-        """The run is over; somebody may still insist."""
+        """Record the counts of retries that are still running at the end of the run."""
         self._retries.close(now)
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Notice what offices execute, and which come back."""
+        """React to executed entries, restarts, confirmed reads and motions."""
         if type(event) is EntryExecuted:
             if event.office == event.signer:
                 self._executed(now, event)
@@ -258,7 +252,7 @@ class Clients:
         return "" if isinstance(act, Jump | RotateKey) else act.right
 
     def _query(self, now: Micros, step: Step) -> None:
-        """A request that enters nothing: answered by one office from its own copy, when it is up."""
+        """Run a read-only step, which one office answers from its own copy."""
         act = step.act
         assert isinstance(act, Certify | Verify | Query)
 
@@ -330,12 +324,12 @@ class Clients:
         reason: str = "",
         by_office: tuple[tuple[OfficeId, str], ...] = (),
     ) -> None:
-        """The step has ended, and what waits for it is due."""
+        """Record the outcome of a step and start the steps that wait for it."""
         self._world.record(now, StepDecided(step.id, outcome, reason, by_office))
         self._reached(now, step.id, "final")
 
     def _reached(self, now: Micros, step_id: str, milestone: str) -> None:
-        """What waits for this mark is due now: once, although a request that was lost is taken in again."""
+        """Start the steps that wait for this milestone, once, even if a lost request is accepted again."""
         if (step_id, milestone) in self._milestones:
             return
         self._milestones.add((step_id, milestone))
@@ -345,7 +339,7 @@ class Clients:
     # ---- ballots ---------------------------------------------------------------------------------
 
     def _vote(self, now: Micros, step: Step, act: Vote, due: Micros) -> None:
-        """Every office hands in its own ballot, all at the same moment."""
+        """Submit each office's ballot at that office, all at the same moment."""
         self._votes[step.id] = VoteStep(step, act)
         for office, _ in act.ballots:
             self._world.record(now, Requested(step.id, True, office, step.verb, act.proposal, due))
@@ -357,7 +351,7 @@ class Clients:
         return self._motions.setdefault(name, MotionStatus())
 
     def _check_votes(self, now: Micros, motion: str) -> None:
-        """Decide the steps whose ballots on this motion have come to their end; look again when its time is over."""
+        """Decide the finished `vote` steps of this motion, and check the others again at its deadline."""
         seen = self._motion(motion)
         for ballots in [one for one in self._votes.values() if one.act.proposal == motion]:
             result = ballots.result(seen, now)
@@ -368,23 +362,23 @@ class Clients:
                 ballots.has_deadline_check = True
                 self._world.at(seen.closes_at, lambda then: self._check_votes(then, motion))
 
-    # ---- handing in ------------------------------------------------------------------------------
+    # ---- submitting ------------------------------------------------------------------------------
 
     def submit(self, now: Micros, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
-        """Give a request to its office. It stays open until executed, and is given again when it was lost."""
+        """Submit a request to its office. It stays open until executed, and is resubmitted if it is lost."""
         if reference not in self._open[office]:
             self._retries.filed(office, reference, request)
         self._open[office][reference] = request
         if not self._world.is_up(office):
             return
 
-        def taken(then: Micros, is_in: bool) -> None:  # noqa: FBT001 - the answer itself
-            if is_in:
+        def on_accepted(then: Micros, accepted: bool) -> None:  # noqa: FBT001 - the answer itself
+            if accepted:
                 self._world.at(then, lambda later: self._accepted(later, office, reference))
             else:
                 self._world.at(then + RETRY_AFTER_US, lambda later: self._resubmit(later, office, reference))
 
-        self._world.submit(now, office, reference, request, self.legal_date, taken)
+        self._world.submit(now, office, reference, request, self.legal_date, on_accepted)
 
     def _accepted(self, now: Micros, office_id: OfficeId, reference: str) -> None:
         ballots = self._votes.get(reference)
@@ -397,16 +391,16 @@ class Clients:
             self.submit(now, office_id, reference, request)
 
     def _resubmit_lost(self, now: Micros, office_id: OfficeId) -> None:
-        """An office is back: whatever it does not know of is handed in again."""
+        """After a restart, resubmit the open requests that the office does not know."""
         for reference, request in tuple(self._open[office_id].items()):
             if self._world.is_up(office_id) and not self._world.knows(office_id, reference):
                 self.submit(now, office_id, reference, request)
 
-    # ---- what came of it -------------------------------------------------------------------------
+    # ---- outcomes --------------------------------------------------------------------------------
 
     def _executed(self, now: Micros, event: EntryExecuted) -> None:
         if event.outcome == "repeated" or event.reason in KEY_FAULTS:
-            return  # an entry under a key that ended meanwhile: its office signs it again
+            return  # its key has ended meanwhile, so the office signs the entry again
         if self._open[event.office].pop(event.reference, None) is None:
             return
         step = self._steps.get(event.reference)
@@ -425,7 +419,7 @@ class Clients:
             self.decide(now, step, event.outcome, event.reason)
 
     def _answered(self, now: Micros, event: EntryExecuted) -> None:
-        """An answer to an extension was executed somewhere; it counts when it is at the office that asked."""
+        """Count an answer to an extension once the requesting office has executed it."""
         awaited = self._awaited.get(event.reference)
         if awaited is None:
             return

@@ -1,8 +1,7 @@
-"""Shapes of chance as tables of whole numbers: normal, uniform, exponential.
+"""Normal, uniform and exponential distributions as integer tables.
 
-A table holds the quantiles at (i + 1/2) / 65536, times 65536, so that one 16-bit number from a stream gives
-one sample with one look-up and whole-number arithmetic. They are computed by `ipchain.portable_math`, which
-uses nothing that differs between platforms: the same table everywhere. `math.log` would not be.
+A table holds the quantiles at (i + 1/2) / 65536, times 65536, so one 16-bit random number gives one sample. The tables
+are computed with `ipchain.portable_math` and are equal on all platforms, which `math.log` does not guarantee.
 """
 
 from array import array

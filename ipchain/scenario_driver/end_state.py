@@ -1,7 +1,7 @@
-"""The end of a run: what every office holds then, left in the trace for checks of the end state.
+"""Records the state of every office at the end of a run, for the checkers.
 
-An office that is still down is shown by its disk, which is all that is left of it; it says nothing of rights and
-their effect. What an entry does in law each office says for itself, under its own law.
+For an office that is down, only the ledger on its disk is recorded. Each running office also reports rights and legal
+effects under its own law.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -25,9 +25,9 @@ from ipchain.trace import ContentsTried, EffectShown, Event, LedgerShown, LifeSh
 
 @dataclass(frozen=True, slots=True)
 class OfficeAtEnd:
-    """How one office stands at the end: the office itself, None while it is down; and what is durable of it.
+    """One office at the end of a run, with its durable records. `office` is None if it is down.
 
-    `cipher` opens confidential contents for it; none is needed for an office that is down.
+    `cipher` decrypts confidential contents, and is needed only for a running office.
     """
 
     office_id: OfficeId
@@ -43,9 +43,9 @@ def record_end_state(
     steps: Iterable[Step],
     record: Callable[[Micros, Event], None],
 ) -> None:
-    """Every office's ledger, then what each office that is up says of every right the steps registered.
+    """Record every ledger, then each running office's view of the rights that steps registered.
 
-    `hosts` stand in the order of their codes.
+    `hosts` must be sorted by office code.
     """
     for host in hosts:
         record(now, _ledger_shown(host))
@@ -64,9 +64,9 @@ def record_end_state(
             continue
         registers = host.office.registers
         for right in rights:
-            life = registers.life(right, host.office_id, today)
-            if life is not None:
-                record(now, _life_shown(life))
+            start_number = registers.start_number(right, host.office_id, today)
+            if start_number is not None:
+                record(now, _life_shown(start_number))
         for one in registers.effects(host.office_id, today):
             record(now, _effect_shown(one))
         for entry in entries_with_contents(host.office):
@@ -75,17 +75,17 @@ def record_end_state(
 
 
 def _tried(cipher: TextCipher, entry: SignedTransaction) -> ContentsTried:
-    """An office tries, whether it is named or not. What it reads stays with it."""
-    letter, content = confidential_contents_of(entry), entry.content
-    assert letter is not None, entry.name
-    said = cipher.open(letter.about, letter.contents)
+    """Try to decrypt the contents, named reader or not. The text never reaches the trace."""
+    confidential, content = confidential_contents_of(entry), entry.content
+    assert confidential is not None, entry.name
+    said = cipher.open(confidential.about, confidential.contents)
     return ContentsTried(
         office=cipher.office,
         right=decode_action(content.kind, content.payload).right,
         act=content.reference,
         entered_by=content.office,
-        readers=letter.contents.readers,
-        commitment=letter.contents.commitment.hex(),
+        readers=confidential.contents.readers,
+        commitment=confidential.contents.commitment.hex(),
         came_of_it="read" if isinstance(said, Opening) else said,
     )
 
@@ -113,21 +113,21 @@ def _effect_shown(one: EffectView) -> EffectShown:
     )
 
 
-def _life_shown(life: LifeView) -> LifeShown:
+def _life_shown(start_number: LifeView) -> LifeShown:
     return LifeShown(
-        office=life.office,
-        right=life.right,
-        kind=life.kind.value,
-        mode=life.mode.value,
-        window=life.window,
-        source=life.source,
-        confidence=life.confidence.value,
-        filed_on=life.filed_on.isoformat(),
-        opposable_until=_iso(life.opposable_until),
-        stays=tuple((state.value, since.isoformat()) for state, since in life.stays),
-        protected_on=_iso(life.protected_on),
-        settled_on=_iso(life.settled_on),
-        opposed_while=life.opposed_while,
+        office=start_number.office,
+        right=start_number.right,
+        kind=start_number.kind.value,
+        mode=start_number.mode.value,
+        window=start_number.window,
+        source=start_number.source,
+        confidence=start_number.confidence.value,
+        filed_on=start_number.filed_on.isoformat(),
+        opposable_until=_iso(start_number.opposable_until),
+        stays=tuple((state.value, since.isoformat()) for state, since in start_number.stays),
+        protected_on=_iso(start_number.protected_on),
+        settled_on=_iso(start_number.settled_on),
+        opposed_while=start_number.opposed_while,
     )
 
 

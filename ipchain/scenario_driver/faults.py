@@ -1,9 +1,6 @@
-"""What goes wrong, when, and to whom: the scenario's faults turned into scheduled deeds.
+"""Schedules the faults of a scenario and chooses their targets.
 
-Offices meant by role are resolved when the fault begins (`targets`). What a fault then does is decided by what it
-hits: offices (`broken_offices`), the lines between them (`broken_lines`), or honesty (`lying_offices`).
-
-Not here: how a host breaks something (`breakable`).
+A role such as `leader` is resolved when the fault begins. `office_faults` and `link_faults` apply the fault.
 """
 
 from functools import partial
@@ -38,16 +35,11 @@ from ipchain.scenario_driver.topology import Topology
 from ipchain.trace import Event, FaultBegan, FaultEnded, Listeners, StepDecided
 from ipchain.trace.events import Lied
 
-# Whom a fault hits: offices by code or by role, resolved when it begins.
-#
-# Not here: what happens to them (`faults`).
-
-
 LEADING: Final = ("leader", "primary", "proposer")
 
 
 class Targets:
-    """Finds the offices that are meant."""
+    """Resolves the target of a fault to offices."""
 
     def __init__(self, world: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
         self._world = world
@@ -55,7 +47,7 @@ class Targets:
         self._random = RandomStream(world.scenario.seed, "faults")
 
     def resolve(self, target: Target) -> tuple[OfficeId, ...]:
-        """The offices meant at this moment."""
+        """The offices that the target names at this moment."""
         if not isinstance(target, TargetRole):
             return target
         offices = self._offices
@@ -75,7 +67,7 @@ class Targets:
                 assert_never(target.role)
 
     def _leader(self) -> OfficeId:
-        """Who leads the highest round; when nobody does, the first running office, so that the fault hits someone."""
+        """The leader of the highest round; without a leader, the first running office."""
         running = [(status, office) for office in self._offices if (status := self._world.status(office)) is not None]
         leading = [(status.round, office) for status, office in running if status.role in LEADING]
         if leading:
@@ -84,7 +76,7 @@ class Targets:
 
 
 class Faults:
-    """The faults of one run. Its host starts it with `plan` and shows it what it listens for."""
+    """The faults of one run. The driver calls `plan` and passes on the events named by `listeners`."""
 
     def __init__(self, world: FaultTarget, topology: Topology) -> None:
         self._world = world
@@ -96,11 +88,11 @@ class Faults:
 
     @property
     def listeners(self) -> Listeners:
-        """The events it wants to see."""
+        """The events to observe."""
         return {StepDecided: (self.observe,), Lied: (self._byzantine.observe,)}
 
     def plan(self) -> None:
-        """Schedule every fault that has a moment of its own."""
+        """Schedule every fault that has a fixed start time."""
         for fault in self._world.scenario.faults:
             if fault.from_us is not None:
                 self._world.at(fault.from_us, partial(self._begin, fault=fault))
@@ -113,13 +105,13 @@ class Faults:
                     self._world.at(now, partial(self._begin, fault=fault))
 
     def close(self, now: Micros) -> None:
-        """The run is over; faults may still be in force."""
+        """Record the hit counts of the faults that are still active."""
         self._offices.close(now)
         self._link_faults.close(now)
         self._byzantine.close(now)
 
     def restart_if_free(self, now: Micros, office: OfficeId) -> None:
-        """An office that has just stopped at its point starts again, unless a fault still holds it."""
+        """Restart an office that is down, unless an active fault keeps it down."""
         self._offices.restart_if_free(now, office)
 
     def _begin(self, now: Micros, fault: Fault) -> None:
@@ -130,13 +122,13 @@ class Faults:
             case Crash() | Busy() | Pause() | FullDisk() | DiskFault() | Skew():
                 self._offices.begin(now, fault, fault.what, targets)
             case Insist():
-                pass  # the clients have seen that it began (`insistence`)
+                pass  # `client_retries` reacts to the event
             case Partition() | Slow() | MessageFault() | Clog() | Broker():
                 self._link_faults.begin(now, fault, fault.what, targets)
             case Byzantine():
                 self._byzantine.begin(now, fault.id, fault.what)
             case KeyFault():
-                pass  # `office_keys` sees that it began
+                pass  # `office_keys` reacts to the event
             case _:
                 assert_never(fault.what)
 
@@ -152,7 +144,7 @@ class Faults:
             case Byzantine():
                 self._byzantine.end(now, fault.id)
             case KeyFault():
-                pass  # and that it ended
+                pass  # `office_keys` reacts to the event
             case _:
                 assert_never(fault.what)
 

@@ -1,13 +1,11 @@
-"""The search for garbage rests while a run goes on.
+"""Disable cyclic garbage collection during a run, and reduce it in long-running nodes.
 
-A run makes millions of small objects and next to no cycles: looking for cycles would cost a third of it. Nearly
-all that is left afterwards is alive, so it counts as old at once: searched as young, it would cost another
-twentieth. What earlier runs left among the old is collected before the next one, when much has come since the last
-search. What is loaded beside the program does not count: with the libraries of a notebook or of a test suite in memory,
-a search takes as long as a small run, and finds nothing.
+A run allocates millions of small objects and almost no cycles; collecting would take a third of its time. The survivors
+move straight to the oldest generation, which saves another 5 %. Garbage of earlier runs is collected before a run, but
+only if memory has grown: in a notebook or test suite a full collection takes as long as a small run.
 
-An office that lives for months cannot do without the search. But what the program itself consists of, some hundred
-thousand objects, is no garbage. To look at it again and again cost a real office under load a quarter of its time.
+A node runs for months and needs the collector. It freezes the objects of the loaded program, because scanning them
+takes a quarter of the time of an office under load.
 """
 
 import gc
@@ -18,20 +16,20 @@ from dataclasses import dataclass
 from typing import Final
 
 NEW_BLOCKS_AT_MOST: Final = 500_000
-"""Blocks of memory that may come into use before garbage of earlier runs is looked for. To count them takes no time."""
+"""Growth in allocated blocks that triggers a collection before a run. Counting blocks is cheap."""
 
 YOUNG_THRESHOLD: Final = 10_000
-"""Objects that come, less those that go, until the young ones are searched. Python's own figure is 700."""
+"""Net allocations between two collections of the youngest generation. Python's default is 700."""
 
 
 @dataclass(slots=True)
 class LastCollection:
-    """`left`: the blocks that were still in use after it."""
+    """`left` is the number of allocated blocks after the last full collection."""
 
     left: int = 0
 
     def is_long_ago(self) -> bool:
-        """True when much has come since, and a quarter more than was left: else kept results would cost ever more."""
+        """True if memory has grown enough. The extra quarter keeps the cost linear when results are kept."""
         return sys.getallocatedblocks() > self.left + self.left // 4 + NEW_BLOCKS_AT_MOST
 
 
@@ -40,7 +38,7 @@ _last_collection: Final = LastCollection()
 
 @contextmanager
 def gc_disabled() -> Iterator[None]:
-    """No search inside; afterwards searches go on if they went on before."""
+    """Disable the collector, and restore its state afterwards."""
     was_on = gc.isenabled()
     if _last_collection.is_long_ago():
         gc.collect()
@@ -49,7 +47,7 @@ def gc_disabled() -> Iterator[None]:
     try:
         yield
     finally:
-        # Frozen and thawed, everything young has become old without being searched.
+        # This moves all objects to the oldest generation without scanning them.
         gc.freeze()
         gc.unfreeze()
         if was_on:
@@ -58,7 +56,7 @@ def gc_disabled() -> Iterator[None]:
 
 @contextmanager
 def gc_reduced() -> Iterator[None]:
-    """For a process that goes on for long: what is there now is never searched, and what comes, more seldom."""
+    """Exclude existing objects from collection, and collect new ones less often."""
     before = gc.get_threshold()
     gc.collect()
     gc.freeze()

@@ -1,9 +1,6 @@
-"""What those outside the offices ask of the host that plays a scenario.
+"""The interface between the scenario driver and a world.
 
-`Stage` is all that steps, ballots and load know of a host. Questions and answers are values, so that an office may
-as well live in another process.
-
-Not here: what faults need (`breakable`).
+Every world implements `DriverHost`. Results come through callbacks, because an office may run in another process.
 """
 
 from collections.abc import Callable, Sequence
@@ -24,111 +21,107 @@ from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import Event
 
-# What faults ask of the host that plays a scenario: offices that stop, disks that fill up, lines that fail.
-#
-# Not here: which fault it is, and when (`faults`).
-
 
 class FaultInjector(Protocol):
-    """What only a simulation can break: there disks, processors and the order of deeds are its own."""
+    """Faults that only a simulation can play: disk faults, crash points and slow processors."""
 
     def break_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
-        """From now on the disk is ill in this way."""
+        """Begin a disk fault."""
         ...
 
     def repair_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> int:
-        """The disk is well again; returns how often the illness struck. An office that it stopped stays down."""
+        """End a disk fault and return its hit count. An office that it stopped stays down."""
         ...
 
-    def disk_struck(self, office: OfficeId, how: DiskTrouble) -> int:
-        """How often the illness has struck so far."""
+    def disk_hits(self, office: OfficeId, how: DiskTrouble) -> int:
+        """How often the disk fault has had an effect so far."""
         ...
 
     def set_crash_point(self, office: OfficeId, at: Boundary) -> None:
-        """The office stops the next time that it comes to this point."""
+        """Crash the office when it next reaches this point."""
         ...
 
     def clear_crash_point(self, office: OfficeId) -> bool:
-        """It stops there no more; returns whether it did."""
+        """Remove the crash point and return whether it was reached."""
         ...
 
     def slow_down(self, office: OfficeId, each_us: Micros) -> int:
-        """Every message keeps the office busy for so much longer. Returns how many were held up since the last call."""
+        """Set the extra time per message. Returns how many messages were slowed since the last call."""
         ...
 
 
 class FaultTarget(Protocol):
-    """The host of one run, as faults see it: offices that stop, lines that fail."""
+    """The operations that faults need from a world."""
 
     @property
     def scenario(self) -> Scenario:
-        """What is played."""
+        """The scenario of this run."""
         ...
 
     @property
     def fault_injector(self) -> FaultInjector | None:
-        """None where offices are real: then no such fault is played (`scenario.simulated_only`)."""
+        """None in live worlds, which refuse scenarios with such faults."""
         ...
 
     def record(self, now: Micros, event: Event) -> None:
-        """Leave an event in the trace."""
+        """Add an event to the trace."""
         ...
 
     def at(self, moment: Micros, action: Callable[[Micros], None]) -> None:
-        """Do this then."""
+        """Schedule an action. If the moment has come, it runs after the current one."""
         ...
 
     def status(self, office: OfficeId) -> CoreStatus | None:
-        """What the office's core is doing; None while it is down."""
+        """The status of the office's consensus core; None while it is down."""
         ...
 
     def crash(self, now: Micros, office: OfficeId) -> None:
-        """Memory and unsynced records are gone, the disk is kept. One that is down already stays down."""
+        """Stop the office, if it is up. It loses its memory and unsynced records."""
         ...
 
     def restart(self, now: Micros, office: OfficeId) -> None:
-        """Up again, from its disk."""
+        """Start the office from the records on its disk."""
         ...
 
     def pause(self, now: Micros, office: OfficeId) -> None:
-        """Freeze it, running or not."""
+        """Pause the office, even if it is down."""
         ...
 
     def resume(self, now: Micros, office: OfficeId) -> None:
-        """Let it go on with what waited."""
+        """Resume the office with the inputs that waited."""
         ...
 
     def fill_disk(self, now: Micros, office: OfficeId) -> None:
-        """Nothing more can be written: the office stops at its next record, like at a crash."""
+        """Make the office's next write fail, which stops it like a crash."""
         ...
 
     def make_room(self, now: Micros, office: OfficeId) -> None:
-        """It can be written again. An office that stopped for want of room stays down until `restart`."""
+        """Allow writes again. An office that the full disk stopped stays down until `restart`."""
         ...
 
     def set_clock(self, now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
-        """From now on the office's clock has these errors; none: it is right."""
+        """Give the office's clock these errors. With none it is correct."""
         ...
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
-        """From now on these lanes are in force, one for every ordered pair."""
+        """Replace the links of the network, one for every ordered pair of offices."""
         ...
 
     def drop_on_closed_links(self, now: Micros) -> None:
-        """Messages under way on lanes that are not open never arrive; each leaves a `Lost`."""
+        """Drop the messages in flight on closed links, and record a `Lost` for each."""
         ...
 
     def stop_broker(self, now: Micros) -> None:
-        """Every lane is cut. A host with a real broker kills it."""
+        """Kill the broker, if the world has one. The driver has already closed all links."""
         ...
 
     def start_broker(self, now: Micros) -> None:
-        """The lanes are open again; a real broker starts again, and the offices find it."""
+        """Restart the broker, if the world has one. The offices reconnect by themselves."""
         ...
 
 
 Action = Callable[[Micros], None]
-"""What to do at a moment. It is told the moment at which it is done, which may be later than the one it was due."""
+"""A scheduled callback. It gets the current time, which in a live run may be later than the due time."""
 
 
 class StopRun(Exception):
@@ -142,11 +135,11 @@ class StopRun(Exception):
 Calendar = Callable[[Micros], date]
 """The legal date at a moment of the run."""
 
-Taken = Callable[[Micros, bool], None]
-"""Told when an office has looked at what was handed in: whether it took it in. Never called when a crash came first."""
+OnAccepted = Callable[[Micros, bool], None]
+"""Called with whether the office accepted a request. Not called if the office crashes first."""
 
-Answered = Callable[[Micros, Answer | None], None]
-"""Told the answer; None when the office was lost before it could give one."""
+OnAnswer = Callable[[Micros, Answer | None], None]
+"""Called with the answer, or None if the office went down before answering."""
 
 
 class DriverHost(FaultTarget, Protocol):
@@ -157,11 +150,11 @@ class DriverHost(FaultTarget, Protocol):
         ...
 
     def is_free(self, office: OfficeId) -> bool:
-        """True when it could answer at once: up, not frozen, and not waiting for its disk."""
+        """True if the office is up, not paused, and not waiting for its disk."""
         ...
 
     def knows(self, office: OfficeId, reference: str) -> bool:
-        """True when the office is known to have taken in a request under this reference, and not to have lost it."""
+        """True if the office is known to have accepted a request with this reference and still has it."""
         ...
 
     def submit(
@@ -170,23 +163,23 @@ class DriverHost(FaultTarget, Protocol):
         office: OfficeId,
         reference: str,
         request: Request | ConfidentialRequest,
-        on: Calendar,
-        taken: Taken,
+        legal_date: Calendar,
+        on_accepted: OnAccepted,
     ) -> None:
-        """Give a request to an office that is up; `on` is the legal calendar by which the entry is dated.
+        """Submit a request to a running office. `legal_date` gives the legal date of the entry.
 
-        The host has the text of a `Confided` one sealed before the office takes it.
+        The world encrypts the text of a `ConfidentialRequest` before the office gets it.
         """
         ...
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """The event or consensus keys that the office holds, up or not; asked where the scenario changes keys."""
+        """The office's event or consensus keys, even while it is down. Only for scenarios that change keys."""
         ...
 
-    def pass_on(self, now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
-        """Give an office that is up an entry that somebody else signed."""
+    def relay_entry(self, now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
+        """Deliver an entry that an outsider signed to a running office."""
         ...
 
-    def ask(self, now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
-        """Put a question to an office that is free."""
+    def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
+        """Send a query to an office that is free."""
         ...

@@ -1,9 +1,7 @@
-"""Faults that hit messages: what is in force on every lane, worked out anew whenever one begins or ends.
+"""Faults on links: partitions, delay, loss, clogs and broker outages.
 
-So overlapping faults add up, and the end of one never undoes another. A partition also takes the messages already
-under way between its groups.
-
-Not here: what a lane does to a message (`network`), which lines a partition cuts (`severing`).
+All links are rebuilt whenever a fault begins or ends, so overlapping faults add up and the end of one never undoes
+another. A partition also drops the messages in flight between its groups.
 """
 
 from collections.abc import Sequence
@@ -22,24 +20,24 @@ from ipchain.trace import FaultHit, NetworkSplit
 
 WAIT_AT_SLOW_BROKER_US: Final[Micros] = SECOND
 
-LineFault = Partition | Slow | MessageFault | Clog | Broker
+LinkFault = Partition | Slow | MessageFault | Clog | Broker
 
 
 @dataclass(slots=True)
 class ActiveFault:
-    """A fault on lines, since when, and how often it struck on lanes that were replaced since."""
+    """An active fault. `times` counts its hits on links that have since been replaced."""
 
     fault: Fault
-    what: LineFault
+    what: LinkFault
     targets: tuple[OfficeId, ...]
     since: Micros
     stops: dict[OfficeId, tuple[Micros, Micros]] = field(default_factory=dict)
-    """From when until when the lines of each office stand still (`Clog.in_turns`)."""
+    """The interval in which the links of each office are clogged (`Clog.in_turns`)."""
     times: int = 0
 
 
 class LinkFaults:
-    """The faults of one run that are in force on its lanes."""
+    """The active link faults of one run."""
 
     def __init__(self, world: FaultTarget, topology: Topology) -> None:
         self._world = world
@@ -47,15 +45,15 @@ class LinkFaults:
         self._offices = topology.offices
         self._active: dict[str, ActiveFault] = {}
         self._links: Sequence[DirectedLink] = ()
-        """Those in use since the last change; none before the first."""
+        """The current links; empty before the first fault."""
         self._outages = 0
 
-    def begin(self, now: Micros, fault: Fault, what: LineFault, targets: tuple[OfficeId, ...]) -> None:
-        """From now on it is in force."""
+    def begin(self, now: Micros, fault: Fault, what: LinkFault, targets: tuple[OfficeId, ...]) -> None:
+        """Apply a fault."""
         one = self._active[fault.id] = ActiveFault(fault, what, targets, now)
         if isinstance(what, Clog) and what.in_turns:
-            self._let_take_turns(now, one)
-        self._reckon_lanes(now)
+            self._stagger(now, one)
+        self._rebuild_links(now)
         if what == Broker("down"):
             self._outages += 1
             self._world.drop_on_closed_links(now)
@@ -66,10 +64,10 @@ class LinkFaults:
             self._world.drop_on_closed_links(now)
             self._show_groups(now)
             if what.every_us:
-                self._world.at(now + what.every_us, lambda then: self._turn(then, one, what.every_us))
+                self._world.at(now + what.every_us, lambda then: self._flap(then, one, what.every_us))
 
     def end(self, now: Micros, fault: Fault) -> None:
-        """It is over."""
+        """Remove a fault."""
         self._count()
         one = self._active.pop(fault.id)
         what = one.what
@@ -77,14 +75,14 @@ class LinkFaults:
             self._outages -= 1
             if self._outages == 0:
                 self._world.start_broker(now)
-        self._reckon_lanes(now)
+        self._rebuild_links(now)
         if what == Broker("down") or isinstance(what, Partition):
             self._show_groups(now)
         if fault.can_miss:
             self._world.record(now, FaultHit(fault.id, one.times))
 
     def close(self, now: Micros) -> None:
-        """The run is over: say how often those struck that are still in force."""
+        """Record the hit counts of the faults that are still active."""
         self._count()
         for one in self._active.values():
             if one.fault.can_miss:
@@ -92,39 +90,39 @@ class LinkFaults:
 
     # ---- in turns --------------------------------------------------------------------------------
 
-    def _turn(self, now: Micros, one: ActiveFault, every_us: Micros) -> None:
-        """A cut that comes and goes: it changes now, and again after as long."""
+    def _flap(self, now: Micros, one: ActiveFault, every_us: Micros) -> None:
+        """Toggle a flapping partition and schedule the next toggle."""
         if self._active.get(one.fault.id) is one:
-            self._reckon_lanes(now)
+            self._rebuild_links(now)
             self._world.drop_on_closed_links(now)
             self._show_groups(now)
-            self._world.at(now + every_us, lambda then: self._turn(then, one, every_us))
+            self._world.at(now + every_us, lambda then: self._flap(then, one, every_us))
 
-    def _let_take_turns(self, now: Micros, one: ActiveFault) -> None:
-        """Each office's lines stop some time in the first half and go on in the second: in another order."""
+    def _stagger(self, now: Micros, one: ActiveFault) -> None:
+        """Clog each office at a random time in the first half of the fault, and release it in the second."""
         random = RandomStream(self._world.scenario.seed, f"clog:{one.fault.id}")
         half = max(1, one.fault.for_us // 2)
         for office in one.targets:
             begins, ends = now + random.below(half), now + half + random.below(half)
             one.stops[office] = (begins, ends)
-            self._world.at(begins, self._reckon_lanes)
+            self._world.at(begins, self._rebuild_links)
 
-    # ---- lanes -----------------------------------------------------------------------------------
+    # ---- links -----------------------------------------------------------------------------------
 
-    def _reckon_lanes(self, now: Micros) -> None:
-        """The configured lanes, and on top of them everything that is in force."""
+    def _rebuild_links(self, now: Micros) -> None:
+        """Rebuild the configured links and apply all active faults to them."""
         self._count()
         self._links = links = self._topology.links(self._severed_now(now))
         for one in self._active.values():
             if isinstance(one.what, Slow | MessageFault | Clog):
-                _worsen(now, _hit(one.what, one.targets, links), one)
+                _apply(now, _hit(one.what, one.targets, links), one)
             elif isinstance(one.what, Broker):
                 for link in links:
                     link.plus_us += WAIT_AT_SLOW_BROKER_US
         self._world.set_links(links)
 
     def _count(self) -> None:
-        """Note what was held on the lanes that are about to be replaced."""
+        """Move the hit counts from the links to their faults."""
         struck = [link for link in self._links if link.held or link.garbled]
         if not struck:
             return
@@ -150,22 +148,22 @@ class LinkFaults:
         if not isinstance(what, Partition):
             return []
         if what.every_us and (now - one.since) // what.every_us % 2:
-            return []  # it is the turn of the whole line
+            return []  # a flapping partition is currently healed
         return cut_links(what, one.targets, self._offices)
 
 
 def _hit(
     what: Slow | MessageFault | Clog, targets: Sequence[OfficeId], links: Sequence[DirectedLink]
 ) -> Sequence[DirectedLink]:
-    """A fault on a link hits both directions of it; one on offices, all they send and receive."""
+    """The affected links: both directions of a named link, or all links of the target offices."""
     if what.link is not None:
         pair = set(what.link)
         return [link for link in links if {link.sender, link.receiver} == pair]
     return [link for link in links if link.sender in targets or link.receiver in targets]
 
 
-def _worsen(now: Micros, links: Sequence[DirectedLink], one: ActiveFault) -> None:
-    """What this fault adds to the lanes that it hits."""
+def _apply(now: Micros, links: Sequence[DirectedLink], one: ActiveFault) -> None:
+    """Apply one fault to these links."""
     what = one.what
     if isinstance(what, Slow):
         is_longer = what.times != 1
@@ -196,5 +194,5 @@ _FIELD: Final = {"lose": "loss", "duplicate": "duplicate", "reorder": "reorder",
 
 
 def _either(one: int, other: int) -> int:
-    """The share that suffers from either of two independent causes, out of 2**32."""
+    """The probability of at least one of two independent events, out of 2**32."""
     return ((WHOLE << 32) - (WHOLE - one) * (WHOLE - other)) >> 32

@@ -1,9 +1,7 @@
-"""The background load of a scenario: Poisson arrivals at each office, from one stream of chance each.
+"""Background load: Poisson arrivals at each office, each from its own random stream.
 
-Arrivals do not wait for one another, nor for a host that is late: each is planned from the moment the one before it
-was due. So the same requests come in every host.
-
-Not here: what becomes of a filing (`clients`).
+The load is open-loop. Each arrival is scheduled from the due time of the previous one, so every world gets the same
+requests, even if it runs late.
 """
 
 from collections.abc import Callable

@@ -1,11 +1,8 @@
-"""The fate of a message: when it arrives at each receiver, or that it does not.
+"""The network model: decides when a message arrives at each receiver, or that it is lost.
 
-One `Lane` stands for each ordered pair of offices and carries what is in force there: delay, spread, loss,
-duplication, reordering, bandwidth, and whether a partition has closed it. Faults change lanes; sending
-reads them. A sender whose lanes have delay and spread only takes a short path: one block of chance, one
-look-up per receiver.
-
-Not here: the queue (`simulation.scheduler`, `runtime.memory`), and which fault is in force when (`faults`).
+Each ordered pair of offices has a `DirectedLink` with its delay, jitter (`spread_us`), loss, duplication, reordering
+and bandwidth. Faults replace the links. A sender whose links have only delay and jitter takes a fast path, with one
+table look-up per receiver. The world delivers the message.
 """
 
 from array import array
@@ -22,23 +19,24 @@ from ipchain.scenario_driver.distributions import exponential, normal, uniform
 from ipchain.trace import NEVER
 
 WHOLE: Final = 1 << 32
-"""Shares of messages are numbers out of this."""
+"""Probabilities are integers out of this number."""
 
 _TABLE_AFTER_BROADCASTS: Final = 2_000
-"""Broadcasts from when on it pays to work out every delay there can be beforehand: 65,536 of them."""
+"""After this many broadcasts it pays to precompute all 65,536 possible delays."""
 
 _TABLES: Final = {"normal": normal, "uniform": uniform, "exponential": exponential}
 
 
 @dataclass(slots=True)
 class DirectedLink:
-    """What is in force from one office to another. Shares are numbers out of 2**32.
+    """The current properties of the link from one office to another. Probabilities are out of 2**32.
 
-    `plus_us` and `times` are what faults add to the delay; `tail_us` is added on the average, mostly less and now and
-    then very much more. With `burst_us` losses come in bursts of that length. What is sent before `held_until` arrives
-    then at the earliest, and `held` counts it. `garble` is
-    the share that arrives changed, and `garbled` counts it. `is_open` is False while a partition separates the pair, or
-    no route leads there. `mean_us` is what `delay_us` was when the lane came into force.
+    - Faults multiply the delay by `times`, add `plus_us`, and add a heavy-tailed delay with mean `tail_us`.
+    - With `burst_us`, losses come in bursts of that length.
+    - No message arrives before `held_until`; `held` counts the messages held back.
+    - `garble` is the probability of corruption; `garbled` counts the corrupted messages.
+    - `is_open` is False during a partition, or if there is no route.
+    - `mean_us` caches `delay_us`.
     """
 
     sender: OfficeId
@@ -65,7 +63,7 @@ class DirectedLink:
     mean_us: Micros = 0
 
     def without_faults(self) -> "DirectedLink":
-        """The same lane as it was configured, and nothing in force there."""
+        """A copy with only the configured properties."""
         return DirectedLink(
             self.sender,
             self.receiver,
@@ -79,13 +77,13 @@ class DirectedLink:
 
     @property
     def delay_us(self) -> Micros:
-        """Mean delay with what faults add."""
+        """The mean delay, including faults."""
         numerator, denominator = self.times.as_integer_ratio()
         return self.base_us * numerator // denominator + self.plus_us
 
     @property
     def is_plain(self) -> bool:
-        """True when delay and spread are all that happens here."""
+        """True if the link has only delay and jitter."""
         is_faulty = self.loss or self.duplicate or self.reorder or self.tail_us or self.held_until or self.garble
         return self.is_open and not is_faulty and self.bandwidth_bps is None
 
@@ -96,7 +94,7 @@ def out_of_whole(share: Fraction) -> int:
 
 
 class Network:
-    """The lanes between the offices and the chance that rules them."""
+    """The links between the offices, and the random stream for their delays and losses."""
 
     __slots__ = (
         "_links",
@@ -125,7 +123,7 @@ class Network:
         self._random = random
         self._uplink_bps = uplink_bps
         self._sent_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
-        """When each office will have sent all it has to send."""
+        """When each office's uplink becomes free."""
         self._shape = shape
         self._table: array[int] = _TABLES[shape]()
         self._plain: dict[OfficeId, bool] = {}
@@ -141,11 +139,11 @@ class Network:
         return self._uplink_bps is not None or any(link.bandwidth_bps is not None for link in self._links.values())
 
     def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
-        """The lane of an ordered pair."""
+        """The link from one office to another."""
         return self._links[sender, receiver]
 
     def replace(self, links: Iterable[DirectedLink]) -> None:
-        """From now on these lanes are in force, one for every ordered pair; lines stay as busy as they were."""
+        """Replace the links. A link with limited bandwidth keeps its backlog."""
         for link in links:
             pair = (link.sender, link.receiver)
             link.free_at = self._links[pair].free_at
@@ -153,13 +151,13 @@ class Network:
         self._update_fast_path()
 
     def _update_fast_path(self) -> None:
-        """Work out which senders have the short path, and their numbers for it."""
+        """Find the senders that can take the fast path."""
         self._single.clear()
         for link in self._links.values():
             link.mean_us = link.delay_us
         for office in self._offices:
             row = [self._links[office, other] for other in self._offices if other != office]
-            # A normal spread of up to a fifth of the delay never reaches the floor that `arrivals` keeps.
+            # Normal jitter of up to a fifth of the delay never reaches the minimum delay of `arrivals`.
             plain = self._uplink_bps is None and all(
                 link.is_plain and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in row
             )
@@ -170,7 +168,7 @@ class Network:
             self._make_tables()
 
     def _make_tables(self) -> None:
-        """For senders whose lanes are all alike: what is added to the moment, for each number that can be drawn."""
+        """Precompute the delay for each random number, for senders whose links are all alike."""
         tables: dict[tuple[Micros, Micros], array[int]] = {}
         for office, plain in self._plain.items():
             if not plain or len({row[1:] for row in self._rows[office]}) != 1:
@@ -178,13 +176,13 @@ class Network:
             kind = base, spread = self._rows[office][0][1:]
             if kind not in tables:
                 delays = [base + (spread * number >> 16) for number in self._table] if spread else [base]
-                # Looked up at random: the smaller the table, the more of it stays close to the processor.
+                # Access is random, so a smaller table has fewer cache misses.
                 table = array("i" if max(delays) < 1 << 31 else "q", delays)
                 tables[kind] = table if spread else table * len(self._table)
             self._single[office] = tables[kind]
 
     def broadcast(self, now: Micros, sender: OfficeId, size_bytes: int) -> list[Micros] | None:
-        """The arrival at every other office in their order, by the short path; None when it is not open."""
+        """The arrival time at every other office, in order; None if the sender has no fast path."""
         if not self._plain[sender]:
             return None
         single = self._single.get(sender)
@@ -210,7 +208,7 @@ class Network:
     def copies(
         self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], size_bytes: int
     ) -> tuple[tuple[OfficeId, ...], list[Micros]]:
-        """What becomes of a message to each of these: whom its copies go to, and when each arrives (NEVER: lost)."""
+        """The receiver and arrival time of each copy of a message. NEVER means lost."""
         reached: list[OfficeId] = []
         arrivals: list[Micros] = []
         for receiver in receivers:
@@ -220,9 +218,9 @@ class Network:
         return tuple(reached), arrivals
 
     def arrivals(self, now: Micros, link: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
-        """Each arrival of one message over one lane: (NEVER,) when lost, two when duplicated."""
+        """The arrival times of one message on one link: (NEVER,) if lost, two if duplicated."""
         if self._uplink_bps is not None:
-            # Whatever an office sends leaves it one after the other, also what is lost on its way.
+            # The uplink sends one message at a time, including those that are lost later.
             now = max(now, self._sent_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
             self._sent_at[link.sender] = now
         random = self._random
@@ -230,7 +228,7 @@ class Network:
             return (NEVER,)
         start = now
         if link.bandwidth_bps is not None:
-            # The line is busy until the message before has left it; this one then takes its own time.
+            # The link transmits one message at a time.
             link.free_at = start = max(now, link.free_at) + -(-size_bytes * 8_000_000 // link.bandwidth_bps)
         mean = link.mean_us
         if link.spread_us:
@@ -250,7 +248,7 @@ class Network:
         return (arrival,)
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
-        """Whether this copy of a message arrives with other bytes. Asked once for each copy that arrives."""
+        """Draw whether this copy of a message is corrupted. Call it once per copy that arrives."""
         link = self._links[sender, receiver]
         if not link.garble or self._random.one32() >= link.garble:
             return False

@@ -1,11 +1,7 @@
-"""What an office takes for the time when its clock is wrong.
+"""A faulty clock for one office: offset, drift, frozen or coarse.
 
-Every host gives its offices the moment of the run; a fault puts one of these clocks in between. Like any clock that
-programs rely on, it is never set back: one that is ahead goes at half its speed until it is right (as `adjtime` of BSD
-does, and the daemons that keep a computer's time). One that is behind is set at once. An office that starts reads it
-anew.
-
-Not here: legal dates, which follow the calendar (`clients`), and the moments in the trace, which are the run's.
+The clock is monotonic. If it is ahead, it runs at half speed until it is right (it slews, like BSD's `adjtime`). If it
+is behind, it steps forward at once. A restart resets it. Legal dates and the times in the trace do not use it.
 """
 
 from collections.abc import Sequence
@@ -17,9 +13,9 @@ _MILLION = 1_000_000
 
 
 class ClockError(NamedTuple):
-    """Since this moment of the run a clock is so much ahead, and goes so many millionths too fast.
+    """From `since` on, a clock is `by_us` ahead and drifts by `drift_ppm`.
 
-    A frozen one stands still; a coarse one shows only whole steps of `coarse_us`.
+    A frozen clock stands still; a coarse one shows only multiples of `coarse_us`.
     """
 
     since: Micros
@@ -34,26 +30,26 @@ class ClockError(NamedTuple):
 
 
 class OfficeClock:
-    """The clock of one office in one of its lives. `now` of every method is the run's, and never less than before."""
+    """The clock of one office until its next restart. `now` is the time of the run and must not decrease."""
 
     __slots__ = ("_from", "_is_frozen", "_since", "_step_us", "errors")
 
     def __init__(self, now: Micros, errors: Sequence[ClockError] = ()) -> None:
         self._set_errors(errors)
-        # From here on it goes at half its speed, where it does.
+        # The point from which the clock slews.
         self._since = now
         self._from = self._wanted(now)
 
     def set(self, now: Micros, errors: Sequence[ClockError]) -> None:
-        """From now on it has these errors."""
+        """Replace the errors."""
         shown = self.reads(now)
         self._from, self._since = max(shown, self._from), now
         self._set_errors(errors)
 
     def reads(self, now: Micros) -> Micros:
-        """What the office takes for this moment; at least 0, and never less than before."""
+        """The time that the clock shows. It is at least 0 and never decreases."""
         if self._is_frozen:
-            # It goes on from here, and not from what it would show by now.
+            # Slewing must not count the time spent frozen.
             self._since = now
             return self._shown(self._from)
         wanted, slow = self._wanted(now), self._from + (now - self._since) // 2

@@ -1,8 +1,6 @@
-"""Faults that hit offices: they stop, freeze, have no room on their disk, or read the time off a wrong clock.
+"""Faults on offices: crashes, pauses, slow processors, disk faults, clock skew and Byzantine behaviour.
 
-Faults may overlap: an office that several of them hold starts, or goes on, when the last one lets it.
-
-Not here: what that does to an office (each host).
+Faults may overlap. An office restarts or resumes when the last fault that holds it ends.
 """
 
 from collections.abc import Sequence
@@ -19,7 +17,7 @@ OfficeFault = Crash | Busy | Pause | FullDisk | DiskFault | Skew
 
 
 class OfficeFaults:
-    """How many faults hold each office at the moment."""
+    """Counts the active faults on each office."""
 
     def __init__(self, world: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
         self._world = world
@@ -29,11 +27,11 @@ class OfficeFaults:
         self._disk_faults: dict[str, tuple[DiskTrouble, tuple[OfficeId, ...]]] = {}
         self._busy: dict[str, tuple[Micros, tuple[OfficeId, ...]]] = {}
         self._crash_points: dict[str, tuple[OfficeId, ...]] = {}
-        """Who is to stop at a point of its own, by fault."""
+        """The offices with a crash point, by fault."""
         self._skews: dict[str, tuple[ClockError, tuple[OfficeId, ...]]] = {}
 
     def begin(self, now: Micros, fault: Fault, what: OfficeFault, targets: tuple[OfficeId, ...]) -> None:
-        """From now on it holds them."""
+        """Apply a fault to its targets."""
         match what:
             case Crash(_, at):
                 if at is not None:
@@ -68,7 +66,7 @@ class OfficeFaults:
                 assert_never(what)
 
     def end(self, now: Micros, fault: Fault, what: OfficeFault, targets: tuple[OfficeId, ...]) -> None:
-        """It lets them go."""
+        """Remove a fault from its targets."""
         match what:
             case Crash(_, at):
                 struck = 0
@@ -108,7 +106,7 @@ class OfficeFaults:
                 assert_never(what)
 
     def close(self, now: Micros) -> None:
-        """The run is over: say how often those struck that are still in force."""
+        """Record the hit counts of the faults that are still active."""
         for name, targets in self._crash_points.items():
             self._world.record(
                 now, FaultHit(name, sum(self._injector().clear_crash_point(office) for office in targets))
@@ -116,12 +114,10 @@ class OfficeFaults:
         for name, (_, targets) in self._busy.items():
             self._world.record(now, FaultHit(name, self._slow_down(targets)))
         for name, (how, targets) in self._disk_faults.items():
-            self._world.record(
-                now, FaultHit(name, sum(self._injector().disk_struck(office, how) for office in targets))
-            )
+            self._world.record(now, FaultHit(name, sum(self._injector().disk_hits(office, how) for office in targets)))
 
     def _slow_down(self, offices: Sequence[OfficeId]) -> int:
-        """Let each be as slow as all that is in force makes it; returns how many messages were held up until now."""
+        """Apply the sum of the active `busy` faults. Returns how many messages were slowed so far."""
         return sum(
             self._injector().slow_down(office, sum(each_us for each_us, slow in self._busy.values() if office in slow))
             for office in offices
@@ -129,11 +125,11 @@ class OfficeFaults:
 
     def _injector(self) -> FaultInjector:
         fault_injector = self._world.fault_injector
-        assert fault_injector is not None, "a host without them refuses the scenario (scenario.simulated_only)"
+        assert fault_injector is not None, "live worlds refuse scenarios with such faults"
         return fault_injector
 
     def restart_if_free(self, now: Micros, office: OfficeId) -> None:
-        """Whoever is down starts again, once nothing keeps it down: without room it would stop at once."""
+        """Restart an office that is down, unless a crash fault or a full disk keeps it down."""
         if not self._crashes[office] and not self._full[office] and self._world.status(office) is None:
             self._world.restart(now, office)
 
@@ -143,52 +139,47 @@ class OfficeFaults:
             self._world.set_clock(now, office, errors)
 
 
-# Faults that make offices lie. They may overlap: an office then lies in the ways of all that are in force.
-#
-# A lie needs an occasion: who never leads cannot lie about what it proposes. So each fault says at its end how many it
-# led to.
-#
-# Not here: what lies with it (`dishonesty`), and the ways to lie (`ipchain.adversary`).
-
-
 @runtime_checkable
 class SupportsByzantine(Protocol):
-    """A host whose offices can be dishonest. Others are not asked to play such a scenario."""
+    """A world that can run Byzantine offices. Other worlds refuse such scenarios."""
 
     def behave(self, now: Micros, office: OfficeId, behaviours: tuple[str, ...]) -> None:
-        """From now on the office lies in these ways, in their order; none: it is honest again."""
+        """Set the office's Byzantine behaviours, applied in order. With none it is honest."""
         ...
 
 
 class ActiveByzantineFaults:
-    """What is in force at the moment, by fault."""
+    """The active Byzantine faults. Where they overlap, an office has the behaviours of all.
+
+    A fault may have no effect: an office that never leads cannot lie in a proposal. So each fault counts its lies.
+    """
 
     def __init__(self, world: FaultTarget) -> None:
         self._world = world
         self._lies: dict[str, Byzantine] = {}
         self._lie_counts: dict[str, int] = {}
-        """How many lies each fault in force has led to."""
+        """The number of lies, by active fault."""
 
     def begin(self, now: Micros, fault: str, what: Byzantine) -> None:
-        """From now on it lies in these ways too."""
+        """Add the behaviours of a fault."""
         self._lies[fault] = what
         self._lie_counts[fault] = 0
         self._apply(now, what.office)
 
     def end(self, now: Micros, fault: str) -> None:
-        """It lies in these ways no more."""
+        """Remove the behaviours of a fault and record its count."""
         self._apply(now, self._lies.pop(fault).office)
         self._world.record(now, FaultHit(fault, self._lie_counts.pop(fault)))
 
     def observe(self, _now: Micros, event: Event) -> None:
-        """Somebody lied."""
+        """Count a lie."""
         assert isinstance(event, Lied)
         for fault, what in self._lies.items():
             if event.office == what.office and event.how in what.behaviours:
                 self._lie_counts[fault] += 1
 
     def close(self, now: Micros) -> None:
-        """The run is over: say how many lies those led to that are still in force."""
+        """Record the counts of the faults that are still active."""
         for fault, count in self._lie_counts.items():
             self._world.record(now, FaultHit(fault, count))
 

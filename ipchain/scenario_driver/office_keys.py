@@ -1,13 +1,10 @@
-"""The keys of the offices while a scenario changes them: who holds which, who has stolen one, who gets a new one.
+"""Key rotation, theft, loss and revocation during a run.
 
-A fault `key` begins with the theft, the loss or the revocation. At its end the office has noticed: it makes a new key,
-and its recovery key puts that on the ledger; a stolen one is revoked too, from the last block before the theft on
-contested. The thief is an outsider. It has the key and nothing else, so it hands a signed entry to every office that
-is up, as if on behalf of the one whose name it signs.
+A `key` fault begins with the theft, loss or revocation. At its end the office makes a new key and enters it with its
+recovery key. It also revokes a stolen key, and contests its entries after the last block before the theft.
 
-An office without a consensus key is not heard, so another one enters the changes of that key.
-
-Not here: what makes a change count (`ipchain.identity.key_history`), and the rest of the steps (`clients`).
+The thief is an outsider with nothing but the key, and sends a forged entry to every running office. Peers ignore an
+office that has no consensus key, so another office submits the changes of that key.
 """
 
 from dataclasses import dataclass
@@ -47,20 +44,20 @@ from ipchain.trace import (
     Listeners,
 )
 
-THIEFS_NUMBERS: Final = 1_000_000
-"""A thief numbers its entries from here on: far from those of the office, which would notice a number used twice."""
+FIRST_FORGED_NUMBER: Final = 1_000_000
+"""The first entry number of a thief. It is far from the office's own, because a repeated number would be noticed."""
 
 NO_KEY: Final = "no-key"
 """Why a thief without a key is refused."""
 
 
 def simulated_network(scenario: Scenario) -> str:
-    """The name that simulated signatures cover. With its slash it is none of a real network."""
+    """The network name that simulated signatures cover. No real network has a slash in its name."""
     return f"simulated/{scenario.name}"
 
 
 def secret_of(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> Secret:
-    """A secret key of a simulated office. The first event key is the one with which it signs all that is real."""
+    """A secret key of a simulated office. The first event key is the key of its Ed25519 signer."""
     if role is KeyRole.EVENT and not number:
         return Secret(simulated_seed(scenario.seed, office))
     return Secret(simulated_seed(scenario.seed, OfficeId(f"{office}/{role.value}/{number}")))
@@ -83,37 +80,37 @@ def simulated_keys(scenario: Scenario) -> KeyHistory:
 
 
 class KeyAdministrator(Protocol):
-    """Who hands things in for an office until they are on the ledger, and says how a step ended (`clients`)."""
+    """The part of `Clients` that key changes need."""
 
     def legal_date(self, now: Micros) -> date:
         """The calendar date."""
         ...
 
     def submit(self, now: Micros, office: OfficeId, reference: str, request: Request) -> None:
-        """Give a request to its office, again when it was lost."""
+        """Submit a request to its office, and again if it is lost."""
         ...
 
     def decide(self, now: Micros, step: Step, outcome: str, reason: str = "") -> None:
-        """The step has ended."""
+        """Record the outcome of a step."""
         ...
 
 
 @dataclass(slots=True)
 class Forgery:
-    """A thief's entry: its step, and at how many offices it may still be taken in."""
+    """A thief's entry: its step, and the number of offices that have not refused it yet."""
 
     step: Step
     offices: int
 
 
 class OfficeKeys:
-    """The keys of one run, from the moment that they begin to change."""
+    """Tracks and changes the keys of one run."""
 
-    def __init__(self, world: DriverHost, clerk: KeyAdministrator) -> None:
+    def __init__(self, world: DriverHost, clients: KeyAdministrator) -> None:
         self._world = world
-        self._clerk = clerk
+        self._clients = clients
         self._scenario = world.scenario
-        self._troubles = {fault.id: fault.what for fault in self._scenario.faults if isinstance(fault.what, KeyFault)}
+        self._faults = {fault.id: fault.what for fault in self._scenario.faults if isinstance(fault.what, KeyFault)}
         self._made: dict[tuple[OfficeId, KeyRole], int] = {}
         self._current: dict[OfficeId, bytes] = {}
         """The key that the ledger has for an office, once it is no longer the first."""
@@ -122,19 +119,19 @@ class OfficeKeys:
         self._thieves: dict[OfficeId, tuple[bytes | None, Signer]] = {}
         self._stolen_after: dict[str, Height] = {}
         self._forgeries: dict[str, Forgery] = {}
-        self._numbers = count(THIEFS_NUMBERS)
+        self._numbers = count(FIRST_FORGED_NUMBER)
         self._height: Height = 0
 
     @property
     def listeners(self) -> Listeners:
-        """The events it wants to see."""
+        """The events to observe."""
         kinds: tuple[type[Event], ...] = (
             FaultBegan, FaultEnded, KeyChanged, BlockCommitted, AdmissionRefused, EntryExecuted,
         )  # fmt: skip
         return dict.fromkeys(kinds, (self.observe,))
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Notice faults of keys, how long the ledger is, and what becomes of the thief's entries."""
+        """Track key faults, key changes, the height of the ledger and forged entries."""
         if isinstance(event, BlockCommitted):
             self._height = max(self._height, event.height)
         elif isinstance(event, KeyChanged):
@@ -148,54 +145,54 @@ class OfficeKeys:
                     if public_half(self._scenario, event.owner, KeyRole.RECOVERY, number) == new
                 )
         elif isinstance(event, AdmissionRefused):
-            self._turned_away(now, event)
+            self._refused(now, event)
         elif isinstance(event, EntryExecuted):
             if event.office == event.signer and event.entry in self._forgeries:
                 self._end(now, event.entry, event.outcome, event.reason)
-        elif isinstance(event, FaultBegan | FaultEnded) and event.fault in self._troubles:
-            deed = self._begin if isinstance(event, FaultBegan) else self._mend
-            self._world.at(now, lambda then: deed(then, event.fault, self._troubles[event.fault]))
+        elif isinstance(event, FaultBegan | FaultEnded) and event.fault in self._faults:
+            action = self._begin if isinstance(event, FaultBegan) else self._replace_key
+            self._world.at(now, lambda then: action(then, event.fault, self._faults[event.fault]))
 
     # ---- what goes wrong, and how it is mended ---------------------------------------------------
 
-    def _begin(self, now: Micros, fault: str, trouble: KeyFault) -> None:
-        office = trouble.office
-        ring = self._world.ring(office, trouble.role)
-        if trouble.event == "stolen":
-            named = self._current.get(office)
-            hand = ring.signer_for(named) if trouble.role is KeyRole.EVENT else None
-            if hand is not None:
-                self._thieves[office] = (named, hand)
+    def _begin(self, now: Micros, fault: str, what: KeyFault) -> None:
+        office = what.office
+        ring = self._world.ring(office, what.role)
+        if what.event == "stolen":
+            key = self._current.get(office)
+            signer = ring.signer_for(key) if what.role is KeyRole.EVENT else None
+            if signer is not None:
+                self._thieves[office] = (key, signer)
             self._stolen_after[fault] = self._height
-        elif trouble.event == "lost":
+        elif what.event == "lost":
             ring.lose()
         else:
-            self._enter(now, trouble, f"{fault}/revoked", self._revocation(office, trouble.role))
+            self._enter(now, what, f"{fault}/revoked", self._revocation(office, what.role))
 
-    def _mend(self, now: Micros, fault: str, trouble: KeyFault) -> None:
+    def _replace_key(self, now: Micros, fault: str, what: KeyFault) -> None:
         """The office gets a new key; one that was stolen is revoked first."""
-        office, role = trouble.office, trouble.role
-        if trouble.event == "stolen":
+        office, role = what.office, what.role
+        if what.event == "stolen":
             revocation = self._revocation(office, role, self._stolen_after[fault])
-            self._enter(now, trouble, f"{fault}/revoked", revocation)
-        self._enter(now, trouble, f"{fault}/new-key", self.rotation(office, role, by_recovery=True))
+            self._enter(now, what, f"{fault}/revoked", revocation)
+        self._enter(now, what, f"{fault}/new-key", self.rotation(office, role, by_recovery=True))
 
-    def _enter(self, now: Micros, trouble: KeyFault, reference: str, act: KeyAct) -> None:
-        entered_by = trouble.office
-        if trouble.role is KeyRole.CONSENSUS:
-            others = (one.code for one in self._scenario.offices if one.code != trouble.office)
-            entered_by = next(others, trouble.office)
-        self._clerk.submit(now, entered_by, reference, act)
+    def _enter(self, now: Micros, what: KeyFault, reference: str, act: KeyAct) -> None:
+        entered_by = what.office
+        if what.role is KeyRole.CONSENSUS:
+            others = (one.code for one in self._scenario.offices if one.code != what.office)
+            entered_by = next(others, what.office)
+        self._clients.submit(now, entered_by, reference, act)
 
     def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False) -> KeyAct:
-        """Make a new key, put it on the office's ring, and say that it takes the place of the old one."""
+        """Make a new key, add it to the office's key ring, and return the signed rotation."""
         number = self._made.get((office, role), 0)
         self._made[office, role] = number + 1
         new = public_half(self._scenario, office, role, number + 1)
         secret = secret_of(self._scenario, office, role, number + 1)
         network = simulated_network(self._scenario)
         if role is not KeyRole.RECOVERY:
-            # That one lies in a safe, and signs changes of keys alone.
+            # The recovery key is kept offline and signs only key changes.
             self._world.ring(office, role).put(new, Ed25519Signer(office, network, secret.expose()))
         change = RotateKey(office, role, public_half(self._scenario, office, role, number), new)
         by_new = signature_of(change, network, office, secret)
@@ -217,22 +214,22 @@ class OfficeKeys:
     # ---- the thief -------------------------------------------------------------------------------
 
     def forge(self, now: Micros, step: Step, office: OfficeId, request: Request) -> None:
-        """The thief signs a request in the office's name, and hands it to everybody who is up."""
+        """Sign a request with the stolen key and send it to every running office."""
         if office not in self._thieves:
-            self._clerk.decide(now, step, "refused", NO_KEY)
+            self._clients.decide(now, step, "refused", NO_KEY)
             return
-        named, hand = self._thieves[office]
+        key, signer = self._thieves[office]
         kind, payload = encode_request(request)
         number = next(self._numbers)
-        day = self._clerk.legal_date(now).toordinal()
+        day = self._clients.legal_date(now).toordinal()
         content = Transaction(office, number, day, step.id, kind, payload)
-        entry = sign_under(named, simulated_network(self._scenario), content, hand)
+        entry = sign_under(key, simulated_network(self._scenario), content, signer)
         up = [one.code for one in self._scenario.offices if self._world.is_up(one.code)]
         self._forgeries[entry.name] = Forgery(step, len(up))
         for one in up:
-            self._world.pass_on(now, one, entry)
+            self._world.relay_entry(now, one, entry)
 
-    def _turned_away(self, now: Micros, event: AdmissionRefused) -> None:
+    def _refused(self, now: Micros, event: AdmissionRefused) -> None:
         forgery = self._forgeries.get(event.entry)
         if forgery is not None:
             forgery.offices -= 1
@@ -241,4 +238,4 @@ class OfficeKeys:
 
     def _end(self, now: Micros, entry: str, outcome: str, reason: str) -> None:
         step = self._forgeries.pop(entry).step
-        self._world.at(now, lambda then: self._clerk.decide(then, step, outcome, reason))
+        self._world.at(now, lambda then: self._clients.decide(then, step, outcome, reason))

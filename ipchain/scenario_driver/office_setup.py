@@ -1,7 +1,4 @@
-"""What the offices of a scenario are opened with: keys, seats, law, constitution, and where their dice come from.
-
-Not here: when an office is opened, and from which records (`ipchain.simulation`, `ipchain.node`).
-"""
+"""Builds the configuration of each office from a scenario, and the wrappers for Byzantine runs."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
@@ -30,19 +27,12 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.times import latest_start
 from ipchain.scenario_driver.office_keys import simulated_keys, simulated_network
 
-# What is wrapped around offices where somebody lies: vigilance around each, and around a liar what makes it lie.
-#
-# A dishonest office is the honest one with its own hand, and dice of its own.
-#
-# Not here: how it lies (`ipchain.adversary`), and when (`faults`).
-
-
 WrappedOffice = Office | EquivocationDetector | ByzantineOffice
-"""Whatever a host gives its inputs to: an office, or what is wrapped around one. All have the same four ways in."""
+"""An office or a wrapper around it. All take the same inputs."""
 
 
 def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> WrappedOffice:
-    """Who speaks for this office from its start on. Notes are taken only where somebody lies and signs."""
+    """Wrap the office in a detector if the scenario has Byzantine offices and the protocol signs its messages."""
     settings = scenario.consensus.settings
     if not byzantine_offices(scenario) or not model_of(settings).message_table.questions:
         return office
@@ -52,7 +42,7 @@ def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office:
 def make_byzantine(
     scenario: Scenario, config: OfficeConfig, office: Office, durable: Callable[[], Sequence[Record]]
 ) -> ByzantineOffice:
-    """The office, wrapped. `config` is the one it was opened with, `durable` gives what its disk holds by now."""
+    """Wrap an honest office, with its own signer and a separate random stream. `durable` reads its disk."""
     context = AttackContext(
         honest=office,
         signer=office.consensus_keys.signer,
@@ -76,7 +66,7 @@ Signatures = Literal["ideal", "ed25519"]
 
 
 def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[dict[OfficeId, Signer], Verifier]:
-    """A hand for each office, in the order of codes, and who checks what they sign. All in one process."""
+    """A signer for each office, sorted by code, and one verifier for all."""
     network = simulated_network(scenario)
     offices = sorted(office.code for office in scenario.offices)
     if signatures == "ed25519":
@@ -87,7 +77,7 @@ def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[di
 
 
 def ideal_ciphers(scenario: Scenario) -> dict[OfficeId, TextCipher]:
-    """Who seals and opens confidential contents for each office, all in one process and by the run's own chance."""
+    """A simulated cipher for the confidential contents of each office, derived from the seed."""
     offices = [office.code for office in scenario.offices]
     ideal = IdealCiphers(scenario.seed, offices)
     return {office: ideal.cipher(office) for office in offices}
@@ -96,14 +86,14 @@ def ideal_ciphers(scenario: Scenario) -> dict[OfficeId, TextCipher]:
 def office_configs(
     scenario: Scenario, signers: Mapping[OfficeId, Signer], verifier: Verifier, shared: SharedExecution | None
 ) -> dict[OfficeId, OfficeConfig]:
-    """Each office's desk, without dice of its own and without records; `at_start` puts them there."""
+    """The configuration of each office. `config_at_start` adds the records and the random stream of one start."""
     model = MODELS[scenario.consensus.model]
     profiles = {office.code: office.legal for office in scenario.offices}
     everyone = tuple(Member(office.code, weight=scenario.consensus.power_of(office)) for office in scenario.offices)
     roster = Roster(Membership(everyone).seating(scenario.consensus.members))
     next_epoch = next_epoch_of(scenario.consensus.settings)
     make_core = core_factory(scenario.consensus.settings)
-    # A word that was lost costs no more than a leader that was: quick consortia repeat theirs quickly.
+    # Follow the leader timeout, so that a lost relay costs no more than a lost leader.
     retransmit_after_us = min(
         RETRANSMIT_AFTER_US, 2 * model.message_table.leader_timeout_us(scenario.consensus.settings)
     )
@@ -149,6 +139,6 @@ def _start_under(scenario: Scenario, law: str) -> date | None:
     return latest_start(scenario) or (None if edition_of(law) == FIRST_EDITION else LAST_DAY)
 
 
-def config_at_start(config: OfficeConfig, seed: int, life: int, records: Sequence[Record]) -> OfficeConfig:
-    """The desk as the office finds it at its start number `life`: dice for this life, and what its disk holds."""
-    return replace(config, dice=RandomStream(seed, f"office:{config.me}:{life}"), records=tuple(records))
+def config_at_start(config: OfficeConfig, seed: int, start_number: int, records: Sequence[Record]) -> OfficeConfig:
+    """The configuration for one start of an office, with a new random stream and the records on its disk."""
+    return replace(config, dice=RandomStream(seed, f"office:{config.me}:{start_number}"), records=tuple(records))

@@ -1,9 +1,7 @@
-"""Which lines a partition cuts: groups, one office, one direction, a bridge, a ring.
+"""The links that a partition cuts: groups, one office, one direction, a bridge or a ring.
 
-Source of the shapes: Alquraan et al., "An Analysis of Network-Partitioning Failures in Cloud Systems", OSDI 2018
-(complete, partial and simplex partitions); bridge and ring are those of Jepsen's nemesis.
-
-Not here: when it is cut (`broken_lines`).
+Source: Alquraan et al., "An Analysis of Network-Partitioning Failures in Cloud Systems", OSDI 2018 (complete, partial
+and simplex partitions). Bridge and ring are those of Jepsen's nemesis.
 """
 
 from collections.abc import Iterable, Sequence
@@ -15,7 +13,7 @@ from ipchain.scenario_driver.topology import Pair
 
 
 def cut_links(what: Partition, targets: tuple[OfficeId, ...], offices: Sequence[OfficeId]) -> list[Pair]:
-    """The ordered pairs between which nothing passes. An office in none of the groups keeps all its lines."""
+    """The ordered pairs that are cut. An office in none of the groups keeps all its links."""
     rest = tuple(office for office in offices if office not in targets)
     if what.unheard is not None:
         return [(sender, office) for sender in targets for office in what.deaf or rest if office != sender]

@@ -1,9 +1,4 @@
-"""An office shows confidential contents to others, and each holds them against its own copy of the ledger.
-
-The text goes from the one who may read it to those it is shown to, and nowhere else: no event has it.
-
-Not here: who may read, and what a text must fit (`ipchain.identity.confidential`).
-"""
+"""Read-only steps: retries a query until the office answers, and plays the disclosure of confidential contents."""
 
 from collections.abc import Callable
 from functools import partial
@@ -15,11 +10,6 @@ from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery, Questio
 from ipchain.scenario.steps import Disclose
 from ipchain.scenario_driver.host import DriverHost
 
-# Putting a question to an office until it answers: it may be busy, frozen or down, and it may crash over it.
-#
-# Not here: what is asked, and what comes of the answer (`clients`, `disclosures`).
-
-
 RETRY_AFTER_US: Final[Micros] = SECOND
 
 
@@ -30,9 +20,9 @@ def ask(
     question: Callable[[Micros], Question | None],
     answered: Callable[[Micros, Answer], None],
 ) -> None:
-    """Ask when the office is free, and again where it was lost meanwhile.
+    """Query an office when it is free, and retry if it goes down before answering.
 
-    `question` is made at the moment of asking; None when there is nothing to ask any more.
+    `question` builds the query at each attempt, or returns None to give up.
     """
 
     def again(then: Micros) -> None:
@@ -56,11 +46,14 @@ def ask(
 
 Verdicts = tuple[tuple[OfficeId, str], ...]
 Ended = Callable[[Micros, str, str, Verdicts], None]
-"""Told how it ended: outcome, reason of a refusal or doubt, and what each office said."""
+"""Called with the outcome, the reason for a failure, and the verdict of each office."""
 
 
 class Disclosure:
-    """One such step. `entered_by` and `reference` name the entry that the contents came with."""
+    """A `disclose` step: one office reads confidential contents, and others check them against their ledgers.
+
+    `entered_by` is the office that entered the contents. The text never reaches the trace.
+    """
 
     def __init__(self, world: DriverHost, act: Disclose, entered_by: OfficeId, ended: Ended) -> None:
         self._world: Final = world
@@ -70,14 +63,14 @@ class Disclosure:
         self._reasons: dict[OfficeId, str] = {}
 
     def begin(self, now: Micros) -> None:
-        """Ask the office that shows them."""
+        """Get the contents from the disclosing office."""
         wanted = ContentsQuery(self._entered_by, self._act.contents_of)
         self._ask(now, self._act.at_office, wanted, self._read)
 
     def _ask(
         self, now: Micros, office: OfficeId, question: Question, answered: Callable[[Micros, Answer], None]
     ) -> None:
-        """Ask an office, and one that does not have the entry yet again: its copy is behind."""
+        """Query an office, and retry while its ledger does not have the entry yet."""
 
         def on_answer(then: Micros, reply: Answer) -> None:
             if reply.reason == NO_CONTENTS:

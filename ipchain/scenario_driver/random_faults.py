@@ -1,10 +1,7 @@
-"""Faults drawn from the seed: how many and of which kinds is written down, when and whom they hit is chance.
+"""Random faults: the scenario gives their number and kinds, the seed their times and targets.
 
-Drawn before the run begins, so that everybody sees the same list: the host, the checks, and whoever reads the run.
-
-`DRAWN` is the table of kinds for everybody who draws faults.
-
-Not here: schedules of whole campaigns (`ipchain.experiment`).
+They are drawn before the run, so the world, the checkers and the report see the same list. The fuzzer also uses
+`DRAWN`.
 """
 
 from collections.abc import Callable, Mapping
@@ -39,11 +36,11 @@ from ipchain.scenario.faults import (
 from ipchain.scenario.model import Scenario
 
 Draw = Callable[[RandomStream, tuple[OfficeId, ...], int], Mishap]
-"""Draws one fault of a kind: chance, the offices in the order of their codes, and how many the model tolerates."""
+"""Draws one fault from a random stream, the sorted offices, and the number of faults that the model tolerates."""
 
 
 def with_chaos(scenario: Scenario) -> Scenario:
-    """The scenario with its drawn faults written out, under the names of what they were drawn for: `storm-1`."""
+    """The scenario with its random faults written out. Those of `storm` are named `storm-1`, `storm-2`, ..."""
     names = Names({office.code: office.name for office in scenario.offices})
     drawn = [
         replace(fault, say=fault_caption(fault, names)) for chaos in scenario.chaos for fault in _drawn(scenario, chaos)
@@ -69,7 +66,7 @@ def _drawn(scenario: Scenario, chaos: Chaos) -> list[Fault]:
 
 
 def _some(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Target:
-    """The leader, or so many offices as the model can do without."""
+    """The leader, or up to as many offices as the model tolerates."""
     if random.happens(1, 2):
         return TargetRole("leader")
     return tuple(sorted(random.sample(offices, random.between(1, max(1, min(tolerated, len(offices)))))))
@@ -111,7 +108,7 @@ def _disturbance(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated
 def _loss(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
     plain = _disturbance(random, offices, tolerated)
     assert isinstance(plain, MessageFault)
-    # What is lost comes no later: a spread would say nothing, and no file could tell it.
+    # A lost message has no delay, and the scenario format has no spread for it.
     return MessageFault(plain.share, plain.target, burst_us=random.choose((0, 0, 100, 1_000)) * MILLISECOND)
 
 
@@ -136,7 +133,7 @@ def _crash(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) 
     return Crash(_some(random, offices, tolerated))
 
 
-def _sick_disk(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+def _disk_fault(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
     ways: tuple[DiskTrouble, ...] = get_args(DiskTrouble)
     return DiskFault(_one(random, offices), random.choose(ways))
 
@@ -153,7 +150,7 @@ DRAWN: Final[Mapping[FaultKind, Draw]] = MappingProxyType(
         "clog": _clog,
         "busy": lambda random, offices, _tolerated: Busy(_one(random, offices), random.between(5, 100) * MILLISECOND),
         "skew": _skew,
-        "disk": _sick_disk,
+        "disk": _disk_fault,
     }
 )
-"""Every kind that can be drawn. What a disk has lost stays lost after its fault, so not every schedule can have one."""
+"""The kinds that can be drawn. Disk damage outlasts its fault, so not every schedule may include it."""

@@ -1,9 +1,8 @@
-"""The graph of offices and links: direct lanes, routes where there is no direct link, what a cut leaves.
+"""The graph of offices and links, and the routes over it.
 
-In a mesh every pair has its own line. Where only listed links exist, messages take the route with the least
-delay, its delays and spreads add up, its losses compound, its narrowest line counts; a partition may
-leave another route, a longer one, or none. networkx holds the graph; it is imported only when a scenario
-has one, because loading it takes half a second.
+In a mesh every pair has a direct link. Otherwise a message takes the route with the least delay: delays and jitter add
+up, losses compound, and the lowest bandwidth counts. A partition may leave a longer route, or none. networkx takes half
+a second to load, so it is imported only for routes.
 """
 
 from collections.abc import Mapping, Sequence
@@ -16,7 +15,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import Jitter, Link, Network, delays_between
-from ipchain.scenario_driver import network as staged
+from ipchain.scenario_driver import network as model
 from ipchain.scenario_driver.network import DirectedLink, out_of_whole
 
 if TYPE_CHECKING:
@@ -28,9 +27,9 @@ Groups = tuple[tuple[OfficeId, ...], ...]
 
 @dataclass(frozen=True, slots=True)
 class Topology:
-    """The lines of one scenario. `offices` in the order of their codes.
+    """The links of one scenario. `offices` is sorted by code.
 
-    A `graph` only where links are listed; else `direct` has one lane for every ordered pair.
+    A scenario with listed links has a `graph`. In a mesh, `direct` has one link for every ordered pair.
     """
 
     offices: tuple[OfficeId, ...]
@@ -39,41 +38,41 @@ class Topology:
     graph: "nx.DiGraph[OfficeId] | None" = None
 
     def links(self, severed: frozenset[Pair] = frozenset()) -> list[DirectedLink]:
-        """One lane for every ordered pair as configured; what the severed pairs leave of it."""
+        """One link for every ordered pair, with the `severed` pairs cut."""
         if self.graph is not None:
-            links = list(route_lanes(self.graph, severed).values())
+            links = list(route_links(self.graph, severed).values())
         else:
             links = [link.without_faults() for link in self.direct]
             for link in links if severed else ():
                 link.is_open = (link.sender, link.receiver) not in severed
         for link in links:
-            # Once for a message, however many lines its route has; and it does not vary with the distance.
+            # Handling time counts once per message, regardless of hops and distance.
             link.base_us += self.settings.handling_us
         return links
 
-    def make_network(self, seed: int) -> staged.Network:
-        """The network that these lines are in a run with this seed."""
+    def make_network(self, seed: int) -> model.Network:
+        """The network for a run with this seed."""
         settings = self.settings
         random = RandomStream(seed, "network")
-        return staged.Network(self.offices, self.links(), settings.shape, random, settings.uplink_bps)
+        return model.Network(self.offices, self.links(), settings.shape, random, settings.uplink_bps)
 
     def groups_left(self, severed: frozenset[Pair]) -> Groups | None:
-        """Who still reaches whom where routes exist; in a mesh (None) the groups are those of the fault."""
+        """The groups that are still connected; None in a mesh, where they are the groups of the fault."""
         return None if self.graph is None else groups_left(self.graph, severed)
 
 
 def topology_of(scenario: Scenario) -> Topology:
-    """How the offices of this scenario are joined."""
+    """Build the topology of a scenario."""
     offices = tuple(sorted(office.code for office in scenario.offices))
     settings = scenario.network
     delays_us = delays_between(scenario.offices, settings)
     if settings.topology == "links":
         return Topology(offices, settings, graph=link_graph(offices, settings, delays_us))
-    return Topology(offices, settings, direct=mesh_lanes(offices, settings, delays_us))
+    return Topology(offices, settings, direct=mesh_links(offices, settings, delays_us))
 
 
-def mesh_lanes(offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]) -> list[DirectedLink]:
-    """One direct lane for every ordered pair, link settings applied."""
+def mesh_links(offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]) -> list[DirectedLink]:
+    """One direct link for every ordered pair, with the settings of listed links applied."""
     special = _by_pair(network.links)
     return [
         _direct(sender, receiver, network, delays_us[sender, receiver], special.get((sender, receiver)))
@@ -97,10 +96,10 @@ def link_graph(
     return graph
 
 
-def route_lanes(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
-    """For every ordered pair the lane that its best route amounts to, when the severed links are down.
+def route_links(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
+    """For every ordered pair, one link equivalent to its best route that avoids the `severed` links.
 
-    A pair without a route gets a lane that is not open.
+    A pair without a route gets a closed link.
     """
     import networkx as nx  # noqa: PLC0415 - see above
 

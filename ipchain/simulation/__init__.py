@@ -1,1 +1,1 @@
-"""Host number one: offices in virtual time."""
+"""Deterministic simulation of a scenario in virtual time."""

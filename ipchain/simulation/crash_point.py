@@ -1,9 +1,7 @@
-"""An office that stops between two deeds: where exactly, in the list of what it wants done.
+"""Crash points: crash an office between two of its effects.
 
-The order of effects is the safety contract (`consensus.core`); a crash may fall between any two of them. Elsewhere a
-crash falls between two events, and the disk decides; here it is put where it hurts.
-
-Not here: what the crash does (`world`).
+The order of effects is the safety contract (`consensus.core`), and a real crash can fall between any two. An ordinary
+simulated crash falls between two events; a crash point puts it at a critical place inside one.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -19,14 +17,14 @@ from ipchain.scenario.faults import Boundary
 
 
 class CrashNow(Struct, frozen=True):
-    """The office stops here. No office asks for that: a fault puts it into the list."""
+    """Marks where the host crashes the office. A fault inserts it into a list of effects."""
 
 
 Effects = Sequence[Effect | CrashNow]
 
 
 def cut_at(at: Boundary, effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
-    """What is done before the office stops, and its stop; None when this list does not come to that point."""
+    """The effects up to the crash point, then `CrashNow`; None if the list does not reach that point."""
     return _CUTS[at](effects, peers)
 
 
@@ -35,10 +33,10 @@ def _before_persist(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | N
 
 
 def _after_persist(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
-    """Between a record and the first word that may rest on it."""
+    """Between a record and the first message that may depend on it."""
     written = next((at for at, one in enumerate(effects) if type(one) is Persist), len(effects))
-    words = (at for at, one in enumerate(effects) if at > written and isinstance(one, Send | Broadcast))
-    return _before(effects, next(words, None))
+    sends = (at for at, one in enumerate(effects) if at > written and isinstance(one, Send | Broadcast))
+    return _before(effects, next(sends, None))
 
 
 def _half_sent(effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:

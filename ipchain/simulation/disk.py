@@ -1,8 +1,6 @@
-"""A disk that keeps what was synced and forgets the rest at a crash.
+"""A simulated disk that keeps synced records and loses the others in a crash.
 
-Records go into a cache first and become durable together when the sync is done.
-
-Not here: disks that lie, tear and rot (`sick_disk`), which only scenarios with such a fault have.
+Records go into a cache and become durable together at the next sync. Scenarios with disk faults use `faulty_disk`.
 """
 
 from ipchain.consensus.core import Record
@@ -19,19 +17,19 @@ class Disk:
         self._cache: list[Record] = []
         self.sync_us = sync_us
         self.is_full = False
-        """While it is, whoever writes stops (`world`)."""
+        """While True, a write crashes the office."""
 
     def write(self, record: Record) -> None:
-        """Into the cache; a crash before `sync` loses it."""
+        """Add a record to the cache. A crash before `sync` loses it."""
         self._cache.append(record)
 
     def sync(self) -> None:
-        """What was written is durable now, in the order of writing."""
+        """Make the cached records durable, in the order of writing."""
         self.durable += self._cache
         self._cache.clear()
 
     def crash(self) -> int:
-        """Power is gone: the cache is lost. Returns how many records that were."""
+        """Discard the cache and return the number of lost records."""
         lost = len(self._cache)
         self._cache.clear()
         return lost

@@ -1,7 +1,4 @@
-"""What faults can break inside simulated offices: `staging.breakable.Innards`.
-
-Not here: disks (`reopening`), where exactly an office stops (`fuse`), messages that wait (`doorway`).
-"""
+"""Injects the faults that only a simulation can play: disk faults, crash points and slow processors."""
 
 from collections.abc import Mapping
 
@@ -13,7 +10,7 @@ from ipchain.simulation.service_queue import ServiceQueue
 
 
 class SimulatedFaultInjector:
-    """Those of every office of one world."""
+    """The `FaultInjector` for all offices of one world."""
 
     def __init__(
         self, hosts: Mapping[OfficeId, OfficeHost], queues: Mapping[OfficeId, ServiceQueue], recovery: Recovery | None
@@ -23,31 +20,31 @@ class SimulatedFaultInjector:
         self._recovery = recovery
 
     def break_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
-        """Its disk falls ill."""
+        """Begin a disk fault."""
         self._disks().break_disk(now, office, how)
 
     def repair_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> int:
-        """Its disk is well again."""
+        """End a disk fault and return its hit count."""
         return self._disks().repair_disk(now, office, how)
 
-    def disk_struck(self, office: OfficeId, how: DiskTrouble) -> int:
-        """How often the illness has struck so far."""
+    def disk_hits(self, office: OfficeId, how: DiskTrouble) -> int:
+        """How often the disk fault has had an effect so far."""
         return self._disks().struck(office, how)
 
     def set_crash_point(self, office: OfficeId, at: Boundary) -> None:
-        """It stops the next time that it comes to this point."""
+        """Crash the office when it next reaches this point."""
         self._hosts[office].crash_point = at
 
     def clear_crash_point(self, office: OfficeId) -> bool:
-        """It stops there no more."""
+        """Remove the crash point and return whether it was reached."""
         host = self._hosts[office]
         struck, host.crash_point = host.crash_point is None, None
         return struck
 
     def slow_down(self, office: OfficeId, each_us: Micros) -> int:
-        """Its doorway lets messages through one by one."""
+        """Add time to each message in the office's service queue."""
         return self._queues[office].slow_down(each_us)
 
     def _disks(self) -> Recovery:
-        assert self._recovery is not None  # there is one wherever the scenario has such a fault
+        assert self._recovery is not None  # every scenario with a disk fault has one
         return self._recovery

@@ -36,7 +36,7 @@ Input = Callable[[Micros], Sequence[Effect]]
 """A call into the office, made when the office is free."""
 
 OnSent = Callable[[Micros, "OfficeHost", Sequence[OfficeId], Sequence[Micros]], None]
-"""Called for every message that records a host, with its receivers and their arrival times."""
+"""Called for every message that a host sends, with its receivers and their arrival times."""
 
 Garbles = Callable[[Micros, OfficeId, OfficeId, Message], bool]
 """Called with arrival time, sender and receiver of each copy of a message. True: it is garbled, do not deliver it."""
@@ -158,7 +158,7 @@ class OfficeHost:
             self.behave(now, self._behaviours)
 
     def crash(self, now: Micros) -> None:
-        """The process stops: memory and unsynced records are gone, the disk stays."""
+        """Stop the office. It loses its memory and unsynced records."""
         if self.office is None:
             return
         self.office = self.wrapped = None
@@ -167,13 +167,13 @@ class OfficeHost:
         self._trace.record(now, OfficeStopped(self.office_id, self.disk.crash()))
 
     def pause(self, now: Micros) -> None:
-        """The office freezes and keeps its memory."""
+        """Pause the office. It keeps its memory."""
         self.is_paused = True
         self.update_receiver()
         self._trace.record(now, OfficePaused(self.office_id))
 
     def resume(self, now: Micros) -> None:
-        """The office goes on with what waited."""
+        """Resume the office with the inputs that waited."""
         self.is_paused = False
         self.update_receiver()
         self._trace.record(now, OfficeResumed(self.office_id, len(self.inbox)))
@@ -184,14 +184,14 @@ class OfficeHost:
         self._drain(now)
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
-        """From now on the office reads the time off a clock with these errors."""
+        """Give the office's clock these errors."""
         if self.clock is None:
             self.clock = OfficeClock(now)
         self.clock.set(now, errors)
         self.update_receiver()
 
     def behave(self, now: Micros, behaviours: tuple[str, ...]) -> None:
-        """From now on the office lies in these ways; without any it is honest again."""
+        """Set the office's Byzantine behaviours. With none it is honest."""
         self._behaviours = behaviours
         if self.office is None:
             return
@@ -202,21 +202,21 @@ class OfficeHost:
         self.enqueue(now, lambda then: wrapped.behave(self.local_time(then), behaviours))
 
     def enqueue(self, now: Micros, call: Input) -> None:
-        """One input to an office that is up: at once, or when it is free."""
+        """Give an input to a running office as soon as it is free."""
         self.inbox.append(call)
         self._drain(now)
 
     # ---- effects ---------------------------------------------------------------------------------
 
     def carry_out(self, now: Micros, effects: Effects, place: int = 0) -> None:
-        """Effects in their order from `place` on; at a record that is not durable at once, stop and come back."""
+        """Carry out the effects in order from index `place`. After a `Persist`, continue when the disk has synced."""
         if self.crash_point is not None and not place:
             cut = cut_at(self.crash_point, effects, self.peer_ids)
             if cut is not None:
                 self.crash_point, effects = None, cut
         for effect in effects[place:] if place else effects:
             place += 1
-            # Asked in the order of how often they come.
+            # The most frequent effects come first.
             if type(effect) is Observe:
                 self._trace.record(now, effect.event)
             elif type(effect) is Send:
@@ -232,7 +232,7 @@ class OfficeHost:
                     self.disk.durable.append(effect.record)
                     continue
                 self.disk.write(effect.record)
-                # Records that follow one another directly are written by one sync.
+                # Consecutive records share one sync.
                 if place == len(effects) or type(effects[place]) is not Persist:
                     self._wait_for_disk(now, effects, place)
                     return
@@ -256,7 +256,7 @@ class OfficeHost:
             if self.start_number != start_number or self.office is None:
                 return
             if self.is_paused:
-                # A frozen office learns nothing; should it crash now, it cannot have relied on the record.
+                # A paused office does not see the sync finish, so a crash may still lose the record.
                 self._suspended = (effects, place)
                 return
             self._finish(then, effects, place)
@@ -265,14 +265,14 @@ class OfficeHost:
         self._scheduler.at(now + self.disk.sync_us, durable)
 
     def _finish(self, now: Micros, effects: Effects, place: int) -> None:
-        """The disk is done: the rest of the list, which may need the disk again."""
+        """Finish the sync and carry out the remaining effects, which may need another sync."""
         self.disk.sync()
         self.busy = False
         self.carry_out(now, effects, place)
         self.update_receiver()
 
     def _drain(self, now: Micros) -> None:
-        """Give the office what waits, one input at a time, while it is free."""
+        """Process the inbox while the office is free."""
         while self.inbox and self.is_free:
             call = self.inbox.popleft()
             effects = call(now)
@@ -324,7 +324,7 @@ class OfficeHost:
     # ---- incoming messages -----------------------------------------------------------------------
 
     def update_receiver(self) -> None:
-        """Point `receive` at what the present state asks for. Call it after every change of state."""
+        """Choose `receive` for the current state. Call it after every change of state."""
         if self.office is None:
             self.receive = self._drop
         elif self.busy or self.is_paused:

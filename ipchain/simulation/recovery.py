@@ -270,7 +270,7 @@ class Recovery:
     def break_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
         """Begin a disk fault."""
         host = self._hosts[office]
-        self._disks[office].fall_ill(how)
+        self._disks[office].begin_fault(how)
         if how == "unreadable" and host.office is not None:
             self._start_again(now, host)
 
@@ -281,7 +281,7 @@ class Recovery:
         """
         if how not in {"slow", "failing"}:
             self._hosts[office].crash(now)
-        return self._disks[office].get_well(how)
+        return self._disks[office].end_fault(how)
 
     def struck(self, office: OfficeId, how: DiskTrouble) -> int:
         """How often the current disk fault has had an effect."""

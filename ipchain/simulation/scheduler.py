@@ -1,12 +1,11 @@
 """The virtual clock: a calendar queue.
 
-Events lie in buckets of about eight milliseconds; a bucket is sorted when it is reached. That replaces the push
-and pop of one great heap by appending and sorting, which is faster from a few hundred waiting events on.
-Equal times are taken in the order of scheduling: entries are appended in that order, and the sort by time
-keeps it. That is the one line on which determinism hangs.
+Entries wait in buckets of about eight milliseconds, and a bucket is sorted when the clock reaches it. From a few
+hundred waiting entries on, this is faster than a heap. Determinism depends on one rule: entries with equal times run in
+the order of scheduling, because the sort is stable.
 
-An entry is `(time_us, host, sender, message)`. An action goes the way of a message, so that nobody asks at every
-message whether it is one: the scheduler is its host, what to do its sender, and its serial number the message.
+An entry is `(time_us, host, sender, message)`. An action is stored as `(time_us, scheduler, action, serial)`, so that
+the main loop need not tell it from a message.
 """
 
 from bisect import insort
@@ -29,11 +28,11 @@ _time: Final[Callable[[Entry], Micros]] = itemgetter(0)
 
 
 class Stop(Exception):
-    """Raised by an action to end the run at its moment."""
+    """Raised by an action to return from `Scheduler.run`."""
 
 
 class Scheduler:
-    """What is still to happen, in order."""
+    """The pending messages and actions, in order of time. `serial` counts all entries ever scheduled."""
 
     __slots__ = ("_acting", "_bits", "_buckets", "_current", "_current_number", "_order", "now", "serial")
 
@@ -48,17 +47,17 @@ class Scheduler:
         self._current_number = -1
 
     def at(self, time: Micros, action: Action) -> None:
-        """Do this at that moment, which is not in the past."""
+        """Schedule an action. `time` must not be in the past."""
         self.put(time, self, action, self.serial + 1)
 
     def receive(self, time: Micros, action: Action, serial: int) -> None:
-        """The moment of an action has come. It has no effects for `perform`."""
+        """Run an action that is due."""
         self.now = time
         self._acting = serial
         action(time)
 
     def put(self, time: Micros, host: Any, sender: Any, message: Any) -> None:
-        """One entry; `time` is not in the past."""
+        """Schedule a message. `time` must not be in the past."""
         self.serial += 1
         entry = (time, host, sender, message)
         number = time >> self._bits
@@ -70,7 +69,7 @@ class Scheduler:
             self._open(number, entry)
 
     def put_all(self, times: list[Micros], hosts: tuple[Any, ...], sender: Any, message: Any) -> None:
-        """One message to many hosts: `times[i]` is its arrival at `hosts[i]`; none is in the past."""
+        """Schedule one message for many hosts: it reaches `hosts[i]` at `times[i]`."""
         buckets, bits, current = self._buckets, self._bits, self._current_number
         for time, host in zip(times, hosts):  # noqa: B905 - a keyword makes the call twice as slow
             number = time >> bits
@@ -87,22 +86,22 @@ class Scheduler:
         heappush(self._order, number)
 
     def remove(self, unwanted: Callable[[Entry], bool]) -> list[Entry]:
-        """Take out the waiting entries that are unwanted; they are returned in order. Only actions may call this."""
+        """Remove the unwanted entries and return them in order. Only actions may call this."""
         removed: list[Entry] = []
         for number, bucket in self._buckets.items():
             removed += filter(unwanted, bucket)
             self._buckets[number] = [entry for entry in bucket if not unwanted(entry)]
-        # The bucket being worked through keeps its entries in place; those behind the one at work are blanked instead.
-        at_work = next((place for place, entry in enumerate(self._current) if self._is_at_work(entry)), 0)
-        for place, entry in enumerate(self._current[at_work + 1 :], at_work + 1):
+        # `run` is iterating over the current bucket, so replace its entries instead of deleting them.
+        running = next((place for place, entry in enumerate(self._current) if self._is_running(entry)), 0)
+        for place, entry in enumerate(self._current[running + 1 :], running + 1):
             if unwanted(entry):
                 removed.append(entry)
                 self._current[place] = (entry[0], self, _nothing, 0)
-        # Equal times lie in one bucket, and there in their order, which the sort keeps.
+        # Entries with equal times share a bucket, so the stable sort keeps their order.
         return sorted(removed, key=_time)
 
-    def _is_at_work(self, entry: Entry) -> bool:
-        """True for the action that is being done now; nothing else bears its serial number."""
+    def _is_running(self, entry: Entry) -> bool:
+        """True for the action that is running now."""
         return entry[1] is self and entry[3] == self._acting
 
     def run(self, perform: Callable[[Any, Micros, Any], None]) -> None:
@@ -136,4 +135,4 @@ class Scheduler:
 
 
 def _nothing(_now: Micros) -> None:
-    """What stands in the place of a removed entry."""
+    """Replaces a removed entry."""

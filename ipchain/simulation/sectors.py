@@ -1,12 +1,10 @@
-"""What lies on a simulated disk: sectors of 512 bytes, and every way in which they can come to be wrong.
+"""The contents of a simulated disk as sectors of 512 bytes, and the ways to damage them.
 
-Each record begins a sector of its own, with its hash and the chain value before it. The hashes lie a second time in
-sectors of their own, fifteen to each, as a real store keeps them in other pages of its file. The witness lies apart.
-A sector is written whole or not at all; more than one may be torn between.
+Each record starts a new sector, with its hash and the previous chain value. Separate sectors hold a second copy of the
+hashes, as a real store keeps them in other pages. The witness is stored apart. Writing one sector is atomic; a record
+of several sectors can be torn.
 
-Which sectors belong to a record is taken as known: a broken structure is a store that does not open (`malformed`).
-
-Not here: what a finding means (`durability`), and when something is damaged (`sick_disk`).
+The map from records to sectors is never damaged. A store with a broken structure does not open (`malformed`).
 """
 
 from collections.abc import Iterator
@@ -25,15 +23,17 @@ _HASHES_PER_SECTOR: Final = SECTOR_BYTES // _HASHES_BYTES
 BLANK: Final = bytes(SECTOR_BYTES)
 
 Damage = Literal["corrupt", "zeroed", "stale", "misdirected", "unwitnessed"]
-"""Ways in which a disk changes what it was given. Source: Bairavasundaram et al., "An Analysis of Data Corruption in
-the Storage Stack", FAST 2008; for the witness, whoever tidies up a folder."""
+"""Kinds of corruption. `unwitnessed` is a witness file that was deleted by mistake.
+
+Source of the others: Bairavasundaram et al., "An Analysis of Data Corruption in the Storage Stack", FAST 2008.
+"""
 
 Address = tuple[int, int]
-"""A sector of a record: the place of the record less one, and which of its sectors."""
+"""The index of a record and the index of one of its sectors."""
 
 
 class Sectors:
-    """Everything durable on one disk. `witness`: how far its office has spoken, a place and its chain value."""
+    """The durable contents of one disk. `witness` is the position and chain value of the last synced record."""
 
     __slots__ = ("_hashes", "_records", "witness")
 
@@ -43,11 +43,11 @@ class Sectors:
         self.witness: tuple[int, bytes] | None = None
 
     def __len__(self) -> int:
-        """How many places there are."""
+        """The number of records."""
         return len(self._records)
 
     def copy(self) -> "Sectors":
-        """The same bytes on a disk of their own."""
+        """An independent copy."""
         other = Sectors()
         other._records, other._hashes, other.witness = list(self._records), list(self._hashes), self.witness
         return other
@@ -55,7 +55,7 @@ class Sectors:
     # ---- write and read --------------------------------------------------------------------------
 
     def put(self, one: RecordLink, body: bytes) -> None:
-        """Write a record and its hashes: at the end, or where it is already."""
+        """Append or overwrite a record and its hashes."""
         at = one.place - 1
         sectors = _sectors_of(one, body)
         if at == len(self._records):
@@ -64,20 +64,20 @@ class Sectors:
             self._records[at] = sectors
         self._enter(at, bytes([one.kind]) + one.digest + one.chain)
 
-    def put_torn(self, one: RecordLink, body: bytes, chance: RandomStream) -> None:
-        """Write it at the end while the power fails: each of its sectors arrives, or does not."""
-        arrive = [sector if chance.happens(1, 2) else BLANK for sector in _sectors_of(one, body)]
+    def put_torn(self, one: RecordLink, body: bytes, random: RandomStream) -> None:
+        """Append a record during a power cut: each of its sectors may be lost."""
+        arrive = [sector if random.happens(1, 2) else BLANK for sector in _sectors_of(one, body)]
         self._records.append(tuple(arrive))
         hashes = bytes([one.kind]) + one.digest + one.chain
-        self._enter(one.place - 1, hashes if chance.happens(1, 2) else bytes(_HASHES_BYTES))
+        self._enter(one.place - 1, hashes if random.happens(1, 2) else bytes(_HASHES_BYTES))
 
     def put_nothing(self, one: RecordLink) -> None:
-        """Its room at the end was taken, and nothing of it arrived."""
+        """Append a record whose space was allocated but never written."""
         self._records.append((BLANK,))
         self._enter(one.place - 1, bytes(_HASHES_BYTES))
 
     def cut(self, last: int) -> None:
-        """Take away every place after this one."""
+        """Truncate after this position."""
         del self._records[last:]
         sector, row = divmod(last, _HASHES_PER_SECTOR)
         del self._hashes[sector + 1 :]
@@ -85,7 +85,7 @@ class Sectors:
             self._hashes[sector] = self._hashes[sector][: row * _HASHES_BYTES].ljust(SECTOR_BYTES, b"\0")
 
     def entries(self) -> Iterator[Entry]:
-        """What lies at each place, believed or not."""
+        """The raw contents at each position, unverified."""
         for place, sectors in enumerate(self._records, 1):
             raw = b"".join(sectors)
             before, digest = raw[:DIGEST_BYTES], raw[DIGEST_BYTES : 2 * DIGEST_BYTES]
@@ -107,56 +107,56 @@ class Sectors:
 
     # ---- damage ----------------------------------------------------------------------------------
 
-    def damage(self, how: Damage, chance: RandomStream) -> int:
-        """Let one sector, or two, be wrong in this way. Returns how many; 0 on an empty disk."""
+    def damage(self, how: Damage, random: RandomStream) -> int:
+        """Damage one or two sectors and return how many; 0 on an empty disk."""
         if not self._records:
             return 0
         match how:
             case "corrupt":
-                return self._rot(chance)
+                return self._rot(random)
             case "zeroed":
-                self._replace(self._somewhere(chance), BLANK)
+                self._replace(self._somewhere(random), BLANK)
                 return 1
             case "stale":
-                return self._stay_old(chance)
+                return self._stay_old(random)
             case "misdirected":
-                return self._misdirect(chance)
+                return self._misdirect(random)
             case "unwitnessed":
                 self.witness = None
                 return 1
             case _:
                 assert_never(how)
 
-    def _somewhere(self, chance: RandomStream) -> Address:
-        at = chance.below(len(self._records))
-        return at, chance.below(len(self._records[at]))
+    def _somewhere(self, random: RandomStream) -> Address:
+        at = random.below(len(self._records))
+        return at, random.below(len(self._records[at]))
 
     def _replace(self, address: Address, content: bytes) -> None:
         at, which = address
         sectors = self._records[at]
         self._records[at] = (*sectors[:which], content, *sectors[which + 1 :])
 
-    def _rot(self, chance: RandomStream) -> int:
+    def _rot(self, random: RandomStream) -> int:
         """One to eight bits of a sector are flipped."""
-        address = self._somewhere(chance)
+        address = self._somewhere(random)
         content = bytearray(self._records[address[0]][address[1]])
-        used = max(1, len(content.rstrip(b"\0")))  # in what nobody reads a flipped bit would be no damage
-        for bit in chance.sample(range(8 * used), chance.between(1, 8)):
+        used = max(1, len(content.rstrip(b"\0")))  # a flipped bit in the padding would do no damage
+        for bit in random.sample(range(8 * used), random.between(1, 8)):
             content[bit >> 3] ^= 1 << (bit & 7)
         self._replace(address, bytes(content))
         return 1
 
-    def _stay_old(self, chance: RandomStream) -> int:
-        """A sector of hashes is as it was before its last rows were written."""
-        at = chance.below(len(self._hashes))
+    def _stay_old(self, random: RandomStream) -> int:
+        """Undo the last writes to one sector of hashes."""
+        at = random.below(len(self._hashes))
         rows = len(self._hashes[at].rstrip(b"\0")) // _HASHES_BYTES
-        kept = chance.below(max(1, rows))
+        kept = random.below(max(1, rows))
         self._hashes[at] = self._hashes[at][: kept * _HASHES_BYTES].ljust(SECTOR_BYTES, b"\0")
         return 1
 
-    def _misdirect(self, chance: RandomStream) -> int:
-        """What belongs to one sector lies in another: both are wrong, unless there is only one."""
-        meant, hit = self._somewhere(chance), self._somewhere(chance)
+    def _misdirect(self, random: RandomStream) -> int:
+        """Write one sector to the address of another, which damages both."""
+        meant, hit = self._somewhere(random), self._somewhere(random)
         content = self._records[meant[0]][meant[1]]
         self._replace(meant, BLANK)
         if hit == meant:

@@ -1,9 +1,7 @@
-"""A queue before an office: every message keeps it busy for a while, and the next one waits.
+"""A service queue in front of an office: each message takes processing time, and later ones wait.
 
-This is how a protocol comes to its limit on computers that are slower than their lines. A message counts when the
-office is through with it.
-
-Not here: waiting for the disk, and inputs other than messages, which cost nothing (`host`).
+It models computers that are slower than their links. A message is delivered when its processing ends. Other inputs take
+no time.
 """
 
 from collections.abc import Sequence
@@ -17,12 +15,12 @@ from ipchain.simulation.scheduler import Scheduler
 
 
 def is_needed(scenario: Scenario) -> bool:
-    """True where messages keep offices busy, always or for as long as a fault lasts."""
+    """True if messages take processing time, always or during a fault."""
     return bool(scenario.network.processing_us) or any(isinstance(fault.what, Busy) for fault in scenario.faults)
 
 
 class Receiver(Protocol):
-    """Whoever the scheduler can give a message to."""
+    """Anything that the scheduler can deliver a message to."""
 
     def receive(self, now: Micros, sender: OfficeId, message: Message, /) -> Sequence[Effect]:
         """A message has arrived."""
@@ -30,7 +28,7 @@ class Receiver(Protocol):
 
 
 class ServiceQueue:
-    """Stands before one office in the scheduler's entries. `processing_us` is the time for each message."""
+    """Receives the messages for one office. `processing_us` is the time for each."""
 
     __slots__ = ("_extra_us", "_free_at", "_held", "_inside", "_processing_us", "_scheduler", "office_id")
 
@@ -44,13 +42,13 @@ class ServiceQueue:
         self._held = 0
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """It gets its turn when those before it are done."""
+        """Deliver the message after those before it, and after its own processing time."""
         self._free_at = max(now, self._free_at) + self._processing_us + self._extra_us
         self._held += self._extra_us > 0
         self._scheduler.put(self._free_at, self._inside, sender, message)
         return NOTHING
 
     def slow_down(self, each_us: Micros) -> int:
-        """From now on each message takes so much longer. Returns how many did since the last call."""
+        """Set the extra time per message. Returns how many messages were slowed since the last call."""
         held, self._held, self._extra_us = self._held, 0, each_us
         return held

@@ -26,7 +26,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
 from ipchain.scenario_driver.gc_pause import gc_disabled
-from ipchain.scenario_driver.host import Action, Answered, Calendar, Taken
+from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import (
@@ -200,11 +200,11 @@ class SimulatedWorld:
     # ---- DriverHost ------------------------------------------------------------------------------
 
     def record(self, now: Micros, event: Event) -> None:
-        """Leave an event in the trace."""
+        """Add an event to the trace."""
         self.trace.record(now, event)
 
     def at(self, moment: Micros, action: Action) -> None:
-        """Do this then, after what was scheduled for the same moment before."""
+        """Schedule an action. Actions for the same moment run in the order of scheduling."""
         self.scheduler.at(moment, lambda now: None if self._ended else action(now))
 
     def is_up(self, office: OfficeId) -> bool:
@@ -216,7 +216,7 @@ class SimulatedWorld:
         return self.hosts[office].is_free
 
     def knows(self, office: OfficeId, reference: str) -> bool:
-        """True when it took in a request under this reference and did not lose it."""
+        """True if the office accepted a request with this reference and still has it."""
         host = self.hosts[office]
         return host.office is not None and host.office.knows(reference)
 
@@ -226,28 +226,28 @@ class SimulatedWorld:
         office: OfficeId,
         reference: str,
         request: Request | ConfidentialRequest,
-        on: Calendar,
-        taken: Taken,
+        legal_date: Calendar,
+        on_accepted: OnAccepted,
     ) -> None:
-        """The office takes it at once, or when it is free."""
+        """Queue a client's request at the office's host, and tell `on_accepted` whether the office accepted it."""
         host, cipher = self.hosts[office], self.ciphers[office]
 
         def call(then: Micros) -> Sequence[Effect]:
             assert host.wrapped is not None
             assert host.office is not None
             filed = sealed(request, reference, cipher) if isinstance(request, ConfidentialRequest) else request
-            effects = host.wrapped.hand_in(host.local_time(then), on(then), reference, filed)
-            taken(then, host.office.knows(reference))
+            effects = host.wrapped.hand_in(host.local_time(then), legal_date(then), reference, filed)
+            on_accepted(then, host.office.knows(reference))
             return effects
 
         host.enqueue(now, call)
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """On the office's desk."""
+        """The office's key ring for this role."""
         return self.hosts[office].config.changing_ring(role)
 
-    def pass_on(self, now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
-        """The office hears it like what another one relays."""
+    def relay_entry(self, now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
+        """Deliver an entry as if a peer had relayed it."""
         host = self.hosts[office]
 
         def call(then: Micros) -> Sequence[Effect]:
@@ -256,8 +256,8 @@ class SimulatedWorld:
 
         host.enqueue(now, call)
 
-    def ask(self, now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
-        """Answered at once."""
+    def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
+        """Answer a query at once from the office's own copy."""
         host = self.hosts[office]
         assert host.office is not None
         answered(now, answer(host.office, self.ciphers[office], question))
@@ -265,16 +265,16 @@ class SimulatedWorld:
     # ---- FaultTarget -----------------------------------------------------------------------------
 
     def status(self, office: OfficeId) -> CoreStatus | None:
-        """What the office's core is doing; None while it is down."""
+        """The status of the office's consensus core; None while it is down."""
         host = self.hosts[office]
         return None if host.office is None else host.office.status
 
     def crash(self, now: Micros, office: OfficeId) -> None:
-        """Memory and unsynced records are gone."""
+        """Crash the office."""
         self.hosts[office].crash(now)
 
     def restart(self, now: Micros, office: OfficeId) -> None:
-        """Up again, from its disk."""
+        """Start the office from the records on its disk."""
         host = self.hosts[office]
         if self.recovery is not None:
             host.open(now, partial(self.recovery.open_office, now, host))
@@ -287,35 +287,35 @@ class SimulatedWorld:
         host.start(now)
 
     def pause(self, now: Micros, office: OfficeId) -> None:
-        """Freeze it."""
+        """Pause the office."""
         self.hosts[office].pause(now)
 
     def resume(self, now: Micros, office: OfficeId) -> None:
-        """Let it go on."""
+        """Resume the office."""
         self.hosts[office].resume(now)
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
-        """Its next record stops it."""
+        """Make the office's next write fail, which stops it."""
         self.hosts[office].disk.is_full = True
 
     def make_room(self, _now: Micros, office: OfficeId) -> None:
-        """Records are kept again."""
+        """Allow writes again."""
         self.hosts[office].disk.is_full = False
 
     def set_clock(self, now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
-        """The office reads the time off this clock."""
+        """Give the office's clock these errors."""
         self.hosts[office].set_clock(now, errors)
 
     def behave(self, now: Micros, office: OfficeId, behaviours: tuple[str, ...]) -> None:
-        """It lies in these ways, also after a restart."""
+        """Set the office's Byzantine behaviours. They survive a restart."""
         self.hosts[office].behave(now, behaviours)
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
-        """From now on these lanes are in force."""
+        """Replace the links of the network."""
         self.network.replace(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:
-        """Take what is on closed lanes out of the clock."""
+        """Drop this world's messages that are in flight on closed links."""
         network, trace = self.network, self.trace
 
         def cut_off(entry: Entry) -> bool:
@@ -328,7 +328,7 @@ class SimulatedWorld:
             self.recovery.drop_on_closed_links(now)
 
     def stop_broker(self, now: Micros) -> None:
-        """There is none: the lanes that were cut are all there is."""
+        """Do nothing: this world has no broker, and the driver has already closed the links."""
 
     def start_broker(self, now: Micros) -> None:
-        """There is none."""
+        """Do nothing: this world has no broker."""

@@ -8,9 +8,9 @@ from ipchain.experiment.generated_scenarios import uniform_network
 from ipchain.names import OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.network import Jitter, Link
-from ipchain.scenario_driver import network as staged_network
+from ipchain.scenario_driver import network as network_model
 from ipchain.scenario_driver.network import DirectedLink, Network, out_of_whole
-from ipchain.scenario_driver.topology import groups_left, link_graph, mesh_lanes, route_lanes
+from ipchain.scenario_driver.topology import groups_left, link_graph, mesh_links, route_links
 from ipchain.trace import NEVER
 
 EM, RU, AU = OfficeId("EM"), OfficeId("RU"), OfficeId("AU")
@@ -55,7 +55,7 @@ def test_broadcast_and_single_messages_draw_from_the_same_shape():
 def test_a_table_of_delays_made_after_a_while_changes_no_arrival(monkeypatch):
     """Short runs do without it, long ones are faster with it; a trace must not tell."""
     late = network()
-    monkeypatch.setattr(staged_network, "_TABLE_AFTER_BROADCASTS", 1)
+    monkeypatch.setattr(network_model, "_TABLE_AFTER_BROADCASTS", 1)
     soon = network()
 
     assert [soon.broadcast(0, EM, 100) for _ in range(3_000)] == [late.broadcast(0, EM, 100) for _ in range(3_000)]
@@ -132,7 +132,7 @@ def links_only(links=LINKS):
 
 def test_messages_take_the_quickest_route_and_its_delays_add_up():
     _, graph = links_only()
-    links = route_lanes(graph, frozenset())
+    links = route_links(graph, frozenset())
 
     assert links[EM, RU].base_us == 100_000
     assert links[EM, AU].base_us == 200_000, "over RU, not over the slow direct link"
@@ -143,18 +143,18 @@ def test_messages_take_the_quickest_route_and_its_delays_add_up():
 def test_a_cut_leaves_the_longer_route_or_none():
     _, graph = links_only()
     cut = frozenset({(RU, AU), (AU, RU)})
-    assert route_lanes(graph, cut)[EM, AU].base_us == 900_000
+    assert route_links(graph, cut)[EM, AU].base_us == 900_000
     assert groups_left(graph, cut) == (tuple(sorted((EM, RU, AU))),)
 
     cut |= {(EM, AU), (AU, EM)}
-    assert not route_lanes(graph, cut)[EM, AU].is_open
+    assert not route_links(graph, cut)[EM, AU].is_open
     assert groups_left(graph, cut) == ((EM, RU), (AU,))
 
 
 def test_links_override_a_mesh_one_way_or_both():
     settings, _ = links_only((Link(EM, RU, delay_us=1), Link(RU, AU, delay_us=2, jitter=Jitter(), one_way=True)))
     delays = {(a, b): 100_000 for a in OFFICES for b in OFFICES if a != b}
-    links = {(link.sender, link.receiver): link for link in mesh_lanes(OFFICES, settings, delays)}
+    links = {(link.sender, link.receiver): link for link in mesh_links(OFFICES, settings, delays)}
 
     assert (links[EM, RU].base_us, links[RU, EM].base_us) == (1, 1)
     assert (links[RU, AU].base_us, links[AU, RU].base_us) == (2, 100_000)

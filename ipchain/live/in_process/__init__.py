@@ -1,1 +1,1 @@
-"""Offices in real time in one process: every message takes the scenario's lines, none leaves the computer."""
+"""A live run with all offices on one event loop and an emulated network between them."""

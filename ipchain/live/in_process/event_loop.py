@@ -1,13 +1,10 @@
-"""An event loop whose time is the time that it had: sleeping as long as it asked to, working as long as it worked.
+"""An event loop whose clock counts only its own processor time and requested sleep.
 
-A live run in one process shares its computer. While another program has the processor, everything of the run stands
-still at once: its offices, its lines, its clients. Nobody in it could notice, and so the run's clock stands still too.
-What the offices themselves cost does count, and that is what a live run is to show.
+While another program has the processor, all offices, links and clients of the run stop together, so the clock stops
+too. The processor time of the offices does count.
 
-A `skipping` loop does not sleep at all: where it would, its time jumps. The run is then over as soon as the computer
-can; with `free_work` its work takes no time either, and the same run is the same twice.
-
-Not here: several processes, which do notice one another (`ipchain.node.clock`).
+A `skipping` loop advances its clock instead of sleeping. With `free_work` as well, work takes no time and the run is
+deterministic. Runs with several processes use the system clock (`ipchain.node.clock`).
 """
 
 import asyncio
@@ -45,7 +42,7 @@ class _TimedSelector(selectors.SelectSelector):
             ready = super().select(timeout)
             slept_ns = time.monotonic_ns() - from_ns
             if timeout is not None:
-                # Woken too late: somebody else had the processor.
+                # Do not count a late wake-up: another program had the processor.
                 slept_ns = min(slept_ns, ceil(max(0.0, timeout) * _NS))
         self._woke_at_ns = slept_at_ns + slept_ns
         self._worked_before_ns = self._worked_ns()
@@ -56,16 +53,16 @@ class _TimedSelector(selectors.SelectSelector):
 
 
 class RunTimeLoop(asyncio.SelectorEventLoop):
-    """The loop. Make it in the thread that runs it."""
+    """Create the loop in the thread that runs it."""
 
     def __init__(self, *, skipping: bool = False, free_work: bool = False) -> None:
         self._timed = _TimedSelector(skipping=skipping, free_work=free_work)
         super().__init__(self._timed)
 
     def now_ns(self) -> int:
-        """Its time in nanoseconds; never less than before."""
+        """The loop's monotonic time in nanoseconds."""
         return self._timed.now_ns()
 
     def time(self) -> float:
-        """The same in seconds, as asyncio wants it."""
+        """The loop's time in seconds."""
         return self._timed.now_ns() / _NS

@@ -1,9 +1,7 @@
-"""The lines between offices of one process: what the scenario's network makes of a message, in real time.
+"""Carries messages between the offices of one process in real time.
 
-The fate of a message is decided when it is sent, by the same lanes and the same chance as in a simulation
-(`staging.network`); the agenda holds it until it arrives. Messages are frozen values, so nothing is copied or encoded.
-
-Not here: frames and their checks (`ipchain.node.wire`): who is in this process is who he says he is.
+The same network model as in a simulation decides when a message arrives, and the schedule holds it until then. Messages
+are frozen values and senders are trusted, so nothing is copied, encoded or authenticated.
 """
 
 from collections import deque
@@ -19,11 +17,11 @@ from ipchain.scenario_driver.network import Network
 from ipchain.trace import NEVER, Lost, Sent, Trace
 
 MOST_WAITING: Final = 1_000_000
-"""Messages that may wait for one office. What comes beyond is lost, as every network may lose it."""
+"""The size of an office's receive queue. Further messages are lost."""
 
 
 class Links:
-    """Takes messages from the ports and sends them on their way."""
+    """Takes messages from the ports and schedules their arrival."""
 
     __slots__ = ("_clock", "_peers", "_schedule", "_trace", "network")
 
@@ -51,7 +49,7 @@ class Links:
         self._transmit(now, sender, *self.network.copies(now, sender, (to,), size), message, size)
 
     def drop_on_closed_links(self, now: Micros) -> None:
-        """Messages under way on lanes that are not open never arrive."""
+        """Drop the messages in flight on closed links."""
         network = self.network
         for sender, receiver, message in self._schedule.remove(lambda one: not network.link(one[0], one[1]).is_open):
             self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "partition"))
@@ -72,7 +70,7 @@ class Links:
 
 
 class MemoryPort:
-    """One life of one office on the lines: `ipchain.node.host.Port`."""
+    """The `ipchain.node.host.Port` of one office until its next restart."""
 
     __slots__ = ("_links", "_office", "heard")
 
@@ -90,5 +88,5 @@ class MemoryPort:
         self._links.broadcast(self._office, message)
 
     def next(self) -> tuple[OfficeId, Message] | None:
-        """The oldest message that waits to be heard."""
+        """The oldest received message, if any."""
         return self.heard.popleft() if self.heard else None

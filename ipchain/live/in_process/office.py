@@ -1,8 +1,6 @@
-"""One office's place in a live run of one process: its disk, its present life, and whether it is frozen.
+"""One office of an in-process live run, across crashes and pauses.
 
-A life is a `LiveHost` with an `Office`; a crash ends it, and the next one begins from what the disk holds.
-
-Not here: when that happens (`staging.faults`), and what the trace is told of it (`world`).
+Each start builds a new `AsyncOfficeHost` and `Office` from the durable records.
 """
 
 from collections import deque
@@ -23,11 +21,11 @@ from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.trace import Event
 
 Request = Callable[[Micros], tuple[Submitted, Callable[[Micros], None]]]
-"""What somebody files, dated when the office takes it; and who is told."""
+"""Builds a submission, dated when the office takes it, and the callback that acknowledges it."""
 
 
 class LiveOffice:
-    """The surroundings of one office. `start_number` counts its starts."""
+    """The disk and the current host of one office. `start_number` counts its starts."""
 
     def __init__(
         self,
@@ -53,7 +51,7 @@ class LiveOffice:
         self._port = MemoryPort(office_id, links)
         self._host: AsyncOfficeHost | None = None
         self._filed: deque[Request] = deque()
-        """What was handed in while the office is frozen."""
+        """Requests submitted during a pause."""
 
     @property
     def office(self) -> Office | None:
@@ -62,16 +60,16 @@ class LiveOffice:
 
     @property
     def is_free(self) -> bool:
-        """True when the office could answer at once: up, not frozen, and not waiting for its disk."""
+        """True if the office is up, not paused, and not waiting for its disk."""
         return self._host is not None and not self.is_paused and not self._host.unsynced
 
     @property
     def waiting(self) -> int:
-        """Inputs that have piled up."""
+        """The number of waiting inputs."""
         return len(self._port.heard) + len(self._filed) + (0 if self._host is None else self._host.waiting)
 
     def open(self, office_config: OfficeConfig, recorder: Recorder | None = None) -> Office:
-        """A new life begins, and is written down by `recorder`; `start` lets it take its first breath."""
+        """Build the office and its host. `recorder` records their inputs for a replay."""
         if recorder is not None:
             ring, consensus_ring = (
                 one and one.watched(recorder.signer) for one in (office_config.ring, office_config.consensus_ring)
@@ -99,12 +97,12 @@ class LiveOffice:
         return office
 
     def start(self) -> None:
-        """The office is up."""
+        """Start the office that `open` has built."""
         if self._host is not None:
             self._host.start()
 
     def crash(self) -> int:
-        """Memory and unsynced records are gone. Returns how many records that were."""
+        """Stop the office and return the number of unsynced records that it loses."""
         if self._host is None:
             return 0
         lost = self._host.unsynced
@@ -115,20 +113,20 @@ class LiveOffice:
         return lost
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
-        """From now on the office reads the time off a clock with these errors, also after a crash."""
+        """Give the office's clock these errors. They survive a restart."""
         self._errors = errors
         if self._host is not None:
             self._host.set_clock(now, errors)
 
     def pause(self) -> None:
-        """Everything of the office stands still, its disk as well."""
+        """Pause the office and its disk."""
         self.is_paused = True
         self.writer.pause()
         if self._host is not None:
             self._host.pause()
 
     def resume(self, now: Micros) -> None:
-        """It goes on with what waited."""
+        """Resume the office with the inputs that waited."""
         self.is_paused = False
         if self._host is not None:
             self._host.resume()
@@ -137,7 +135,7 @@ class LiveOffice:
             self.submit(now, self._filed.popleft())
 
     def receive(self, sender: OfficeId, message: Message) -> bool:
-        """A message has arrived. False when nobody is there to hear it, or too many wait already."""
+        """Queue a message. False if the office is down or its queue is full."""
         if self._host is None or len(self._port.heard) >= MOST_WAITING:
             return False
         self._port.heard.append((sender, message))
@@ -145,7 +143,7 @@ class LiveOffice:
         return True
 
     def submit(self, now: Micros, request: Request) -> None:
-        """Somebody files here; a frozen office takes it, and dates it, when it goes on."""
+        """Submit a request. A paused office takes and dates it when it resumes."""
         if self.is_paused:
             self._filed.append(request)
         elif self._host is not None:

@@ -1,13 +1,8 @@
-"""A live run in one process: offices on one event loop in real time, with the scenario's lines between them.
+"""The in-process live world: all offices on one event loop, in real time.
 
-The twin of `ipchain.simulation.world`: the same offices, steps, load, faults and lanes, and a trace that the same
-checkers judge. What differs is the time, which is the computer's, and the host of each office, which is the one that
-real nodes have. So a live run is never the same twice, and it says how late it was.
-
-Everything happens on one loop, and whoever leaves an event has read the clock after everybody before him: that is why
-events of different offices stand in one order, the order of their moments.
-
-Not here: offices in processes of their own, over a broker (`ipchain.live.processes`).
+It uses the driver, network model and checkers of a simulation, but the clock of the computer and the office host of
+real nodes. A live run is not repeatable, and reports how late it was. With a single loop and clock, events reach the
+trace in order of time.
 """
 
 import asyncio
@@ -45,7 +40,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
 from ipchain.scenario_driver.gc_pause import gc_disabled
-from ipchain.scenario_driver.host import Action, Answered, Calendar, Taken
+from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import Signatures, config_at_start, office_configs, signers_and_verifier
@@ -67,14 +62,14 @@ from ipchain.trace import (
 from ipchain.trace.lateness import Lateness
 
 _TO_BEGIN_S: Final = 10.0
-"""So long a thread may take until it can be told to stop."""
+"""How long an interrupt waits for the run's thread to start."""
 
 
 class InProcessWorld:
-    """One live run of one scenario. `run` plays it once; afterwards trace and ledgers can be read.
+    """One live run of one scenario. Call `run` once, then read `trace` and `ledgers`.
 
-    `speed` is how many seconds of the run a real one has. `new_loop` makes the event loop, whose time is the run's.
-    Every life is written down in the folder `recordings`, if there is one, to be replayed.
+    `speed` is seconds of the run per real second. `new_loop` makes the event loop, which is also the clock. If
+    `recordings` names a folder, the inputs of each office are recorded there for a replay.
     """
 
     fault_injector = None
@@ -112,10 +107,9 @@ class InProcessWorld:
     # ---- one run ---------------------------------------------------------------------------------
 
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the scenario to its horizon. `progress` is told the time of the run now and then; it may raise StopRun.
+        """Play the whole scenario. An interrupt ends the run early, and the trace says so.
 
-        An interrupt ends the run early; what happened until then stays in the trace, marked so. Blocks, also where an
-        event loop runs already, as in a notebook: then the run has a thread of its own.
+        The call blocks. If an event loop is already running, as in a notebook, the run gets its own thread.
         """
         try:
             asyncio.get_running_loop()
@@ -147,7 +141,7 @@ class InProcessWorld:
         schedule_end(scenario, self.schedule, self._lateness, self._end)
         watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self._end)
         self.driver.begin()
-        # All that can be done before is done: from now on everything costs time of the run.
+        # Start the clock as late as possible: all further work counts as time of the run.
         self.clock = clock = RunClock.starting_now(self._speed, loop.now_ns)
         self.links = Links(self._offices, self._network, self.schedule, clock, self.trace)
         self.hosts: dict[OfficeId, LiveOffice] = {
@@ -192,12 +186,12 @@ class InProcessWorld:
             self._over.set_result(why)
 
     def _fail(self, error: BaseException | None) -> None:
-        """A bug of ours ends the run, loudly."""
+        """End the run with an exception: this is a bug in ipchain."""
         if not self._over.done():
-            self._over.set_exception(error or RuntimeError("the event loop met a fault that it could not name"))
+            self._over.set_exception(error or RuntimeError("the event loop reported an error without an exception"))
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
-        """Each office's own copy of the ledger as it lies on its disk: blocks with the proofs beside them."""
+        """The blocks on each office's disk, with their proofs."""
         return {office: blocks_of(host.writer.durable) for office, host in self.hosts.items()}
 
     @property
@@ -206,7 +200,7 @@ class InProcessWorld:
         return self._lateness.lateness
 
     def record(self, now: Micros, event: Event) -> None:
-        """Into the trace, which stands in the order of its moments."""
+        """Add an event to the trace. Time must not go backwards."""
         invariant(now >= self._last, "live.events-in-order", now=now, last=self._last, event=event)
         self._last = now
         self.trace.record(now, event)
@@ -214,7 +208,7 @@ class InProcessWorld:
     # ---- DriverHost ------------------------------------------------------------------------------
 
     def at(self, moment: Micros, action: Action) -> None:
-        """Do this then, after what was planned for the same moment before."""
+        """Schedule an action. Actions for the same moment run in the order of scheduling."""
         self.schedule.put(moment, action)
 
     def is_up(self, office: OfficeId) -> bool:
@@ -226,7 +220,7 @@ class InProcessWorld:
         return self.hosts[office].is_free
 
     def knows(self, office: OfficeId, reference: str) -> bool:
-        """True when it took in a request under this reference and did not lose it."""
+        """True if the office accepted a request with this reference and still has it."""
         there = self.hosts[office].office
         return there is not None and there.knows(reference)
 
@@ -236,62 +230,62 @@ class InProcessWorld:
         office: OfficeId,
         reference: str,
         request: Request | ConfidentialRequest,
-        on: Calendar,
-        taken: Taken,
+        legal_date: Calendar,
+        on_accepted: OnAccepted,
     ) -> None:
-        """The office takes it in its next turn, and says so when it is durable."""
+        """Submit a request, and call `on_accepted` when it is durable."""
         cipher = self.ciphers[office]
         filed = sealed(request, reference, cipher) if isinstance(request, ConfidentialRequest) else request
 
         def told(then: Micros) -> None:
-            taken(then, self.knows(office, reference))
+            on_accepted(then, self.knows(office, reference))
 
-        self.hosts[office].submit(now, lambda when: (Submitted(on(when).toordinal(), reference, filed), told))
+        self.hosts[office].submit(now, lambda when: (Submitted(legal_date(when).toordinal(), reference, filed), told))
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """On the office's desk."""
+        """The office's key ring for this role."""
         return self._configs[office].changing_ring(role)
 
-    def pass_on(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
-        """The office hears it like what another one relays."""
+    def relay_entry(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
+        """Deliver an entry as if a peer had relayed it."""
         self.hosts[office].receive(office, Relay((entry,)))
 
-    def ask(self, now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
-        """Answered at once."""
+    def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
+        """Answer a query at once from the office's own copy."""
         there = self.hosts[office].office
         answered(now, None if there is None else answer(there, self.ciphers[office], question))
 
     # ---- FaultTarget -----------------------------------------------------------------------------
 
     def status(self, office: OfficeId) -> CoreStatus | None:
-        """What the office's core is doing; None while it is down."""
+        """The status of the office's consensus core; None while it is down."""
         there = self.hosts[office].office
         return None if there is None else there.status
 
     def make_room(self, _now: Micros, office: OfficeId) -> None:
-        """Records are kept again."""
+        """Allow writes again."""
         self.hosts[office].writer.when_full = None
 
     def set_clock(self, now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
-        """The office reads the time off this clock."""
+        """Give the office's clock these errors."""
         self.hosts[office].set_clock(now, errors)
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
-        """From now on these lanes are in force."""
+        """Replace the links of the network."""
         self.links.network.replace(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:
-        """Messages under way on closed lanes never arrive."""
+        """Drop the messages in flight on closed links."""
         self.links.drop_on_closed_links(now)
 
     def stop_broker(self, now: Micros) -> None:
-        """There is none: the lanes that were cut are all there is."""
+        """Do nothing: this world has no broker, and the driver has already closed the links."""
 
     def start_broker(self, now: Micros) -> None:
-        """There is none."""
+        """Do nothing: this world has no broker."""
 
     def restart(self, now: Micros, office: OfficeId) -> None:
-        """The office starts, from whatever its disk holds."""
+        """Start the office from the records on its disk."""
         host = self.hosts[office]
         host.start_number += 1
         office_config = config_at_start(
@@ -311,22 +305,22 @@ class InProcessWorld:
         return recorder
 
     def crash(self, now: Micros, office: OfficeId) -> None:
-        """The process stops: memory and unsynced records are gone, the disk stays."""
+        """Stop the office. It loses its memory and unsynced records."""
         host = self.hosts[office]
         if host.office is not None:
             self.record(now, OfficeStopped(office, host.crash()))
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
-        """The next record finds no room, and stops the office."""
+        """Make the office's next write fail, which stops it."""
         self.hosts[office].writer.when_full = lambda: self.crash(self.clock.now(), office)
 
     def pause(self, now: Micros, office: OfficeId) -> None:
-        """The office freezes and keeps its memory."""
+        """Pause the office. It keeps its memory."""
         self.hosts[office].pause()
         self.record(now, OfficePaused(office))
 
     def resume(self, now: Micros, office: OfficeId) -> None:
-        """The office goes on with what waited."""
+        """Resume the office with the inputs that waited."""
         host = self.hosts[office]
         self.record(now, OfficeResumed(office, host.waiting))
         host.resume(now)

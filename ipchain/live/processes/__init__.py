@@ -1,15 +1,11 @@
-"""A scenario played by real processes over a real broker, on one computer, and judged like any other run.
+"""A live run with one process per office and a real broker, on one computer.
 
-| module | decides |
+| module | job |
 |---|---|
-| world | one run: broker, offices, moment 0, the end |
-| staged | what steps and faults may ask of offices that are processes |
-| post | one office: its processes one after the other, its window |
-| nursery, begetting, orders | how a process comes to be, and that none stays behind |
-| relay, packets | the line between an office and the broker |
-| crossing | how long a message takes, and whether it arrives |
-| gathering | one trace from what many processes tell |
-| untold | what a killed office did not live to say |
-
-Not here: what an office does (`ipchain.node`), and the scenario (`ipchain.scenario_driver`).
+| world | starts, drives and ends the run |
+| remote_office | controls the successive processes of one office |
+| fork_server, fork_client, run_layout | start processes and clean up |
+| broker_proxy, mqtt_packets | intercept the traffic between an office and the broker |
+| link_emulator | delays and drops messages |
+| event_merger | merges the events of all processes into one trace |
 """

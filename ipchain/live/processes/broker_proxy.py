@@ -1,13 +1,7 @@
-"""One office's line to the broker, with the launcher in between.
+"""A transparent MQTT proxy between one office and the broker.
 
-    relay = Relay("EM", broker, crossing)
-    port = await relay.open()            # the office connects there and finds its broker
-
-What the office says goes on to the broker at once; what the broker passes on waits at the `Crossing` for its moment.
-The office is a client like any other and knows nothing of this. A message that the broker repeats until it is
-acknowledged is acknowledged here: whether it reaches the office is then for the scenario to say.
-
-Not here: how long anything takes (`emulator`).
+Packets from the office go to the broker at once. Messages from the broker wait in the `LinkEmulator` until they are
+due. The proxy acknowledges them itself, so that only the scenario decides whether they reach the office.
 """
 
 import asyncio
@@ -36,14 +30,14 @@ from ipchain.node.wire.frame import frames_of
 LOOPBACK: Final = "127.0.0.1"
 
 MOST_UNREAD_BYTES: Final = 64 * 1024 * 1024
-"""So much may wait for an office that is frozen; what comes beyond is lost."""
+"""The write buffer for a paused office. Further packets are lost."""
 
 
 @dataclass(frozen=True, slots=True)
 class BrokerEndpoint:
-    """The broker behind a relay: where it listens, and for a secured one what each side shows the other.
+    """The address of the broker, and the TLS contexts of the proxy if the broker is secured.
 
-    `as_broker` is what the relay shows the office, `as_office` what it shows the broker.
+    The proxy uses `as_broker` towards the office and `as_office` towards the broker.
     """
 
     host: str
@@ -53,7 +47,7 @@ class BrokerEndpoint:
 
 
 def endpoint_of(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
-    """This broker, as the line of this office reaches it."""
+    """The endpoint for the proxy of this office."""
     credentials = broker.tls_for(office)
     if credentials is None:
         return BrokerEndpoint(broker.host, broker.port)
@@ -62,7 +56,7 @@ def endpoint_of(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
 
 
 class BrokerProxy:
-    """One office's line: `emulator.Endpoint`. `is_running` is set while the office takes part in the run."""
+    """The proxy and `FrameReceiver` of one office. `is_running` is True while the office takes part in the run."""
 
     def __init__(self, office: OfficeId, endpoint: BrokerEndpoint, emulator: LinkEmulator) -> None:
         self.office: Final = office
@@ -82,18 +76,18 @@ class BrokerProxy:
         return port
 
     def shut(self) -> None:
-        """Hang up and let nobody in: so it is where no broker runs."""
+        """Close all connections and refuse new ones, like a broker that is down."""
         if self._server is not None:
             self._server.close()
         for connection in tuple(self._connections):
             connection.end()
 
     async def close(self) -> None:
-        """End the line; the broker takes the office for dead."""
+        """Close all connections and release the port."""
         self.shut()
         self._port.close()
 
-    # ---- crossing.Ear ----------------------------------------------------------------------------
+    # ---- FrameReceiver ---------------------------------------------------------------------------
 
     @property
     def is_connected(self) -> bool:
@@ -113,7 +107,7 @@ class BrokerProxy:
         return connection.office
 
     async def reach_broker(self, connection: "_Connection") -> None:
-        """The same connection on the other side."""
+        """Connect to the broker on behalf of this connection."""
         endpoint = self._endpoint
         name = endpoint.host if endpoint.as_office else None
         await asyncio.get_running_loop().create_connection(
@@ -121,19 +115,19 @@ class BrokerProxy:
         )
 
     def began(self, connection: "_Connection") -> None:
-        """Both sides stand."""
+        """Note that both sides are connected."""
         self._present = connection
 
     def ended(self, connection: "_Connection") -> None:
-        """It is over."""
+        """Forget a closed connection."""
         self._connections.discard(connection)
         if self._present is connection:
             self._present = None
 
     def from_office(self, packet: Packet) -> bytes:
-        """What the broker is to hear of what the office says."""
+        """Inspect a packet from the office and return the bytes for the broker."""
         if packet.type == CONNECT:
-            # A frozen office is silent for as long as the scenario wants.
+            # The broker must not disconnect a paused office.
             return without_keep_alive(packet)
         if packet.type == PUBLISH:
             said = parse_publish(packet)
@@ -144,7 +138,7 @@ class BrokerProxy:
         return packet.head + packet.body
 
     def from_broker(self, packet: Packet, connection: "_Connection") -> None:
-        """What the broker has for the office."""
+        """Pass a packet from the broker to the office, through the emulator if it comes from a peer."""
         if packet.type != PUBLISH:
             connection.to_office(packet.head + packet.body)
             return
@@ -159,19 +153,19 @@ class BrokerProxy:
 
 
 def _sender(topic: str) -> str:
-    """`<network>/from/<speaker>/all` and `<network>/to/<listener>/<speaker>` (`runtime.mqtt.topics`)."""
+    """Topics are `<network>/from/<sender>/all` and `<network>/to/<recipient>/<sender>`."""
     _, way, first, second = topic.split("/")
     return first if way == "from" else second
 
 
 def _recipient(topic: str) -> OfficeId | None:
-    """None for a topic that all hear."""
+    """None for a broadcast."""
     _, way, first, _ = topic.split("/")
     return None if way == "from" else OfficeId(first)
 
 
 class _Connection:
-    """One connection of an office: a side to it, and one to the broker. One ends with the other."""
+    """A socket to the office and a socket to the broker. Closing one closes the other."""
 
     def __init__(self, proxy: BrokerProxy) -> None:
         self._proxy = proxy
@@ -192,7 +186,7 @@ class _Connection:
 
     def _office_connected(self) -> None:
         if self.office.name not in {None, self._proxy.office}:
-            self.end()  # to the broker it would be the office whose line this is
+            self.end()  # another office would get this office's identity at the broker
             return
         self._reaching = asyncio.get_running_loop().create_task(self._reach())
 
@@ -200,7 +194,7 @@ class _Connection:
         try:
             await self._proxy.reach_broker(self)
         except OSError:
-            self.end()  # the office finds its broker gone, as it would without us
+            self.end()  # the office sees that the broker is down
 
     def _broker_connected(self) -> None:
         if self.office.is_over:
@@ -216,7 +210,7 @@ class _Connection:
 
 
 class _Side(asyncio.Protocol):
-    """One of the two sockets. What is written before it stands waits."""
+    """One of the two sockets. It buffers writes until it is connected."""
 
     def __init__(
         self, on_packet: Callable[[Packet], None], began: Callable[[], None], ended: Callable[[], None]
@@ -242,7 +236,7 @@ class _Side(asyncio.Protocol):
 
     @property
     def name(self) -> str | None:
-        """The name in the certificate that was shown here; None where none was."""
+        """The common name in the peer's certificate; None without a certificate."""
         shown = None if self._transport is None else self._transport.get_extra_info("peercert")
         if not shown:
             return None

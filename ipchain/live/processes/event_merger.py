@@ -1,13 +1,8 @@
-"""From what many processes tell to one trace, in the order of moments.
+"""Merges the events of several processes into one trace, ordered by time.
 
-All processes of a computer share its clock, so the moments of their events compare. They are told a little later, each
-by its own way. So an event waits here for those that may still come with an earlier moment, and enters the trace in its
-place. One that comes later than that, as from an office that was frozen in the middle of a word, counts from the
-moment at which it was told.
-
-Steps and faults cannot wait: `at_once` names those who see events as they come.
-
-Not here: who tells (`remote`), who judges (`ipchain.checkers`).
+The processes share the computer's clock, but their reports arrive with different delays. Each event therefore waits for
+earlier ones. An event that arrives later still, as from a paused office, gets the time of the last event in the trace.
+The driver cannot wait: the listeners `at_once` see events as they arrive.
 """
 
 from heapq import heappop, heappush
@@ -18,7 +13,7 @@ from ipchain.trace import Event, Listeners, Lost, Sent, Trace
 
 
 class EventMerger:
-    """The events of one run on their way into its trace. `delay_us`: so long one waits for earlier ones."""
+    """Holds each event for `delay_us` before it enters the trace."""
 
     __slots__ = ("_at_once", "_flushed", "_serial", "_trace", "_waiting", "delay_us")
 
@@ -31,18 +26,18 @@ class EventMerger:
         self._flushed: Micros = 0
 
     def add(self, at: Micros, event: Event) -> None:
-        """This happened then; of events of one moment, the one that was told first stands first."""
+        """Add an event. Events with equal times keep their order of arrival."""
         self._serial += 1
         heappush(self._waiting, (at, self._serial, event))
         for see in self._at_once.get(type(event), ()):
             see(at, event)
 
     def flush(self, now: Micros) -> None:
-        """Let into the trace what has waited long enough."""
+        """Record the events that have waited long enough."""
         self._flush(now - self.delay_us)
 
     def close(self) -> Micros:
-        """Nobody tells anything any more: let in the rest. Returns the moment of the last event."""
+        """Record all remaining events and return the time of the last one."""
         if self._waiting:
             self._flush(max(at for at, _, _ in self._waiting))
         return self._flushed

@@ -1,11 +1,9 @@
-"""The launcher's side of the nursery: orders a process for an office, and hears of its end.
+"""Client of the fork server: requests a process for an office and learns when it exits.
 
-    async with nursery(household) as offices:
-        process = await offices.beget(Birth(...))
-        process.kill()
-        await process.ended
-
-Not here: what happens in the nursery (`server`).
+async with fork_server(layout) as forks:
+    process = await forks.spawn(SpawnRequest(...))
+    process.kill()
+    await process.ended
 """
 
 import asyncio
@@ -36,19 +34,19 @@ class OfficeProcess:
         self.spawned_at: Final = asyncio.get_running_loop().time()
 
     def kill(self) -> None:
-        """End it as a power cut would."""
+        """Send SIGKILL."""
         self._signal(signal.SIGKILL)
 
     def pause(self) -> None:
-        """Let it stand still."""
+        """Stop the process with SIGSTOP."""
         self._signal(signal.SIGSTOP)
 
     def resume(self) -> None:
-        """Let it go on."""
+        """Continue the process with SIGCONT."""
         self._signal(signal.SIGCONT)
 
     def allow_writes(self, *, may: bool) -> None:
-        """Whether the system lets it write to files. Raises ComputerError where the system cannot forbid that."""
+        """Allow or forbid writes to files. Raises ComputerError if the system cannot forbid them."""
         if not hasattr(resource, "prlimit"):
             raise ComputerError("a full disk can be played with processes on Linux only; leave out --transport mqtt")
         if not self.ended.done():
@@ -57,14 +55,14 @@ class OfficeProcess:
                 resource.prlimit(self.pid, resource.RLIMIT_FSIZE, (most if may else 0, most))
 
     def _signal(self, number: signal.Signals) -> None:
-        # Its number is its own until the nursery has told of its end, but for a moment on the way.
+        # The pid can be reused only between the server's `waitpid` and the arrival of its report.
         if not self.ended.done():
             with suppress(ProcessLookupError):
                 os.kill(self.pid, number)
 
 
 class ForkClient:
-    """Made by `server`."""
+    """The connection to the fork server. Use `fork_server` to make one."""
 
     def __init__(self, process: asyncio.subprocess.Process) -> None:
         assert process.stdin is not None
@@ -74,32 +72,32 @@ class ForkClient:
         self.ready: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
     async def spawn(self, request: SpawnRequest) -> OfficeProcess:
-        """A process for an office that has none."""
+        """Start a process for an office that has none."""
         spawned: asyncio.Future[OfficeProcess] = asyncio.get_running_loop().create_future()
         self._spawning[request.office] = spawned
         self.send(request)
         return await spawned
 
     def send(self, order: RunLayout | SpawnRequest) -> None:
-        """Write it down for the nursery."""
+        """Send one line to the server."""
         self._requests.write(json.encode(order) + b"\n")
 
     async def listen(self, told: asyncio.StreamReader) -> None:
-        """Take in what the nursery tells, until it is gone."""
+        """Read the server's reports until it exits."""
         async for line in told:
             match line.decode().split():
                 case ["ready"]:
                     self.ready.set_result(None)
-                case ["born", office, pid]:
+                case ["spawned", office, pid]:
                     process = self._alive[int(pid)] = OfficeProcess(OfficeId(office), int(pid))
                     spawned = self._spawning.pop(process.office)
-                    if not spawned.done():  # whoever ordered it may have gone
+                    if not spawned.done():  # the caller may have been cancelled
                         spawned.set_result(process)
                 case ["ended", pid, code]:
                     ended = self._alive.pop(int(pid)).ended
                     if not ended.done():
                         ended.set_result(int(code))
-        gone = ConnectionError("the process that begets the offices is gone; what it said last stands above")
+        gone = ConnectionError("the fork server has exited; see its output above")
         if not self.ready.done():
             self.ready.set_exception(gone)
         for spawned in self._spawning.values():
@@ -109,10 +107,10 @@ class ForkClient:
 
 @asynccontextmanager
 async def fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
-    """Offices can be begotten within; afterwards all are gone, and the folder of the run with them."""
+    """Run the fork server. On exit it kills all offices and removes the folder of the run."""
     process = await asyncio.create_subprocess_exec(
         sys.executable,
-        "-P",  # whatever lies in the present folder is none of ours
+        "-P",  # do not import from the working directory
         "-m",
         "ipchain.live.processes.fork_server",
         stdin=asyncio.subprocess.PIPE,

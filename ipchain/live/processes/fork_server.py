@@ -1,15 +1,10 @@
-"""The process that begets the offices of one run, and that clears up after them.
+"""Fork server: starts one process per office and cleans up.
 
-To load the program takes an office a second of a processor. So one process loads it once, and every office is a fork of
-it: a process with a number, memory, disk and connections of its own, there within some hundredths of a second, also
-after a crash.
+Loading ipchain takes about a second. The server loads it once and forks each office within hundredths of a second.
 
-It reads orders from its input and writes a line for each office that began or ended. When its input closes, because the
-launcher is done or because it was killed, it kills every office and removes the folder of the run. So nothing is left
-behind, whatever happens to the launcher; and an interrupt from the keyboard reaches neither it nor the offices, as it
-has a session of its own.
-
-Not here: who gives the orders (`begetting`), and what an office does (`ipchain.node`).
+It reads requests from standard input and reports each start and exit on standard output. When its input closes, even
+because its parent was killed, it kills every office and removes the folder of the run. It has its own session, so
+Ctrl-C reaches neither it nor the offices.
 """
 
 import asyncio
@@ -50,12 +45,12 @@ _CLEARING_S: Final = 10
 
 
 class ForkServer:
-    """The offices that live, by the number of their process."""
+    """Forks office processes and tracks their pids."""
 
     def __init__(self, layout: RunLayout) -> None:
         self._scenario = scenario = layout.scenario()
         self._layout = layout
-        # Whoever knows the seed knows these keys. They are good for this run alone, which ends with its folder.
+        # These keys follow from the seed, so they are not secret. They serve this run only.
         self._signers, self._verifier = signers_and_verifier(scenario, "ed25519")
         self._ciphers = ciphers_of_a_run(layout.network, [office.code for office in scenario.offices])
         power_of = scenario.consensus.power_of
@@ -66,17 +61,17 @@ class ForkServer:
         self._alive: set[int] = set()
 
     def spawn(self, request: SpawnRequest) -> None:
-        """One more process. Its end is told after its beginning, however early it comes."""
+        """Fork a process. SIGCHLD is blocked so that its start is reported before its exit."""
         signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGCHLD})
         pid = os.fork()
         if not pid:
             _end_with(lambda: self._run_office(request))
         self._alive.add(pid)
-        _report("born", request.office, pid)
+        _report("spawned", request.office, pid)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
 
     def reap(self, *_: object) -> None:
-        """Tell of those that ended. A signal may interrupt the handling of the one before: then both look."""
+        """Report the processes that have exited. The handler is reentrant."""
         while self._alive:
             try:
                 pid, status = os.waitpid(-1, os.WNOHANG)
@@ -88,19 +83,19 @@ class ForkServer:
             _report("ended", pid, os.waitstatus_to_exitcode(status))
 
     def close(self) -> None:
-        """Nobody and nothing stays."""
+        """Kill all offices and remove the folder of the run."""
         signal.signal(signal.SIGCHLD, signal.SIG_DFL)
         for pid in self._alive:
             os.kill(pid, signal.SIGKILL)
         for pid in self._alive:
             os.waitpid(pid, 0)
         latest = time.monotonic() + _CLEARING_S
-        # The broker may still be on its way out, and write.
+        # The broker may still write while it shuts down.
         while Path(self._layout.folder).exists() and time.monotonic() < latest:
             shutil.rmtree(self._layout.folder, ignore_errors=True)
 
     def _run_office(self, request: SpawnRequest) -> int:
-        """The life of an office, in its own process."""
+        """Run an office in the forked process."""
         signal.signal(signal.SIGCHLD, signal.SIG_DFL)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
         layout, office = self._layout, request.office
@@ -127,7 +122,7 @@ class ForkServer:
         )
 
         def write(line: str) -> None:
-            # On a full disk an office ends for want of room for its records, not for its log.
+            # On a full disk the store must stop the office, not the log.
             with suppress(OSError):
                 os.write(log, line.encode())
 
@@ -146,7 +141,7 @@ class ForkServer:
 
 
 def _end_with(work: Callable[[], int]) -> NoReturn:
-    """Leave a forked process with the code of its deed, and never go back to where it was forked."""
+    """Run `work` and exit with its code. A forked process must never return to the server's loop."""
     code = 70
     try:
         code = work()
@@ -160,15 +155,15 @@ def _end_with(work: Callable[[], int]) -> NoReturn:
 
 
 def _report(word: str, *facts: str | int) -> None:
-    """One short line, written at once: whole, also from a signal's handler."""
+    """Write one short line atomically, which is safe in a signal handler."""
     os.write(1, " ".join(map(str, (word, *facts))).encode() + b"\n")
 
 
 def main(requests: IO[bytes]) -> None:
-    """Heed orders until there are no more."""
+    """Serve requests until the input closes."""
     server = ForkServer(json.decode(requests.readline(), type=RunLayout))
     signal.signal(signal.SIGCHLD, server.reap)
-    # What is loaded stays shared with every fork: the collector must not write on it.
+    # Keep the collector from writing to pages that the forks share.
     gc.collect()
     gc.freeze()
     _report("ready")

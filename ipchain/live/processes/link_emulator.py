@@ -1,14 +1,11 @@
-"""The way between two offices that are processes: as long, as lossy and as often cut as the scenario says.
+"""Applies the scenario's delays, losses and partitions to the frames between office processes.
 
-On one computer a broker passes on everything within a millisecond. So whatever an office says has its fate decided when
-it leaves, by the same lanes and the same chance as in a simulation (`staging.network`), and its colleagues hear it at
-the moment of its arrival. The broker's own time lies within that of the lane; only where it takes longer does a message
-come late, and then the run says so.
+A local broker forwards a frame within a millisecond. The network model draws the arrival time when the frame is
+published, and the emulator holds the forwarded frame until then. If the broker takes longer than the link, the run
+counts as late.
 
-A message is known by its frame: sender, life and number. What has no fate here, such as words to oneself meant for
-nobody else, reaches no colleague.
-
-Not here: sockets (`proxy`), and when lanes change (`staging.faults`).
+A frame is identified by sender, instance and sequence number. A frame that was not registered with `published`, such as
+an office's probe to itself, reaches no peer.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -21,13 +18,13 @@ from ipchain.scenario_driver.network import Network
 from ipchain.trace import NEVER, Lost, Sent
 
 BROKER_TIMEOUT_US: Final = 2 * SECOND
-"""Beyond its arrival; what the broker has not passed on by then, it has lost."""
+"""A frame counts as lost if the broker has not forwarded it this long after it was due."""
 
 _FORGOTTEN_AFTER_US: Final = 60 * SECOND
 
 
 class FrameReceiver(Protocol):
-    """Where an office hears."""
+    """Delivers frames to one office."""
 
     @property
     def is_connected(self) -> bool:
@@ -40,14 +37,14 @@ class FrameReceiver(Protocol):
 
 
 OnFrame = Callable[[OfficeId, OfficeId | None, bytes], None]
-"""Told every frame that leaves an office: who says it, to whom (None: to all), and the frame."""
+"""Called for every published frame with its sender and recipient (None for a broadcast)."""
 
 Key = tuple[int, int, int, OfficeId]
-"""Of a message on its way to one colleague: sender's seat, life and number, and the colleague."""
+"""The sender's index, instance and sequence number, and the receiver."""
 
 
 class _InFlight:
-    """One message on its way to one office. `copies` are still to arrive; `due` should have, but for the broker."""
+    """One message for one office. `copies` are not due yet; `due` copies wait for the broker."""
 
     __slots__ = ("copies", "due", "frame", "kind", "left_at", "receiver", "sender", "topic", "was_due_at")
 
@@ -94,13 +91,13 @@ class LinkEmulator:
         self._on_frame = on_frame
         self._is_over = False
         self._in_flight: dict[Key, _InFlight] = {}
-        """In the order in which they left."""
+        """In order of sending."""
 
     def published(self, sender: OfficeId, to: OfficeId | None, frame: bytes) -> None:
-        """An office says this to one other, or to all (None). To be told before the broker hears it."""
+        """Register a frame for one peer, or for all (None). Call it before the broker gets the frame."""
         header = unpack(frame)
         if header.recipient == header.sender or self._is_over:
-            return  # a word to itself, by which it tests the broker
+            return  # an office probes the broker with frames to itself
         if self._on_frame is not None:
             self._on_frame(sender, to, frame)
         now = self._now()
@@ -121,7 +118,7 @@ class LinkEmulator:
         self._forget(now)
 
     def forwarded(self, receiver: OfficeId, topic: str, frame: bytes) -> None:
-        """The broker passes this on to an office: now, or when it arrives there."""
+        """Take a frame from the broker and deliver it when it is due."""
         header = unpack(frame)
         key = (header.sender, header.instance, header.sequence, receiver)
         in_flight = self._in_flight.get(key)
@@ -136,7 +133,7 @@ class LinkEmulator:
         self._end(key, in_flight)
 
     def drop_on_closed_links(self, now: Micros) -> None:
-        """Messages under way on lanes that are not open never arrive."""
+        """Drop the messages in flight on closed links."""
         link = self.network.link
         cut = [
             (key, in_flight)
@@ -149,7 +146,7 @@ class LinkEmulator:
                 self._lose(now, in_flight, "partition")
 
     def close(self) -> None:
-        """The run is over: nothing leaves and nothing arrives any more."""
+        """Drop all frames in flight and ignore new ones."""
         self._is_over = True
         self._in_flight.clear()
 
@@ -172,7 +169,7 @@ class LinkEmulator:
         if endpoint.is_connected:
             frame = in_flight.frame
             if self.network.garbles(in_flight.sender, in_flight.receiver):
-                frame = frame[:-1] + bytes([frame[-1] ^ 1])  # whichever byte it is: the signature stands over all
+                frame = frame[:-1] + bytes([frame[-1] ^ 1])  # any byte will do: the signature covers all
             endpoint.receive(in_flight.topic, frame)
         else:
             self._lose(now, in_flight, "stopped")
@@ -180,7 +177,7 @@ class LinkEmulator:
     def _give_up(self, _now: Micros, *, key: Key, in_flight: _InFlight, due: Micros) -> None:
         if self._in_flight.get(key) is in_flight and in_flight.due:
             in_flight.due -= 1
-            # Lost when it should have arrived: by now others have arrived on the same line.
+            # Date the loss at the due time, because later messages on this link have arrived since.
             self._lose(due, in_flight, "lost")
             self._end(key, in_flight)
 
@@ -192,7 +189,7 @@ class LinkEmulator:
             del self._in_flight[key]
 
     def _forget(self, now: Micros) -> None:
-        """Messages that were lost when they left, and that the broker never brought."""
+        """Forget old messages that the network model dropped and the broker never forwarded."""
         while self._in_flight:
             key, oldest = next(iter(self._in_flight.items()))
             if oldest.copies or oldest.due or now - oldest.left_at < _FORGOTTEN_AFTER_US:

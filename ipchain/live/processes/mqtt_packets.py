@@ -1,9 +1,7 @@
-"""Just enough of MQTT to stand between an office and its broker: where a packet ends, and what a PUBLISH holds.
+"""The part of MQTT that the broker proxy needs: packet boundaries and the contents of PUBLISH.
 
-The control packets of MQTT 3.1.1 (OASIS 2014): a first byte with type and flags, the length of the rest in one to four
-bytes (section 2.2), the rest. Only PUBLISH (3.3) is looked into; everything else goes by as it came.
-
-Not here: who stands there (`proxy`), and what the frames in a PUBLISH are (`runtime.wire`).
+A control packet of MQTT 3.1.1 (OASIS 2014) has one byte of type and flags, the remaining length in one to four bytes
+(section 2.2), and a body. Only PUBLISH (3.3) is parsed.
 """
 
 from collections.abc import Iterator
@@ -16,27 +14,27 @@ PUBLISH: Final = 3
 
 _MOST_LENGTH_BYTES: Final = 4
 _KEEP_ALIVE: Final = slice(8, 10)
-"""In the rest of a CONNECT: behind the protocol's name, its level and the flags (3.1.2)."""
+"""The position in the body of a CONNECT, after protocol name, level and flags (3.1.2)."""
 
 
 class NoPacket(IpchainError):
-    """These bytes are no MQTT."""
+    """The bytes are not a valid MQTT packet."""
 
 
 class Packet(NamedTuple):
-    """`head` is everything before `body`, whose length it tells."""
+    """A packet: `head` is its fixed header."""
 
     head: bytes
     body: bytes
 
     @property
     def type(self) -> int:
-        """Which of the fourteen it is."""
+        """The control packet type."""
         return self.head[0] >> 4
 
 
 class Publish(NamedTuple):
-    """What somebody publishes. `number` asks for an acknowledgement; 0 asks for none."""
+    """A PUBLISH. `number` is the packet identifier to acknowledge, or 0."""
 
     topic: str
     payload: bytes
@@ -44,7 +42,7 @@ class Publish(NamedTuple):
 
 
 class Packets:
-    """Cuts what comes over one connection into packets."""
+    """Splits the byte stream of one connection into packets."""
 
     __slots__ = ("_read",)
 
@@ -70,7 +68,7 @@ class Packets:
 
 
 def _length(read: bytearray, start: int) -> tuple[int, int] | None:
-    """Where the packet's head ends and how long the rest is; None when not even that has come."""
+    """The end of the fixed header and the remaining length; None if the header is incomplete."""
     length = 0
     for place in range(_MOST_LENGTH_BYTES):
         at = start + 1 + place
@@ -83,7 +81,7 @@ def _length(read: bytearray, start: int) -> tuple[int, int] | None:
 
 
 def parse_publish(packet: Packet) -> Publish:
-    """What a PUBLISH holds. Raises NoPacket."""
+    """Parse a PUBLISH. Raises NoPacket."""
     body = packet.body
     behind_topic = 2 + int.from_bytes(body[:2], "big")
     is_numbered = bool(packet.head[0] & 0b0110)

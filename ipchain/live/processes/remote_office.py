@@ -1,10 +1,8 @@
-"""One office of a live run, as its launcher sees it: a process, a window to talk through, a line to the broker.
+"""Controls one office of a live run: its process, its control socket and its broker proxy.
 
-A crash kills the process. Its successor is begotten at once and waits, store open and broker found, for the moment at
-which the scenario lets it begin: so an office is down for as long as the scenario says, not for as long as a program
-takes to start. What the dead process had made durable and could not tell any more is told by its disk (`untold`).
-
-Not here: when all that happens (`staging.faults`), and what is asked of an office (`staged`).
+A crash kills the process. The next one is forked at once, opens its store, connects, and waits until the scenario
+restarts the office. So the downtime does not include start-up time. Events of durable blocks that the killed process
+had not reported are rebuilt from its store.
 """
 
 import asyncio
@@ -32,32 +30,32 @@ from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import BlockCommitted, Event, LeaderChosen, OfficeStarted, OfficeStopped, RoundEntered, SteppedDown
 
 _START_TIMEOUT_S: Final = 120
-"""For a new process to open its window, on a computer that is busy with everything else."""
+"""How long a new process may take to open its control socket on a busy computer."""
 
 _POLL_S: Final = 0.01
 _LAST_LOG_LINES: Final = 5
 
 _UNCOUNTED: Final = -1
-"""Nobody can say how many records a killed process had not yet on its disk."""
+"""The number of unsynced records of a killed process is unknown."""
 
 _STOPPED_BY_ITS_DISK: Final = 4
-"""How the process of an office ends whose store failed (`server`)."""
+"""The exit code of an office whose store failed (see `fork_server`)."""
 
 RecordEvent = Callable[[Micros, Event], None]
 
 
 class OfficeFailed(ComputerError):
-    """The process of an office ended by itself. `spawned_at` is the loop's time of its birth."""
+    """The process of an office exited unexpectedly. `spawned_at` is in the loop's time."""
 
     def __init__(self, office: OfficeId, code: int, log: Path, spawned_at: float) -> None:
         said = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
-        last = "\n".join(said[-_LAST_LOG_LINES:]) or "it said nothing"
-        super().__init__(f"the process of {office} ended by itself with code {code}; its last words:\n{last}")
+        last = "\n".join(said[-_LAST_LOG_LINES:]) or "(empty)"
+        super().__init__(f"the process of {office} ended by itself with code {code}; the end of its log:\n{last}")
         self.spawned_at = spawned_at
 
 
 class RemoteOffice:
-    """The place of one office. `record` is told its events, `failed` when a process ends that nobody killed."""
+    """One office. `record` gets its events; `failed` is called if its process exits unexpectedly."""
 
     def __init__(
         self,
@@ -73,11 +71,10 @@ class RemoteOffice:
         self.office: Final = office
         self.data: Final = layout.data_of(office)
         self.known: set[str] = set()
-        """References of requests that it took in, for good."""
+        """The references of the requests that it has durably accepted."""
         self.status: CoreStatus | None = None
-        """What it last told of its core; None while it is down."""
+        """The last reported status of its core; None while it is down."""
         self.unpaused = asyncio.Event()
-        """Set while it is not frozen."""
         self.unpaused.set()
         self._layout = layout
         self._forks = forks
@@ -93,22 +90,22 @@ class RemoteOffice:
         self._errors: Sequence[ClockError] = ()
         self._starts = 0
         self._interruptions = 0
-        """How often it was killed or frozen."""
+        """How often it was killed or paused."""
         self._asked: list[tuple[Micros, int]] = []
-        """Questions it has not answered yet: when, and after how many blows."""
+        """Unanswered pings: the time of each, and `_interruptions` at that time."""
         self._reported: list[Event] = []
-        """What it said since its last block, that block first."""
+        """Its last reported block and the events since."""
         self._height: Height = 0
         self._control: asyncio.Future[ControlClient] = asyncio.get_running_loop().create_future()
 
-    # ---- its lives -------------------------------------------------------------------------------
+    # ---- processes -------------------------------------------------------------------------------
 
     async def run(self) -> None:
-        """One process after the other, until the run ends."""
+        """Fork a new process whenever the previous one exits, until the run ends."""
         port = await self._proxy.open()
         request = SpawnRequest(self.office, LOOPBACK, port)
         while not self._is_over:
-            (self.data / CONTROL_SOCKET).unlink(missing_ok=True)  # the one before did not live to do it
+            (self.data / CONTROL_SOCKET).unlink(missing_ok=True)  # left by a killed process
             self._process = process = await self._forks.spawn(request)
             process.ended.add_done_callback(partial(self._ended, process))
             while not (process.ended.done() or (self.data / CONTROL_SOCKET).exists()):  # noqa: ASYNC110 - done by another process
@@ -124,11 +121,11 @@ class RemoteOffice:
             request = SpawnRequest(self.office, LOOPBACK, port, start=request.start + 1, told=self._height)
 
     async def control(self) -> ControlClient:
-        """The window of its present life, or of the next one while it is down."""
+        """The control client of the current process, or of the next one while the office is down."""
         return await asyncio.shield(self._control)
 
     async def begin(self, clock: RunClock) -> None:
-        """Let the present life begin, unless a crash comes first."""
+        """Tell the waiting process to start, unless a crash comes first."""
         self._starts = mine = self._starts + 1
         control = await self.control()
         await self.unpaused.wait()
@@ -143,7 +140,7 @@ class RemoteOffice:
                 await control.misread(self._errors)
 
     async def answers(self, now: Micros) -> bool:
-        """Ask it something and wait; False when it is down or frozen, or was meanwhile."""
+        """Ping the office and wait. False if it is down or paused, or was meanwhile."""
         interruptions = self._interruptions
         if self.status is None or not self.unpaused.is_set():
             return False
@@ -156,11 +153,11 @@ class RemoteOffice:
 
     @property
     def unanswered_since(self) -> Micros | None:
-        """When it was asked what it has not answered yet; None where it owes nothing, is down or is frozen."""
+        """The time of the oldest unanswered ping since the last crash or pause, if any."""
         return next((at for at, interruptions in self._asked if interruptions == self._interruptions), None)
 
     def kill(self, now: Micros) -> None:
-        """A crash."""
+        """Kill the process and record the crash."""
         self._starts += 1
         self._interruptions += 1
         if self._process is None or self.status is None:
@@ -172,39 +169,39 @@ class RemoteOffice:
         self._record(now, OfficeStopped(self.office, _UNCOUNTED))
 
     def pause(self) -> None:
-        """Let it stand still."""
+        """Stop the process with SIGSTOP."""
         self._interruptions += 1
         self.unpaused.clear()
         if self._process is not None and self.status is not None:
             self._process.pause()
 
     def resume(self) -> None:
-        """Let it go on."""
+        """Continue the process with SIGCONT."""
         if self._process is not None:
             self._process.resume()
         self.unpaused.set()
 
     def fill_disk(self) -> None:
-        """Let it write nothing more. It ends by itself at its next record, as on a disk that is full."""
+        """Forbid writes, so that the process exits at its next record as on a full disk."""
         self._is_full = True
         if self._process is not None and self.status is not None:
             self._process.allow_writes(may=False)
 
     def make_room(self) -> None:
-        """Let it write again."""
+        """Allow writes again."""
         self._is_full = False
         if self._process is not None:
             self._process.allow_writes(may=True)
 
     async def set_clock(self, errors: Sequence[ClockError]) -> None:
-        """Let it read the time off a clock with these errors, now and after a crash."""
+        """Give the office's clock these errors. They survive a restart."""
         self._errors = errors
         if self.status is not None:
-            with suppress(OfficeGone, RequestRefused):  # Declined: it has not begun yet, and is told when it does
+            with suppress(OfficeGone, RequestRefused):  # refused before `begin`, which then sends the errors
                 await (await self.control()).misread(errors)
 
     async def show_end(self, on: date) -> tuple[Event, ...]:
-        """What it holds, where it is up; from then on it is not listened to any more."""
+        """Fetch the final state of a running office, and ignore its later events."""
         if self.status is None:
             return ()
         self.resume()
@@ -213,7 +210,7 @@ class RemoteOffice:
         return shown
 
     async def end(self) -> None:
-        """Kill whatever process there is; returns when it is gone."""
+        """Kill the process and wait for its exit."""
         self._is_over = True
         process = self._killed = self._process
         if process is not None:
@@ -227,7 +224,7 @@ class RemoteOffice:
             log = self._layout.log_of(self.office)
             self._failed(OfficeFailed(self.office, ended.result(), log, process.spawned_at))
 
-    # ---- what it tells ---------------------------------------------------------------------------
+    # ---- events ----------------------------------------------------------------------------------
 
     def _receive(self, word: Happened | Spoke | Heard) -> None:
         if isinstance(word, Happened):
@@ -235,7 +232,7 @@ class RemoteOffice:
 
     def _take(self, at: Micros, event: Event) -> None:
         if self._killed_at is not None:
-            # It was still at it when the crash was decided; what is dead says nothing.
+            # The process ran on until the signal arrived. Date its last events before the crash.
             at = min(at, self._killed_at - 1)
         match event:
             case BlockCommitted():
@@ -249,7 +246,7 @@ class RemoteOffice:
         self._record(at, event)
 
     def _report_missed_events(self) -> None:
-        """What the process before this one could not say any more."""
+        """Record the events that the previous process did not report before it was killed."""
         left = self._layout.missed_events_of(self.office)
         if left.exists():
             told = tuple(self._reported)

@@ -1,9 +1,4 @@
-"""What the launcher orders of the nursery, one line of JSON each: first a household, then births.
-
-A scenario goes there as its text, like everywhere between processes.
-
-Not here: how they are carried out (`server`).
-"""
+"""Requests to the fork server, one JSON line each: a `RunLayout`, then any number of `SpawnRequest`s."""
 
 from pathlib import Path
 
@@ -19,9 +14,9 @@ from ipchain.scenario.writer import self_contained
 
 
 class RunLayout(Struct, frozen=True):
-    """What is played, what the network is called at the broker, and the folder that goes with the run.
+    """The scenario as text, the network's name at the broker, and the temporary folder of the run.
 
-    `is_secured`: offices and broker show each other certificates. `recordings`: where lives are written down.
+    `is_secured` turns on mutual TLS. `recordings` is the folder for recordings, if any.
     """
 
     name: str
@@ -35,12 +30,12 @@ class RunLayout(Struct, frozen=True):
     def of(
         cls, scenario: Scenario, network: str, folder: Path, *, secured: bool = False, recordings: Path | None = None
     ) -> "RunLayout":
-        """The household of one run."""
+        """The layout of one run."""
         written = None if recordings is None else str(recordings.absolute())
         return cls(scenario.name, self_contained(scenario), network, str(folder), secured, written)
 
     def scenario(self) -> Scenario:
-        """What is played, read again."""
+        """Parse the scenario."""
         return load_text(ScenarioText(self.name, self.name, self.text.encode(), allow_large=True))
 
     def data_of(self, office: OfficeId) -> Path:
@@ -49,27 +44,26 @@ class RunLayout(Struct, frozen=True):
 
     @property
     def broker(self) -> Path:
-        """Where the broker keeps what it needs, and what offices show it."""
+        """The folder with the broker's configuration and the certificates."""
         return Path(self.folder, "broker")
 
     def credentials_of(self, office: OfficeId) -> Credentials | None:
-        """What an office shows the broker; None where that asks for nothing."""
+        """An office's TLS credentials; None if the broker is not secured."""
         return credentials_of(self.broker, office) if self.is_secured else None
 
     def missed_events_of(self, office: OfficeId) -> Path:
-        """What it had not told when it was killed (`untold`), put there by its successor."""
-        return Path(self.folder, office, "untold")
+        """The file in which a new process leaves the events that its predecessor may not have reported."""
+        return Path(self.folder, office, "missed-events")
 
     def log_of(self, office: OfficeId) -> Path:
-        """What an office said of itself."""
+        """The log file of an office."""
         return Path(self.folder, office, "log")
 
 
 class SpawnRequest(Struct, frozen=True):
-    """An office, please. Its broker listens there.
+    """Requests a process for an office, with the address of its broker.
 
-    `start` counts its processes from 1. `told` is the height of the last block of which its predecessor told; None for
-    its first life.
+    `start` counts its processes from 1. `told` is the height of the last reported block, or None at the first start.
     """
 
     office: OfficeId

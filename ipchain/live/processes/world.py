@@ -1,10 +1,7 @@
-"""A live run over a broker: one process per office, and the scenario's lines between them.
+"""The live world with one process per office, connected through a broker.
 
-The sibling of `ipchain.simulation.world` and `ipchain.live.in_process.world`: the same steps, load, faults and lanes,
-and a trace that the same checkers judge. Here every office is the program that real offices run, with its own keys,
-disk and connection. Nothing is left of it afterwards: processes, sockets and folders end with the run (`server`).
-
-Not here: one office (`remote`), the lines (`emulator`, `proxy`), the order of events (`merger`).
+It uses the driver, network model and checkers of a simulation. Each office is a real node with its own keys, store and
+connection. Processes, sockets and folders are removed when the run ends.
 """
 
 import asyncio
@@ -45,7 +42,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.gc_pause import gc_disabled
-from ipchain.scenario_driver.host import Action, Answered, Calendar, Taken
+from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import signers_and_verifier
@@ -69,7 +66,7 @@ from ipchain.trace import (
 from ipchain.trace.lateness import Lateness
 
 NETWORK: Final = "run"
-"""How the offices call their network at the broker, which serves nobody else."""
+"""The network's name at the broker, which serves only this run."""
 
 _MERGE_DELAY_US: Final = 2 * SECOND
 """Real time that an event may take from its office into the trace."""
@@ -79,11 +76,11 @@ _CLOSING_S: Final = 120
 
 
 class ProcessWorld:
-    """One live run of one scenario. `run` plays it once; afterwards trace and ledgers can be read.
+    """One live run of one scenario. Call `run` once, then read `trace` and `ledgers`.
 
-    `speed` is how many seconds of the run a real one has. `on_frame` is told everything that offices say. `secured`:
-    over TLS, with a certificate for every office, and topics bound to it. Every life is written down in the folder
-    `recordings`, if there is one, to be replayed.
+    `speed` is seconds of the run per real second. `on_frame` sees every frame between offices. `secured` uses TLS, with
+    a certificate for each office and topics bound to it. If `recordings` names a folder, the inputs of each office are
+    recorded there for a replay.
     """
 
     fault_injector = None
@@ -103,7 +100,7 @@ class ProcessWorld:
         self.scenario = scenario
         topology = topology_of(scenario)
         self._offices = topology.offices
-        # The offices are other processes: what they sign must be checked without them.
+        # Ideal signatures cannot be verified across processes.
         _signers, self.verifier = signers_and_verifier(scenario, "ed25519")
         shown = watchers(self.verifier) if callable(watchers) else watchers
         self.driver = ScenarioDriver(self, topology)
@@ -120,20 +117,19 @@ class ProcessWorld:
 
     @property
     def lateness(self) -> Lateness:
-        """How late it was."""
+        """How late the run was."""
         return self._lateness.lateness
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
-        """Each office's own copy of the ledger as it lay on its disk: blocks with the proofs beside them."""
+        """The blocks on each office's disk at the end, with their proofs."""
         return self._ledgers
 
     # ---- one run ---------------------------------------------------------------------------------
 
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the scenario to its horizon. `progress` is told the time of the run now and then; it may raise StopRun.
+        """Play the whole scenario. An interrupt ends the run early, and the trace says so.
 
-        An interrupt ends the run early; what happened until then stays in the trace, marked so. Raises ComputerError
-        when there is no broker, or an office cannot live here.
+        Raises ComputerError if no broker is installed or an office process fails.
         """
         with gc_disabled(), asyncio.Runner() as runner:
             runner.run(self._play(progress))
@@ -152,11 +148,11 @@ class ProcessWorld:
                 why = await self._over_or_interrupted()
                 await self._close()
         except asyncio.CancelledError:
-            why = "interrupted"  # before it began, or once more while it ended
+            why = "interrupted"  # during set-up, or a second time during shutdown
         self.trace.record(self.merger.close(), RunEnded(why))
 
     async def _set_up(self, cleanup: AsyncExitStack) -> None:
-        """Broker, lines and offices; returns when all of them hear one another."""
+        """Start broker, proxies and offices, and wait until all are connected."""
         folder = Path(mkdtemp(prefix="ipchain-run-"))
         cleanup.callback(shutil.rmtree, folder, ignore_errors=True)
         layout = RunLayout.of(self.scenario, NETWORK, folder, secured=self._secured, recordings=self._recordings)
@@ -208,7 +204,7 @@ class ProcessWorld:
         return self.clock.now()
 
     def _plan(self, progress: ReportProgress | None) -> None:
-        """Moment 0 is now."""
+        """Schedule the scenario and start the clock."""
         schedule_end(self.scenario, self.schedule, self._lateness, self._end)
         watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self._end)
         self._flush_periodically(0)
@@ -220,7 +216,7 @@ class ProcessWorld:
         self.schedule.begin(self.clock)
 
     async def _restart(self, due: Micros, office: OfficeId) -> None:
-        """Let an office begin again."""
+        """Start the waiting process and note how late that was."""
         was_frozen = not self.remotes[office].unpaused.is_set()
         await self.remotes[office].begin(self.clock)
         if not was_frozen:
@@ -231,7 +227,7 @@ class ProcessWorld:
         self.schedule.put(now + self.merger.delay_us, self._flush_periodically)
 
     def _ping_periodically(self, now: Micros) -> None:
-        """An office that is slow to answer has no processor; then it is late with everything."""
+        """Count a slow answer as lateness: that office lacks processor time."""
         if now:
             for remote in self.remotes.values():
                 if remote.unanswered_since is not None:
@@ -246,11 +242,11 @@ class ProcessWorld:
     # ---- DriverHost ------------------------------------------------------------------------------
 
     def record(self, now: Micros, event: Event) -> None:
-        """Leave an event in the trace."""
+        """Add an event to the trace."""
         self.merger.add(now, event)
 
     def at(self, moment: Micros, action: Action) -> None:
-        """Do this then, after what was planned for the same moment before."""
+        """Schedule an action. Actions for the same moment run in the order of scheduling."""
         self.schedule.put(moment, action)
 
     def is_up(self, office: OfficeId) -> bool:
@@ -258,12 +254,12 @@ class ProcessWorld:
         return self.remotes[office].status is not None
 
     def is_free(self, office: OfficeId) -> bool:
-        """True when it can answer: up, and not frozen."""
+        """True if the office is up and not paused."""
         remote = self.remotes[office]
         return remote.status is not None and remote.unpaused.is_set()
 
     def knows(self, office: OfficeId, reference: str) -> bool:
-        """True when it said that it took in a request under this reference, and that this is durable."""
+        """True if the office acknowledged a request with this reference as durable."""
         return reference in self.remotes[office].known
 
     def submit(
@@ -272,38 +268,38 @@ class ProcessWorld:
         office: OfficeId,
         reference: str,
         request: Request | ConfidentialRequest,
-        on: Calendar,
-        taken: Taken,
+        legal_date: Calendar,
+        on_accepted: OnAccepted,
     ) -> None:
-        """The office says when it is durable. A frozen one takes it, and dates it, when it goes on."""
+        """Submit a request, and call `on_accepted` when it is durable. A paused office dates it when it resumes."""
         remote, clock = self.remotes[office], self.clock
 
         async def file() -> None:
             await remote.unpaused.wait()
             control = await remote.control()
             try:
-                said = await control.hand_in(on(clock.now()), reference, request)
+                said = await control.hand_in(legal_date(clock.now()), reference, request)
             except OfficeGone:
-                return  # whoever filed will ask again when the office is back
+                return  # the client resubmits after the restart
             except RequestRefused:
-                taken(clock.now(), False)
+                on_accepted(clock.now(), False)
                 return
             if said.is_in:
                 remote.known.add(reference)
-            taken(clock.now(), said.is_in)
+            on_accepted(clock.now(), said.is_in)
 
         self._spawn(file())
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """A process keeps its keys to itself; `experiment.transports` lets no such scenario come here."""
+        """Not supported: `experiment.transports` refuses scenarios that change keys."""
         raise InvariantViolation("processes.keep-their-keys", office=office, role=role.value)
 
-    def pass_on(self, _now: Micros, office: OfficeId, _entry: SignedTransaction) -> None:
-        """Nobody but a member reaches the wire."""
+    def relay_entry(self, _now: Micros, office: OfficeId, _entry: SignedTransaction) -> None:
+        """Not supported: only members can send frames."""
         raise InvariantViolation("processes.hear-members-alone", office=office)
 
-    def ask(self, _now: Micros, office: OfficeId, question: Question, answered: Answered) -> None:
-        """Answered by the office's own copy."""
+    def ask(self, _now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
+        """Send a query over the office's control socket."""
         remote, clock = self.remotes[office], self.clock
 
         async def put() -> None:
@@ -319,7 +315,7 @@ class ProcessWorld:
     # ---- FaultTarget -----------------------------------------------------------------------------
 
     def status(self, office: OfficeId) -> CoreStatus | None:
-        """What the office last told of its core; None while it is down."""
+        """The last reported status of the office's core; None while it is down."""
         return self.remotes[office].status
 
     def crash(self, now: Micros, office: OfficeId) -> None:
@@ -327,59 +323,58 @@ class ProcessWorld:
         self.remotes[office].kill(now)
 
     def restart(self, now: Micros, office: OfficeId) -> None:
-        """Let its successor begin."""
+        """Start its next process."""
         self._spawn(self._restart(now, office))
 
     def pause(self, now: Micros, office: OfficeId) -> None:
-        """Freeze its process."""
+        """Pause its process."""
         self.remotes[office].pause()
         self.record(now, OfficePaused(office))
 
     def resume(self, now: Micros, office: OfficeId) -> None:
-        """Let its process go on."""
-        # What waits for it lies in the buffers of the system, uncounted.
+        """Resume its process."""
+        # Waiting inputs are in socket buffers and cannot be counted.
         self.record(now, OfficeResumed(office, 0))
         self.remotes[office].resume()
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
-        """The system lets its process write to no file."""
+        """Forbid its process to write to files."""
         self.remotes[office].fill_disk()
 
     def make_room(self, _now: Micros, office: OfficeId) -> None:
-        """It may write again, if it lives."""
+        """Allow writes again."""
         self.remotes[office].make_room()
 
     def set_clock(self, _now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
-        """Tell its process, and every later one."""
+        """Give the office's clock these errors."""
         self._spawn(self.remotes[office].set_clock(errors))
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
-        """From now on these lanes are in force."""
+        """Replace the links of the network."""
         self.emulator.network.replace(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:
-        """Messages under way on closed lanes never arrive."""
+        """Drop the messages in flight on closed links."""
         self.emulator.drop_on_closed_links(now)
 
     def start_broker(self, _now: Micros) -> None:
-        """Start it again; the offices find it by themselves."""
+        """Restart the broker. The offices reconnect by themselves."""
         self._spawn(self._restart_broker())
 
     def stop_broker(self, _now: Micros) -> None:
-        """Kill it, with everything that it had not passed on."""
+        """Kill the broker. It loses the messages that it has not forwarded."""
         self._broker.kill()
         for proxy in self._proxies:
             proxy.shut()
 
     async def _restart_broker(self) -> None:
-        """Start it again; the offices find it by themselves."""
         await asyncio.to_thread(self._broker.start)
         for proxy in self._proxies:
             await proxy.open()
         self._has_broker_since = asyncio.get_running_loop().time()
 
     def _office_failed(self, error: OfficeFailed) -> None:
-        """Whoever was about to come in when the broker went has ended, and is begotten again."""
+        """Fail the run, unless the process exited because the broker was down. Then it is forked again."""
         if self._broker.runs and error.spawned_at > self._has_broker_since:
             self._fail(error)
 
@@ -392,7 +387,7 @@ class ProcessWorld:
             return "interrupted"
 
     async def _close(self) -> None:
-        """Let every office that is up show what it holds, kill them all, and look at their disks."""
+        """Fetch the final state of the running offices, kill all processes, and read their stores."""
         self.schedule.close()
         remotes = self.remotes.values()
         now = self.clock.now()
@@ -424,7 +419,7 @@ class ProcessWorld:
     # ---- background tasks ------------------------------------------------------------------------
 
     def _spawn(self, work: Coroutine[None, None, None]) -> None:
-        """Do this beside everything else; should it fail, the run fails."""
+        """Run a background task. If it fails, the run fails."""
         task = asyncio.get_running_loop().create_task(work)
         self._tasks.add(task)
         task.add_done_callback(self._done)
@@ -436,7 +431,7 @@ class ProcessWorld:
             self._fail(error)
 
     async def _or_failure(self, work: Coroutine[None, None, None]) -> None:
-        """Do this, unless something else fails meanwhile."""
+        """Await `work`, but raise at once if the run fails meanwhile."""
         task = asyncio.get_running_loop().create_task(work)
         try:
             await asyncio.wait((task, asyncio.ensure_future(self._over)), return_when=asyncio.FIRST_COMPLETED)
@@ -454,7 +449,7 @@ class ProcessWorld:
 
 
 def _place_at_end(event: Event) -> tuple[int, str]:
-    """As in `staging.closing`: every ledger; every right at every office; then each office's own view of the law."""
+    """The order of `record_end_state`: ledgers, then rights, then each office's legal effects."""
     if isinstance(event, LedgerShown):
         return 0, event.office
     if isinstance(event, RegisterShown):
@@ -464,10 +459,10 @@ def _place_at_end(event: Event) -> tuple[int, str]:
 
 
 def _error_in(context: Mapping[str, object]) -> BaseException:
-    """What an event loop could hand to nobody."""
+    """The exception behind a call of the loop's exception handler."""
     error = context.get("exception")
     return error if isinstance(error, BaseException) else RuntimeError(str(context.get("message")))
 
 
 def _nothing(_now: Micros, _parcel: object) -> None:
-    """No message lies on this agenda: they are the crossing's."""
+    """Never called: the link emulator delivers the messages of this world."""
