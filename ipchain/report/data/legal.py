@@ -169,7 +169,7 @@ def gather_legal(result: Result, story: Story) -> LegalShown:
         noticed=len(conflicts.noticed),
         refused_for_conflict=conflicts.refused,
         false_rejections=conflicts.false_rejections,
-        coexisting=coexisting_marks(result.scenario, result.trace.records),
+        coexisting=coexisting_marks(result.scenario, result.trace.compact),
     )
 
 
