@@ -1,12 +1,10 @@
-"""Yes or no per run: what a count says about the share behind it (Clopper and Pearson 1934).
+"""Exact binomial confidence bounds (Clopper and Pearson 1934, Biometrika 26, pages 404 to 413).
 
-"It never happened in 30 runs" is weak, and must look weak: 0 of 30 leaves room for 9.5 %. The bounds are exact in the
-sense of the paper, never too narrow, and exact in their arithmetic: each step of the bisection compares whole
-numbers, and a bound is rounded outwards to a multiple of 2**-32.
+They show how weak a count is: 0 of 30 runs leaves room for 9.5 %. The bounds are never too narrow. The bisection
+compares integers, and rounds each bound outwards to a multiple of 2**-32.
 
-Cost grows with the square of the runs and with the rarer outcome: on one core 0.3 s for 0 of 10,000, 0.4 s for 1,000
-of 2,000. Source: Biometrika 26, pages 404 to 413.
-Not here: cells that share their seeds, whose counts must not be added up; comparisons of two counts.
+Cost grows with the square of the runs and with the rarer outcome: on one core 0.3 s for 0 of 10,000, and 0.4 s for
+1,000 of 2,000. Do not add up the counts of cells that share their seeds.
 """
 
 from collections.abc import Callable
@@ -17,7 +15,7 @@ from typing import Final, Literal
 from ipchain.errors import invariant
 
 Sides = Literal["at most", "at least", "both"]
-"""Where the bound lies: one-sided above, one-sided below, or both, each then with half of the risk."""
+"""An upper bound, a lower bound, or both with half of the error probability each."""
 
 CONFIDENCE: Final = Fraction(95, 100)
 
@@ -38,7 +36,7 @@ class Count:
 
 @dataclass(frozen=True, slots=True)
 class Bounds:
-    """The shares, of 1, that the count is compatible with: from `low` to `high`, both included."""
+    """The confidence interval of a proportion, both ends included."""
 
     count: Count
     low: Fraction
@@ -64,7 +62,7 @@ def bounds(count: Count, sides: Sides = "at most", confidence: Fraction = CONFID
 
 
 def at_least(happened: int, runs: int, share: Fraction) -> Fraction:
-    """The chance that it happens in at least so many of the runs, each time with the chance `share`, exactly."""
+    """The exact binomial probability of at least this count, with probability `share` per run."""
     yes, whole = share.numerator, share.denominator
     return Fraction(_ways_at_least(happened, runs, yes, whole - yes), whole**runs)
 

@@ -1,16 +1,14 @@
-"""How far the estimate may be off: bootstrap intervals over runs, and how many more runs would narrow them.
+"""Bootstrap confidence intervals over runs, and the number of further runs that would narrow them.
 
-A resample draws as many runs as there are, each as likely as the others, with repetition. The interval is cut from
-the estimates of many resamples: at fixed shares (percentile), or at shares corrected for the bias and the
-skewness of the estimate (BCa, the default). All sums are whole numbers, so the bounds are exact fractions; only the
-two shares are floats, from arithmetic that is the same on every platform. Equal runs and stream, equal bits.
+Runs are resampled with replacement. The interval is the percentile interval or, by default, the bias-corrected and
+accelerated one (BCa). Sums are integers, so the bounds are exact fractions. Only the two levels are floats, from
+portable arithmetic, so equal runs and an equal stream give equal results everywhere.
 
-Several figures of the same runs are resampled together (`estimates`): a resample draws runs, and every figure is taken
-of the runs it drew. That costs little more than one figure, and each interval is the one it would have alone.
+`estimates` resamples several metrics of the same runs together. That costs little more than one metric, and gives the
+same intervals. docs/statistics.md has the coverage for small samples.
 
-Sources: Efron 1987, "Better Bootstrap Confidence Intervals", Journal of the American Statistical Association 82;
-ranks of the resamples after Efron and Tibshirani 1993, section 12.5.
-Not here: what small samples do to the coverage, which is measured in docs/statistics.md.
+Sources: Efron 1987, "Better Bootstrap Confidence Intervals", Journal of the American Statistical Association 82; ranks
+of the resamples after Efron and Tibshirani 1993, section 12.5.
 """
 
 from array import array
@@ -32,7 +30,7 @@ Method = Literal["BCa", "percentile"]
 CONFIDENCE: Final = Fraction(95, 100)
 RESAMPLES: Final = 10_000
 FEWEST_RUNS: Final = 3
-"""With fewer runs the jackknife has nothing to say about skewness, and no interval is given."""
+"""With fewer runs the jackknife cannot estimate skewness, so no interval is given."""
 
 MOST_RUNS: Final = 65_536
 """One 16-bit number of a stream picks one run."""
@@ -161,7 +159,7 @@ def _estimate(
     widened: bool,
     confidence: Fraction,
 ) -> Estimate:
-    """The statistic of these runs, given in parts of `unit`, with the interval that the scores of resamples give."""
+    """The statistic and its interval, from the scores of the resamples. Values are scaled by `unit`."""
     size = len(whole)
     if not size:
         return Estimate(statistic.name, 0, None, NoAnswer(Why.TOO_FEW, 0))
@@ -184,9 +182,9 @@ def resampled(values: Sequence[int], stream: RandomStream, statistic: Statistic,
 
 
 def _resamples(values: Sequence[int], stream: RandomStream, resamples: int) -> Iterator[list[int]]:
-    """So many times as many values as there are, each as likely as the others, with repetition."""
+    """Draw resamples of the same size, uniformly and with replacement."""
     size = len(values)
-    # Numbers from the last, incomplete round over the runs are dropped, or the first runs would come up more often.
+    # Reject the highest numbers to avoid modulo bias.
     fair = _WORDS - _WORDS % size
     drawn: list[int] = []
     made = 0
@@ -298,7 +296,7 @@ def acceleration(values: Sequence[int], statistic: Statistic) -> float:
     Exact but for one division and one root. 0 when leaving out one run never changes the estimate.
     """
     without = [statistic.score([*values[:i], *values[i + 1 :]]) for i in range(len(values))]
-    # The mean of the scores less each, times their count: whole numbers, and the ratio below does not see the factor.
+    # Deviations from the mean, scaled by the count to stay integers. The factor cancels below.
     total = sum(without)
     pulls = [total - len(without) * score for score in without]
     squares = sum(pull * pull for pull in pulls)

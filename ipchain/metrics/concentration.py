@@ -1,9 +1,7 @@
-"""In whose hands a run lay: who proposed its blocks, and who led for how long, with how evenly that was shared.
+"""Concentration of a run: which offices proposed its blocks, and how long each led.
 
-Shares are exact; how uneven they are is said by `ipchain.governance.concentration`. An office that never led or
-proposed counts with nothing: it could have.
-
-Not here: votes and power over decisions of the consortium (`governance.power`), and why somebody led.
+Shares are exact, and `ipchain.governance.concentration` measures their inequality. An office that never led or proposed
+counts with a share of zero.
 """
 
 from collections.abc import Iterable, Sequence
@@ -65,9 +63,9 @@ def held(amounts: Sequence[tuple[str, int]]) -> Held | None:
 
 
 def blocks_proposed(offices: Sequence[OfficeId], events: Iterable[tuple[Micros, Event]]) -> tuple[tuple[str, int], ...]:
-    """How many blocks with entries each office proposed; every height counts once, whoever holds it first.
+    """The number of non-empty blocks that each office proposed, counting each height once.
 
-    Empty blocks are the protocol's own (a new leader's first entry, a null request) and are left out.
+    Empty blocks, such as a new leader's first entry or a null request, belong to the protocol and are left out.
     """
     proposer: dict[Height, OfficeId] = {}
     for _, event in events:

@@ -1,21 +1,18 @@
-"""What was handed over in a run, and which layer of interoperability stopped it, if any.
+"""The exchanges of a run ("crossings"), and the layer of interoperability that stopped each, if any.
 
-A crossing is one thing that one office had to take from somebody else:
-- a request, at the office where it is handed in;
-- a designation, at each office that an extension names: the office must answer it;
+A crossing is one of:
+- a request, at the office where it is submitted;
+- a designation, at each office that an extension names and that must answer it;
 - a certificate, at an office that did not issue it;
-- a motion, ballot or closing, at the office that hands it in.
+- a motion, ballot or closing, at the office that submits it.
 
-A request is delivered once its own office has executed its entry (or answered, where nothing is entered), a designation
-once the designated office has executed the extension; within 10 s that is in time. Until then nothing is known of one
-that was not, and it is left out. Late delivery is technical, whatever came of it afterwards: the network, the protocol
-or a stopped office held it up. An answer to a designation is in time within the office's review time and 10 s of its
-delivery; a late one is stopped by organisation. What a refusal says decides its layer (`interop.layers`).
+A request is delivered when its own office executes or answers it; a designation when the designated office executes the
+extension. Delivery after more than 10 s fails the technical layer, whatever the outcome. An undelivered crossing
+younger than 10 s is left out. An answer to a designation that takes longer than the review time plus 10 s fails the
+organisational layer. The reason of a refusal decides its layer (`interop.layers`).
 
-The semantic layer also asks what no entry says: whether the office has a place for several owners' shares, and whether
-a certified status means the same word at the office that checks. What nobody can tell is unjudged, not passed.
-
-Not here: single messages (`deliveries`).
+The semantic layer also checks that the office can record the shares of several owners, and that a certified status
+means the same at the checking office. If that is unknown, the layer is unjudged, not passed.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -60,10 +57,10 @@ _KINDS: Final = {kind.value: kind for kind in Kind}
 
 @dataclass(frozen=True, slots=True)
 class Crossing:
-    """One thing handed over to `receiver`. `why` is the code that stopped it, empty when it got through.
+    """One exchange with `receiver`. `why` is the code that stopped it, or empty.
 
-    `request` is the reference of the request or entry, `sender` the office it came from; the receiver itself where a
-    party hands in.
+    `request` is the reference of the request or entry. `sender` is the sending office, or the receiver itself for a
+    party's request.
     """
 
     sort: Sort
@@ -132,7 +129,7 @@ class _Run:
 def crossings(
     scenario: Scenario, records: Iterable[tuple[Micros, Event]], standards: Standards
 ) -> tuple[Crossing, ...]:
-    """Everything that was handed over in a run: requests in their order, then designations, certificates, motions."""
+    """All crossings of a run: requests in order, then designations, certificates and motions."""
     run = _Run(records)
     partners = _Partners(scenario, standards)
     return (
@@ -162,11 +159,11 @@ def _requests(run: _Run) -> Iterator[Crossing]:
 
 
 _Stop = tuple[Layer | None, str]
-"""The layer that stopped something and the code that says why; nothing and an empty word when it got through."""
+"""The layer that stopped a crossing and the reason code; (None, "") if it passed."""
 
 
 def _stop_of(answer: tuple[Micros, str] | None, since: Micros, end: Micros, *families: Family) -> _Stop | None:
-    """What stopped something that was handed over at `since` and answered so; None: nothing is known of it yet."""
+    """Judge a crossing that began at `since` by its answer; None if it is too early to tell."""
     if answer is None:
         if end - since < IN_TIME_US:
             return None
@@ -279,7 +276,7 @@ class _Partners:
         return known
 
     def reading(self, issuer: OfficeId, checker: OfficeId, kind: str, status: str) -> str | None:
-        """Why the checker does not read this status as the issuer means it; empty: it does; None: nobody can tell."""
+        """Why the checking office misreads this status; empty if it reads it correctly, None if that is unknown."""
         meant = self.of(issuer, kind).side.codes.word(status)
         if meant is None:
             return None
@@ -315,18 +312,16 @@ def _crossing(
     return Crossing(sort, request, verb, sender, receiver, Handed(layer, unjudged), why)
 
 
-# Single messages between offices: how many were sent, arrived, and were refused as unsound.
-#
-# A message counts once for each receiver. It passes when it arrived and was not refused for being unreadable, unsigned
-# or against the protocol; refusals in the ordinary course (late, early, twice) do not count against it. Offices send
-# again what was lost, so a lost message is no lost request: this is the wire, `crossings` is the work.
-#
-# Not here: runs that kept no messages; they have no figure.
+# ---- messages -----------------------------------------------------------------------------------
 
 
 @dataclass(frozen=True, slots=True)
 class Deliveries:
-    """Of `sent` messages, so many were `lost` on the way and `refused` as unsound on arrival."""
+    """Counts of messages, once per receiver: `sent`, `lost` in flight, and `refused` as invalid.
+
+    Invalid means unreadable, unsigned or against the protocol; late, early or repeated messages pass. Offices
+    retransmit, so a lost message is not a lost request. A run that kept no messages has no counts.
+    """
 
     sent: int
     lost: int
@@ -334,12 +329,12 @@ class Deliveries:
 
     @property
     def passed(self) -> int:
-        """Those that arrived and were sound."""
+        """The messages that arrived and were valid."""
         return self.sent - self.lost - self.refused
 
     @property
     def rate(self) -> Fraction | None:
-        """Passed by sent; None where no message is on record."""
+        """The share that passed; None if no message is on record."""
         return Fraction(self.passed, self.sent) if self.sent else None
 
 

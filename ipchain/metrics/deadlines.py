@@ -87,7 +87,7 @@ class Survival:
 
     @property
     def share(self) -> Fraction | None:
-        """Met by without; None where there was no such claim."""
+        """`met` divided by `without`; None if there was no such claim."""
         return Fraction(self.met, self.without) if self.without else None
 
 
@@ -128,7 +128,7 @@ def claims_of(
             continue
         sort, last = found
         asked = due.get((entry.signer, entry.reference))
-        # What no step or load asked for has no other date than its office's word, as far as its block allows.
+        # An entry that no client requested has only its office's date, bounded by its block.
         own = min(reading.legal_date, run.registers.latest_day)
         due_on = calendar.on(asked) if asked is not None else date.fromordinal(own)
         final = decided.get(entry.entry)

@@ -39,7 +39,7 @@ class Deals:
         self._decided: dict[str, tuple[Micros, StepDecided]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """This happened now."""
+        """Process one event."""
         if type(event) is DealAnnounced:
             self._deals[event.deal] = event.steps
         elif type(event) is StepDecided:
@@ -51,7 +51,7 @@ class Deals:
         return self._decided
 
     def seen(self, deal: str) -> DealSeen | None:
-        """How the deal stands; None when nobody announced it."""
+        """The state of the deal; None if it was not announced."""
         steps = self._deals.get(deal)
         if steps is None:
             return None

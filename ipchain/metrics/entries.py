@@ -1,4 +1,4 @@
-"""Entries that became final: how many, how fast, and how far an office is behind the foremost.
+"""Entries that became final: how many, how fast, and how far an office is behind the most advanced.
 
 An entry counts at an office when it took effect there (`final` or `pending`), and for the whole network when it
 first did anywhere. Refused and repeated entries do not count.
@@ -36,7 +36,7 @@ class Entries:
         self.up: dict[OfficeId, list[Window]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An entry was executed, or an office came or went."""
+        """Note an executed entry, or the start or stop of an office."""
         if type(event) is EntryExecuted:
             if event.outcome in TAKES_EFFECT:
                 self.at.setdefault(event.office, []).append(now)
@@ -47,7 +47,7 @@ class Entries:
         elif type(event) is OfficeStarted:
             self._up_since.setdefault(event.office, now)
             own = self.at.setdefault(event.office, [])
-            # What it wrote but did not live to show it holds from now on.
+            # Count the entries that it had stored but not reported before its crash.
             own += [now] * (bisect_right(self._heights, event.height) - len(own))
         elif isinstance(event, OfficeStopped | OfficeHalted):
             since = self._up_since.pop(event.office, None)
@@ -107,7 +107,7 @@ def count_per_second(moments: Sequence[Micros], window: Window) -> Counter[int]:
 
 
 def office_lag(entries: Entries, stat: str, cut: Cut) -> Figure:
-    """How many final entries an office is behind the foremost, each lag weighed by how long it lasted.
+    """How many final entries an office is behind the most advanced, each lag weighed by how long it lasted.
 
     `max` is the largest that lasted at all. Without an office, the lags of all offices together.
     """
@@ -148,16 +148,12 @@ def count_inside(moments: Sequence[Micros], windows: Sequence[Window]) -> list[i
     return [bisect_left(moments, last) - bisect_left(moments, first) for first, last in windows]
 
 
-# What a final entry costs on the wire: messages and bytes, of all offices together, per entry made final.
-#
-# A message counts once for each receiver, also when it was lost under way: it was sent. Its bytes are those of
-# its canonical encoding, without the headers of any transport.
-#
-# Not here: the kinds of messages, which the trace counts by itself.
-
-
 class Traffic:
-    """The messages sent and the entries that became final. Messages may be observed after all other events."""
+    """The messages sent and the entries that became final. Messages may be observed after all other events.
+
+    A message counts once per receiver, even if it is lost. Its size is that of its canonical encoding, without
+    transport headers.
+    """
 
     __slots__ = ("_at", "_packed", "_sent", "entries")
     watches: Final[tuple[type[Event], ...]] = (*Entries.watches, Sent, PackedMessages)

@@ -34,18 +34,11 @@ from ipchain.scenario.standards import Standards
 from ipchain.scenario.times import latest_start
 from ipchain.trace import Event
 
-# What the records of a run lose between its offices: the round trip of every right on record when the run ends.
-#
-# Records of one shape (the same fields, status and sort of licence) lose the same, so each shape makes the trip once.
-#
-# Not here: specimens, which depend on no run (`ipchain.interop.office_pairs`).
-
-
 Route = tuple[OfficeId, OfficeId]
 """An ordered pair: the office whose record it is, and the one it goes to and comes back from."""
 
-_TELLING: Final = frozenset({STATUS, EXCLUSIVE})
-"""Fields whose value decides what becomes of them."""
+_VALUE_DEPENDENT: Final = frozenset({STATUS, EXCLUSIVE})
+"""Fields whose loss depends on their value."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +58,7 @@ class Shape:
 def shape_of(record: Record) -> Shape:
     """The shape of a record."""
     keys = sorted(record.values)
-    fields = ((key.field, key.licence, record.values[key] if key.field in _TELLING else "") for key in keys)
+    fields = ((key.field, key.licence, record.values[key] if key.field in _VALUE_DEPENDENT else "") for key in keys)
     return Shape(record.office, record.kind, tuple(fields))
 
 
@@ -83,7 +76,10 @@ def shapes(registers: Registers, offices: Sequence[OfficeId], on: date) -> Mappi
 def losses(
     on_record: Mapping[Shape, int], profiles: Mapping[OfficeId, LegalProfile], standards: Standards
 ) -> Mapping[Route, Trip]:
-    """What the records lose on each route between two of the offices; routes without a record are left out."""
+    """The data that records lose on a round trip between two offices. Routes without a record are left out.
+
+    Records of one shape lose the same, so each shape is converted once.
+    """
     known: dict[tuple[OfficeId, Kind], Partner] = {}
 
     def one(office: OfficeId, kind: Kind) -> Partner:

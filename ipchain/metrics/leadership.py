@@ -1,9 +1,8 @@
-"""Who led, from when until when: what figures and checks about leaders look at.
+"""Which office led when, how often the leader changed, and how long there was none.
 
-An office leads from the moment it is chosen until it steps down, stops, is paused or halts, or another is
-chosen for a later round. A paused leader leads again when it resumes, unless another was chosen meanwhile.
-Where leaders take turns, nobody is missing between one turn and the next: the next leader is known, and begins as soon
-as it hears that its turn has come.
+An office leads from its election until it steps down, stops, pauses or halts, or another is chosen for a later round.
+So a leader that is cut off still counts until it notices. A paused leader leads again when it resumes, unless it was
+replaced. A regular rotation leaves no gap, because the next leader is already known.
 """
 
 from dataclasses import dataclass
@@ -28,9 +27,9 @@ from ipchain.trace import (
 
 @dataclass(slots=True)
 class Reign:
-    """One office led one round from `since` until `until`; None: it still does.
+    """One office led one round from `since` to `until`, which is None while it still leads.
 
-    `is_over`: it ended as planned. `follows`: it began because the one before had.
+    `is_over`: the turn ended regularly. `follows`: it began after a regular end.
     """
 
     office: OfficeId
@@ -42,7 +41,7 @@ class Reign:
 
 
 class Leadership:
-    """The reigns so far, in order, fed with its `watches`."""
+    """The periods of leadership so far, in order."""
 
     __slots__ = ("_paused", "_turns", "reigns")
     watches: Final[tuple[type[Event], ...]] = (
@@ -62,7 +61,7 @@ class Leadership:
         """The round that each office entered last because its turn had come."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Somebody begins or ceases to lead."""
+        """Note that an office begins or ceases to lead."""
         last = self.reigns[-1] if self.reigns else None
         if isinstance(event, LeaderChosen):
             if last is None or event.round >= last.round:
@@ -88,7 +87,7 @@ class Leadership:
             self._end(now)
 
     def vacancies(self, end: Micros) -> tuple[Window, ...]:
-        """When nobody led, in order, in a run that ended at `end`. Before the first choice nobody leads."""
+        """The periods without a leader until `end`, including the time before the first election."""
         gaps: list[Window] = []
         free_since: Micros | None = 0
         for reign in self.reigns:
@@ -100,14 +99,6 @@ class Leadership:
     def _end(self, now: Micros) -> None:
         if self.reigns and self.reigns[-1].until is None:
             self.reigns[-1].until = now
-
-
-# Who leads: how often that changes, and how long nobody does.
-#
-# Who leads when is told by `reigns`; before the first choice nobody leads. A leader that is cut off counts as
-# leading until it notices or another is chosen.
-#
-# Not here: who should have led.
 
 
 class Choices:
@@ -130,11 +121,9 @@ class Choices:
 
 
 def leader_changes(choices: Choices, _stat: str, cut: Cut) -> Figure:
-    """How often an office began to lead inside the windows, the first time of the run not counted; the total.
+    """The number of leader changes inside the windows, without the first election and regular rotation.
 
-    Where offices lead in turns, a turn that ends as planned is no change.
-
-    None for a run in which nobody ever led; the samples are the windows.
+    None if the run never had a leader. The samples are the windows.
     """
     if not choices.at:
         return None, 0
@@ -142,7 +131,7 @@ def leader_changes(choices: Choices, _stat: str, cut: Cut) -> Figure:
 
 
 def time_without_leader(leadership: Leadership, stat: str, cut: Cut) -> Figure:
-    """Microseconds without a leader inside the windows; 0 when somebody always led."""
+    """Microseconds without a leader inside the windows."""
     spans = cut.spans
     if not spans:
         return None, 0

@@ -65,7 +65,7 @@ class LegalEffects:
         self._shown: dict[tuple[str, OfficeId], EffectShown] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """This happened now."""
+        """Process one event."""
         if type(event) is EntryExecuted:
             if event.verb in _VERBS:
                 self._held.setdefault((event.office, event.reference), now)
@@ -76,7 +76,7 @@ class LegalEffects:
             self._shown.setdefault((event.act, event.office), event)
 
     def acts(self) -> tuple[str, ...]:
-        """The acts that some office spoke of, in the order in which they were due."""
+        """The acts that any office reported, in order of due time."""
         named = dict.fromkeys(act for act, _ in self._shown)
         return tuple(sorted(named, key=lambda act: (self._due.get(act, 0), act)))
 
@@ -85,7 +85,7 @@ class LegalEffects:
         return tuple(self._gapped(one) for _, one in sorted(self._of(act)))
 
     def coverage(self, act: str) -> Coverage | None:
-        """The coverage of an act; None when no office spoke of it."""
+        """The coverage of an act; None if no office reported it."""
         said = {office: one.has_effect for office, one in sorted(self._of(act))}
         if not said:
             return None

@@ -1,7 +1,7 @@
 """Conflicts between licences: how many there truly were, how many were noticed, and how many refusals were wrong.
 
 Two licences of different parties truly conflict when one is exclusive and they share goods, territory and days. That
-is worked out here from the requests alone, as everybody could, and not from what the registers thought of them. A
+is worked out here from the requests alone, and not from what the registers thought of them. A
 conflict is noticed when the later licence was refused for it, or entered with the earlier one named. A refusal for a
 conflict is wrong when no licence on record truly conflicts with the request.
 
@@ -29,7 +29,7 @@ _CONFLICT: Final = "exclusive-conflict"
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """A licence that was asked for: where, for what, and what became of it. `until` None: as long as the right."""
+    """A requested licence with its scope and outcome. `until` is None if it lasts as long as the right."""
 
     reference: str
     register: OfficeId
@@ -63,7 +63,7 @@ class LicenceConflicts:
 
 
 def licence_conflicts(records: Iterable[tuple[Micros, Event]], start: date | None = None) -> LicenceConflicts:
-    """What the trace of a finished run shows; `start` as for an office (`Desk`)."""
+    """The licence conflicts of a finished run. `start` is `OfficeConfig.start`."""
     dates = EntryDates(start)
     asked: dict[tuple[Height, int], Asked] = {}
     flagged: dict[str, frozenset[str]] = {}

@@ -1,10 +1,8 @@
-"""What a metric is, what its statistics mean, and which part of a run a sample belongs to.
+"""The parts of a metric: folds, rules, statistics and time windows.
 
-A metric is a pure function of the trace. Its values are whole numbers and exact fractions: nothing here is a
-float, so equal traces give equal figures on every machine. The closed list of metrics with their units stands in
-`scenario.vocabulary.checks`; `table` adds how each is counted.
-
-Not here: intervals over several runs, which need several runs.
+A fold collects events in constant time each. A rule is a pure function from a fold, a statistic and a part of the run
+to a figure. Rules share folds, so one pass over the trace serves all metrics. Values are integers and exact fractions,
+so equal traces give equal figures on every machine. `table` lists the metrics.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -18,8 +16,8 @@ from ipchain.trace import Event
 Window = tuple[Micros, Micros]
 """Half-open part of a run: from, until."""
 
-Weighed = tuple[int, int]
-"""A value and how much it weighs: 1 for a sample, microseconds for a state that lasted."""
+Weighted = tuple[int, int]
+"""A value and its weight: 1 for a sample, or the duration of a state in microseconds."""
 
 Figure = tuple[Fraction | None, int]
 """A statistic and the number of samples it was taken from; None when there was none, or too few for it."""
@@ -41,7 +39,7 @@ class Cut:
 
     @property
     def spans(self) -> tuple[Window, ...]:
-        """The windows as lengths of time. One that holds the run's last moment is no longer for that."""
+        """The windows clipped to the end of the run."""
         return tuple((first, min(last, self.end)) for first, last in self.windows if first < min(last, self.end))
 
 
@@ -49,7 +47,7 @@ PERCENTILES: Final[Mapping[str, int]] = {"median": 50, "p50": 50, "p90": 90, "p9
 """Statistics that are percentiles, with their per cent."""
 
 P99_NEEDS: Final = 1_000
-"""Samples below which a 99th percentile says nothing. Source: docs/results.md."""
+"""The minimum number of samples for a 99th percentile. Source: docs/results.md."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,8 +84,8 @@ class Sample:
     office: OfficeId | None = None
 
 
-def statistic(stat: str, values: Sequence[Weighed]) -> Fraction | None:
-    """A statistic of weighed values; None when nothing weighs anything.
+def statistic(stat: str, values: Sequence[Weighted]) -> Fraction | None:
+    """A statistic of weighted values; None if the total weight is 0.
 
     Percentiles follow the nearest-rank rule: the smallest value such that values not above it weigh at least
     so many per cent of the whole. It is always a value that was seen, never one in between.
@@ -114,18 +112,18 @@ def statistic(stat: str, values: Sequence[Weighed]) -> Fraction | None:
     raise AssertionError((stat, values))
 
 
-def of_samples(stat: str, values: Sequence[Weighed]) -> Figure:
+def of_samples(stat: str, values: Sequence[Weighted]) -> Figure:
     """The statistic and how many samples there are; a 99th percentile of fewer than 1,000 is left out."""
     if stat == "p99" and len(values) < P99_NEEDS:
         return None, len(values)
     return statistic(stat, values), len(values)
 
 
-def chosen(samples: Sequence[Sample], cut: Cut) -> list[Weighed]:
+def chosen(samples: Sequence[Sample], cut: Cut) -> list[Weighted]:
     """The samples that began inside the windows and fit the rest of the cut, each with the weight 1."""
     return [
         (sample.value, 1)
-        for first, last in cut.windows  # which are apart: no sample begins in two of them
+        for first, last in cut.windows  # windows are disjoint, so no sample counts twice
         for sample in samples
         if first <= sample.since < last
         and (not cut.whole or sample.until <= last)
@@ -144,29 +142,21 @@ def overlap(first: Micros, last: Micros, windows: Sequence[Window]) -> Micros:
     return sum(max(0, min(last, end) - max(first, begin)) for begin, end in windows)
 
 
-# A gauge: one metric of one run, made of a fold over the events and a rule over what was folded.
-#
-# Folds remember, in constant time per event; rules are pure functions from a fold, a statistic and a part of the
-# run to a figure. Several rules can share one fold, so a whole trace is folded once for all metrics.
-#
-# Not here: the folds and the rules, one family per module.
-
-
 class Fold(Protocol):
-    """What remembers the events of a run that some metrics need."""
+    """Collects the events that one or more metrics need."""
 
     @property
     def watches(self) -> tuple[type[Event], ...]:
-        """The events it wants to see."""
+        """The kinds of event to observe."""
         ...
 
     def observe(self, now: Micros, event: Event) -> None:
-        """This happened now. Constant time."""
+        """Process one event in constant time."""
         ...
 
 
 class MetricFold:
-    """A rule and the fold it looks at, which is shown events here or, when it is shared, by whoever shares it."""
+    """One metric: a rule and its fold. A shared fold gets its events from `Folds`, not through `observe`."""
 
     __slots__ = ("_fold", "_rule")
 
@@ -176,11 +166,11 @@ class MetricFold:
 
     @property
     def watches(self) -> tuple[type[Event], ...]:
-        """The events its fold wants to see."""
+        """The kinds of event that its fold observes."""
         return self._fold.watches
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Show an event to its fold."""
+        """Pass an event to its fold."""
         self._fold.observe(now, event)
 
     def figure(

@@ -21,7 +21,7 @@ from ipchain.trace import BallotTaken, Event, MotionDecided, MotionOpened, Offic
 
 @dataclass(slots=True)
 class Motion:
-    """One motion and its fate. `outcome` is empty while no office shows one; `known` is when its proposer did."""
+    """One motion. `outcome` is empty until an office reports it; `known` is when its proposer did."""
 
     proposer: OfficeId
     due: Micros
@@ -40,7 +40,7 @@ class Motion:
 
 
 class Motions:
-    """All motions of a run, fed with its `watches`."""
+    """Collects the motions of a run."""
 
     __slots__ = ("_by_name",)
     watches: Final[tuple[type[Event], ...]] = (
@@ -56,7 +56,7 @@ class Motions:
         self._by_name: dict[str, Motion] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A motion was asked for, or something became of it at some office."""
+        """Note that a motion was requested, or made progress at an office."""
         if type(event) is Requested:
             if event.verb == "propose":
                 self._by_name[event.request] = Motion(event.office, event.due)
@@ -84,7 +84,7 @@ class Motions:
                 motion.known = now
 
     def _from_disk(self, now: Micros, event: OfficeStarted) -> None:
-        """A result that an office wrote but did not live to show it knows when it starts again."""
+        """At a restart, count the results that the office had stored but not reported."""
         for motion in self._by_name.values():
             if motion.proposer == event.office and motion.known is None and 0 < motion.decided_in <= event.height:
                 motion.known = now

@@ -1,14 +1,12 @@
-"""Two cells run with the same seeds: the difference run by run, and how surprising it would be without a cause.
+"""Paired comparison of two cells that ran with the same seeds.
 
-The same seed gives both cells the same chances, so what they share cancels out and the difference is narrower than
-two separate intervals would let one think. The test turns the sign of each difference both ways: if the cells were
-alike, either sign was as likely, and the p-value is the share of all patterns of signs whose sum is at least as far
-from zero. Up to 32 pairs every pattern is counted; beyond that, 10,000 drawn ones.
+Common random numbers cancel out, so the interval of the difference is narrower than two separate intervals suggest. The
+p-value comes from a two-sided sign-flip test: the share of sign patterns whose sum is at least as far from zero. It is
+exact up to 32 pairs, and uses 10,000 random patterns beyond that. The caller defines families for `holm`.
 
-Sources: Fisher 1935, "The Design of Experiments", section 21 (signs); Phipson and Smyth 2010 (drawn patterns: one is
+Sources: Fisher 1935, "The Design of Experiments", section 21 (signs); Phipson and Smyth 2010 (random patterns: one is
 added to both counts); Holm 1979, "A Simple Sequentially Rejective Multiple Test Procedure", Scandinavian Journal of
 Statistics 6.
-Not here: which comparisons belong to one family; the caller says.
 """
 
 from bisect import bisect_left
@@ -45,7 +43,7 @@ class Pairs:
 
 @dataclass(frozen=True, slots=True)
 class SignFlip:
-    """A two-sided sign-flip test. `patterns`: how many patterns of signs were looked at; `drawn`: by lot, not all."""
+    """A two-sided sign-flip test over `patterns` sign patterns. `drawn` is True if they are a random sample."""
 
     p: Fraction
     patterns: int
@@ -96,7 +94,7 @@ def judged(found: Pairs, difference: Estimate, stream: RandomStream, confidence:
 
 
 def pairs(cell: Mapping[int, Number], baseline: Mapping[int, Number]) -> Pairs:
-    """Cell less baseline for each seed of both, exactly."""
+    """Cell minus baseline for each common seed, exactly."""
     both = tuple(sorted(cell.keys() & baseline.keys()))
     ours, theirs = exact([cell[seed] for seed in both]), exact([baseline[seed] for seed in both])
     differences = tuple(one - other for one, other in zip(ours, theirs, strict=True))
@@ -130,10 +128,10 @@ def _as_far(values: Sequence[int]) -> int:
     # Where far is 0, every sum is far enough, and must not be counted from both ends.
     if not far:
         return len(first) * len(second)
-    # What not even the greatest sum of the other half could bring so far is left out.
+    # Skip sums that even the greatest sum of the other half cannot bring that far.
     able = first[bisect_left(first, far - second[-1]) :]
     short = sum(map(bisect_left, repeat(second), [far - one for one in able]))
-    # Turning every sign turns the sum, so as many lie far below zero as far above.
+    # The distribution is symmetric around zero.
     return 2 * (len(able) * len(second) - short)
 
 
@@ -141,7 +139,7 @@ def _in_order(values: Sequence[int]) -> list[int]:
     """The sum for each pattern of signs, ascending."""
     sums = [0]
     for value in map(abs, values):
-        # Two lists in order, one behind the other: sorting them only merges.
+        # Sorting two concatenated sorted lists is a merge.
         sums = sorted([before - value for before in sums] + [before + value for before in sums])
     return sums
 
@@ -171,10 +169,10 @@ def _drawn_as_far(values: Sequence[int], stream: RandomStream, draws: int) -> in
 
 
 def holm(p_values: Mapping[str, Fraction]) -> dict[str, Fraction]:
-    """Adjusted p-values of one family of comparisons, in the order given: compare each with the risk as it is.
+    """Holm's adjusted p-values for one family of comparisons, in the order given.
 
-    The smallest of m is multiplied by m, the next by m - 1, and so on; none is below one before it, none above 1.
-    The chance of even one false alarm in the whole family then stays within the risk, however they depend.
+    The smallest of m is multiplied by m, the next by m - 1, and so on; the results are made monotonic and capped at 1.
+    This bounds the family-wise error rate under any dependence.
     """
     adjusted: dict[str, Fraction] = {}
     least = Fraction(0)

@@ -1,7 +1,7 @@
-"""Claims of priority: whether each was in time when it was handed in, and whether it was when the ledger took it.
+"""Claims of priority: whether each was in time when it was submitted, and whether it was when the ledger took it.
 
 The period runs from the first filing, six or twelve months, its last day included (Paris Convention Art. 4C). A
-ledger judges by order: the legal date of an entry is that of its execution. So a claim that was handed in on the last
+ledger judges by order: the legal date of an entry is that of its execution. So a claim that was submitted on the last
 day can be late when it is ordered. The margin is the days left on the day of execution, below 0 when it was late.
 
 Not here: claims with other limits and claims that never reached the ledger (`deadlines`).
@@ -28,7 +28,7 @@ _MONTHS: Final = {kind.value: months for kind, months in PRIORITY_MONTHS.items()
 
 @dataclass(frozen=True, slots=True)
 class PriorityClaim:
-    """One claim that was taken, or refused as too late. `asked_on` is the day it was handed in at its office."""
+    """One claim that was taken, or refused as too late. `asked_on` is the day it was submitted at its office."""
 
     reference: str
     office: OfficeId
@@ -42,7 +42,7 @@ class PriorityClaim:
 
     @property
     def was_in_time(self) -> bool:
-        """True when it was handed in within the period."""
+        """True when it was submitted within the period."""
         return self.asked_on <= self.last_day
 
     @property
@@ -52,7 +52,7 @@ class PriorityClaim:
 
 
 def priority_claims(records: Iterable[tuple[Micros, Event]], start: date | None = None) -> tuple[PriorityClaim, ...]:
-    """The claims of a run in the order of their own offices' decisions; `start` as for an office (`Desk`)."""
+    """The claims of a run, in the order of their decisions. `start` is `OfficeConfig.start`."""
     dates = EntryDates(start)
     today: dict[OfficeId, date] = {}
     filed: dict[RightId, date] = {}
@@ -86,6 +86,6 @@ def priority_claims(records: Iterable[tuple[Micros, Event]], start: date | None 
 
 
 def survivors(claims: Iterable[PriorityClaim]) -> tuple[int, int]:
-    """Of the claims that were in time when handed in (second), so many were taken (first)."""
+    """How many claims were accepted, and how many were in time when submitted."""
     in_time = [claim for claim in claims if claim.was_in_time]
     return sum(claim.taken for claim in in_time), len(in_time)

@@ -1,7 +1,7 @@
 """How long a network needs after a fault until every office has what was final when the fault ended.
 
 One sample for each fault that ended: from its end until the last office that is not stopped holds the greatest
-height committed by then; 0 when nobody was behind. One that is still behind when the run ends, or when the next
+height committed by then; 0 if no office was behind. One that is still behind when the run ends, or when the next
 fault begins, counts with the time until then, as a lower bound.
 
 Not here: whether requests are decided again, which `availability` and `time_to_final` show.
@@ -44,7 +44,7 @@ class Recoveries:
         elif type(event) is OfficeStarted:
             self._stopped.discard(event.office)
             self._heights[event.office] = event.height
-            # A crash that ends starts its office: it is one of those that have to catch up.
+            # The end of a crash restarts the office, which must then catch up.
             if self._since == now and event.height < self._target:
                 self._behind.add(event.office)
             self._caught_up(now, event.office, event.height)
@@ -79,7 +79,7 @@ class Recoveries:
             self._since = None
 
     def _close(self, now: Micros) -> None:
-        """The next fault: what is not caught up by now has lasted until now."""
+        """End the open samples when the next fault begins."""
         self._samples = self.until(now)
         self._since = None
         self._behind = set()

@@ -5,7 +5,7 @@ Each entry is taken from the office that executed it first. Entries that were re
 What is left is executed by the same rules as in the run, so that measures can ask for limits and records that no event
 carries.
 
-Not here: anything about forks; where offices hold different ledgers, this is the ledger of whoever was first.
+Not here: anything about forks; where offices hold different ledgers, this is that of the fastest office.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -38,7 +38,7 @@ class Replay:
     _next: int = field(default=0)
 
     def __iter__(self) -> Iterator[EntryExecuted]:
-        """Each entry while the registers stand right before it; afterwards it is executed."""
+        """Yield each entry, then execute it, so the caller sees the registers as they were before it."""
         while self._next < len(self.entries):
             entry = self.entries[self._next]
             while self._laws and (since := min(self._laws)) <= entry.height:
@@ -54,7 +54,7 @@ class Replay:
 def replay(
     records: Iterable[tuple[Micros, Event]], profiles: Mapping[OfficeId, LegalProfile], start: date | None
 ) -> Replay:
-    """The run's entries, ready to be executed again; `start` as for an office (`Desk`)."""
+    """The run's entries, ready to be executed again. `start` is `OfficeConfig.start`."""
     first: dict[tuple[Height, int], EntryExecuted] = {}
     dates = EntryDates(start)
     laws: dict[Height, Mapping[OfficeId, LegalProfile]] = {}

@@ -42,7 +42,7 @@ class Divergence:
 
     @property
     def share(self) -> Fraction | None:
-        """Diverged by rights; None where no right had a status."""
+        """The share of rights that diverged; None if no right had a status."""
         return Fraction(len(self.diverged), self.rights) if self.rights else None
 
 
@@ -70,7 +70,7 @@ def divergence(
 
 
 def staleness(records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId]) -> Staleness:
-    """How old what the readers have of the other offices is."""
+    """The age of each office's newest entry from each other office."""
     ages = _Ages(tuple(offices))
     end: Micros = 0
     for end, event in records:
@@ -130,7 +130,7 @@ class _Copies:
         elif type(event) is OfficeStarted:
             self._up.add(event.office)
             for place, status in self.statuses.items():
-                # What it wrote but did not live to show it holds from now on.
+                # Count the entries that it had stored but not reported before its crash.
                 at = bisect_right(status.positions, event.height, key=lambda position: position[0])
                 status.held[event.office] = status.values[at - 1] if at else ""
                 self._compare(now, place, event.office)
@@ -144,7 +144,7 @@ class _Copies:
                 self._compare(now, place, event.office)
 
     def close(self, end: Micros) -> None:
-        """The run is over: whoever is behind has been so until now."""
+        """Close the open intervals at the end of the run."""
         for place, status in self.statuses.items():
             for office in tuple(status.behind):
                 self._settle(end, place, office)
@@ -227,7 +227,7 @@ class _Ages:
         self._since[pair] = now
 
     def _stretch(self, now: Micros, pair: tuple[OfficeId, OfficeId]) -> None:
-        """Whatever the reader had since the last mark it has had until now."""
+        """Extend the reader's ramps until now."""
         since = self._since.pop(pair, None)
         if since is not None and now > since:
             newest = self._newest[pair]

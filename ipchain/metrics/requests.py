@@ -1,13 +1,10 @@
-"""What became of the requests: time to final, time to everywhere, availability, share refused.
+"""Request metrics: time to final, time to everywhere, availability and share refused.
 
-Every time counts from the moment a request was due, not from the moment somebody got round to it; a stalled
-office cannot hide its own delay that way. Steps and background load count alike; certify, verify and query do
-not, because they enter nothing.
+Latency counts from when a request was due, so a stalled office cannot hide its delay (no coordinated omission). Steps
+and load count alike. Certify, verify and query enter nothing and do not count.
 
-A request that is open when the run ends has waited for at least so long: it counts with that time, as a lower
-bound, when it had waited 10 s or more, and is left out when it had not, since nothing is known of it yet.
-
-Not here: what was asked and whether the answer was right.
+A request that is open at the end counts with its waiting time as a lower bound, if that is 10 s or more. Otherwise it
+is left out.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -29,7 +26,7 @@ TAKES_EFFECT: Final = frozenset(("final", "pending"))
 
 @dataclass(slots=True)
 class Request:
-    """One request and its fate. `held` says when each office had it; `outcome` is that at its own office."""
+    """One request. `held` says when each office had it; `outcome` is the result at its own office."""
 
     office: OfficeId
     verb: str
@@ -40,7 +37,7 @@ class Request:
 
 
 class Requests:
-    """All requests of a run, fed with its `watches`."""
+    """Collects the requests of a run."""
 
     __slots__ = ("_by_reference", "_heights", "offices", "taken")
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted, OfficeStarted, Requested, RunStarted)
@@ -50,7 +47,7 @@ class Requests:
         self._by_reference: dict[tuple[OfficeId, str], Request] = {}
         self._heights: dict[int, list[Request]] = {}
         self.taken: dict[tuple[Rule, Micros], list[Sample]] = {}
-        """Samples worked out since the last event: tables ask for many statistics of the same ones."""
+        """Samples cached since the last event, because tables ask for many statistics of them."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """A request was made, or executed somewhere."""
@@ -59,7 +56,7 @@ class Requests:
         if type(event) is EntryExecuted:
             request = self._by_reference.get((event.signer, event.reference))
             if request is None or event.outcome == "repeated" or event.reason in KEY_FAULTS:
-                return  # what a block took under a key that had ended is signed again
+                return  # an entry under a key that has ended is signed again
             if not request.outcome:
                 self._heights.setdefault(event.height, []).append(request)
                 request.outcome = event.outcome
@@ -77,7 +74,7 @@ class Requests:
         return iter(self._by_reference.values())
 
     def _from_disk(self, now: Micros, event: OfficeStarted) -> None:
-        """Blocks that an office wrote but did not live to show are executed when it starts again."""
+        """At a restart, count the blocks that the office had stored but not reported."""
         height = event.height
         while any(event.office not in request.held for request in self._heights.get(height, ())):
             for request in self._heights[height]:

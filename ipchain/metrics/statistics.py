@@ -1,12 +1,8 @@
-"""What many runs say together: one number per run in, estimates out.
+"""Descriptive statistics over runs.
 
-Requests inside a run depend on one another, so the unit is the run: whoever compares brings one number of each.
-Numbers are whole, exact fractions or floats. A float is taken for exactly what it is (`Fraction(x)`), all sums are
-exact, and so an estimate depends neither on the order of the runs nor on the platform. Results stay exact
-fractions; only what needs a root is a float, rounded once at its end. A page rounds when it prints: `float(x)`.
-
-Sources: nearest rank as in `measure.metric` and docs/results.md; what each number means: docs/statistics.md.
-Not here: intervals (`bootstrap`), yes and no (`binomial`), differences (`paired`), the start of a run (`warm_up`).
+Requests within a run are dependent, so each run contributes one number. Floats are converted to exact fractions and all
+sums are exact, so results depend neither on the order of the runs nor on the platform. Only a square root gives a
+float, rounded once. Percentiles use the nearest rank, as in `metric`. See docs/statistics.md.
 """
 
 from collections.abc import Sequence
@@ -20,7 +16,7 @@ from ipchain.errors import invariant
 from ipchain.metrics.metric import P99_NEEDS
 
 Number = int | Fraction | float
-"""What one run may say of itself; a float must be finite."""
+"""The value of one run; a float must be finite."""
 
 FAR_PER_CENT: Final = 99
 """From this percentile up to the greatest value, `P99_NEEDS` values are needed."""
@@ -46,7 +42,7 @@ class NoAnswer:
 
 
 def exact(values: Sequence[Number]) -> tuple[Fraction, ...]:
-    """Each number as the fraction that it is. Raises InvariantViolation for a float that is no number."""
+    """Convert to exact fractions. Raises InvariantViolation for a float that is not finite."""
     for value in values:
         invariant(not isinstance(value, float) or isfinite(value), "sample-is-a-number", value=value)
     return tuple(Fraction(value) for value in values)
@@ -101,7 +97,7 @@ def variance(values: Sequence[Number]) -> Fraction | None:
 
 @dataclass(frozen=True, slots=True)
 class Summary:
-    """One cell's runs in a few numbers, in the unit of the metric."""
+    """Summary statistics of one cell's runs, in the unit of the metric."""
 
     samples: int
     mean: Fraction | None
@@ -112,7 +108,7 @@ class Summary:
 
 
 def summary(values: Sequence[Number]) -> Summary:
-    """The runs of one cell in a few numbers; what too few runs cannot give is None."""
+    """Summarise the runs of one cell. A statistic is None if there are too few runs for it."""
     return Summary(
         samples=len(values),
         mean=mean(values),

@@ -40,13 +40,9 @@ from ipchain.scenario.metric_words import METRICS
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, FaultBegan, FaultEnded, RunEnded, RunStarted
 
-# Metrics that are defined and that no event can feed yet: they never have a sample.
-#
-# `evidence_time` needs offices that lie.
-
 
 class Nothing:
-    """A fold that watches nothing."""
+    """The fold of `evidence_time`, which is defined but not measured."""
 
     __slots__ = ()
     watches: Final[tuple[type[Event], ...]] = ()
@@ -145,8 +141,8 @@ DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
 
 Folded = TypeVar("Folded", bound=Fold)
 
-Making = Callable[["Folds"], MetricFold]
-"""How to make the gauge of a metric over folds that others may share."""
+MakeMetric = Callable[["Folds"], MetricFold]
+"""Builds a metric over folds that other metrics may share."""
 
 
 class Folds:
@@ -167,18 +163,18 @@ class Folds:
         return fold
 
     def show(self, records: Iterable[tuple[Micros, Event]]) -> None:
-        """Every event to the folds that watch its type."""
+        """Pass every event to the folds that watch its type."""
         wanted: dict[type[Event], list[Callable[[Micros, Event], None]]] = {}
         for fold in self._by_kind.values():
             for kind in fold.watches:
                 wanted.setdefault(kind, []).append(fold.observe)
-        nobody: list[Callable[[Micros, Event], None]] = []
+        none: list[Callable[[Micros, Event], None]] = []
         for now, event in records:
-            for observe in wanted.get(type(event), nobody):
+            for observe in wanted.get(type(event), none):
                 observe(now, event)
 
 
-def _by(kind: type[Folded], rule: Callable[[Folded, str, Cut], Figure]) -> Making:
+def _by(kind: type[Folded], rule: Callable[[Folded, str, Cut], Figure]) -> MakeMetric:
     def make(folds: Folds) -> MetricFold:
         fold = folds.of(kind)
         return MetricFold(fold, lambda stat, cut: rule(fold, stat, cut))
@@ -186,7 +182,7 @@ def _by(kind: type[Folded], rule: Callable[[Folded, str, Cut], Figure]) -> Makin
     return make
 
 
-_MAKING: Final[Mapping[str, Making]] = MappingProxyType(
+_METRICS: Final[Mapping[str, MakeMetric]] = MappingProxyType(
     {
         "time_to_final": _by(Requests, of_requests(time_to_final)),
         "time_to_everywhere": _by(Requests, of_requests(time_to_everywhere)),
@@ -208,9 +204,9 @@ _MAKING: Final[Mapping[str, Making]] = MappingProxyType(
 )
 
 GAUGES: Final[Mapping[str, Callable[[], MetricFold]]] = MappingProxyType(
-    {name: partial(lambda make: make(Folds()), make) for name, make in _MAKING.items()}
+    {name: partial(lambda make: make(Folds()), make) for name, make in _METRICS.items()}
 )
-"""By metric, how to make a gauge that stands alone; limits get theirs from here."""
+"""By name, a factory for a metric with its own fold. The checkers of limits use it."""
 
 
 def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
@@ -220,45 +216,47 @@ def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tupl
     and outside faults, when there were any. Figures about messages need a trace that kept them.
     """
     folds = Folds()
-    story = folds.of(_Story)
-    gauges = {name: _MAKING[name](folds) for name in DEFINITIONS}
+    timeline = folds.of(_Timeline)
+    metrics = {name: _METRICS[name](folds) for name in DEFINITIONS}
     folds.show(records)
     since = scenario.warm_up_us
-    measured = tuple(_measurement(name, gauge, story, since) for name, gauge in gauges.items())
+    measured = tuple(_measurement(name, metric, timeline, since) for name, metric in metrics.items())
     entries = folds.of(Entries)
-    lags = {f"{office} longest us": Fraction(longest_lag_us(entries, office, story.end)) for office in story.offices}
+    lags = {
+        f"{office} longest us": Fraction(longest_lag_us(entries, office, timeline.end)) for office in timeline.offices
+    }
     return tuple(replace(one, detail={**one.detail, **lags}) if one.name == "office_lag" else one for one in measured)
 
 
-def _measurement(name: str, gauge: MetricFold, story: "_Story", warm_up_us: Micros) -> Measurement:
+def _measurement(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Micros) -> Measurement:
     definition = DEFINITIONS[name]
-    windows = ((warm_up_us, story.end + 1),)
+    windows = ((warm_up_us, timeline.end + 1),)
     stats: dict[str, Fraction] = {}
     samples = 0
     for stat in definition.stats:
-        value, count = gauge.figure(stat, windows, end=story.end)
+        value, count = metric.figure(stat, windows, end=timeline.end)
         samples = max(samples, count)
         if value is not None:
             stats[stat] = value
     detail: dict[str, Fraction] = {}
     own = definition.stats[0]
     if METRICS[name].by_office:
-        for office in story.offices:
-            value, _ = gauge.figure(own, windows, end=story.end, office=office)
+        for office in timeline.offices:
+            value, _ = metric.figure(own, windows, end=timeline.end, office=office)
             if value is not None:
                 detail[office] = value
-    if story.faults and name != "recovery_time":
+    if timeline.faults and name != "recovery_time":
         for word, parts, whole in (
-            ("during faults", story.during_faults(warm_up_us), False),
-            ("outside faults", story.outside_faults(warm_up_us), True),
+            ("during faults", timeline.during_faults(warm_up_us), False),
+            ("outside faults", timeline.outside_faults(warm_up_us), True),
         ):
-            value, _ = gauge.figure(own, parts, end=story.end, whole=whole)
+            value, _ = metric.figure(own, parts, end=timeline.end, whole=whole)
             if value is not None:
                 detail[word] = value
     return Measurement(name, definition.unit, definition.sentence, definition.source, samples, stats, detail)
 
 
-class _Story:
+class _Timeline:
     """Offices, end and fault windows of the run."""
 
     __slots__ = ("_began", "_in_force", "end", "faults", "offices")
@@ -294,6 +292,6 @@ class _Story:
         return [(max(first, since), last) for first, last in self.faults if last > since]
 
     def outside_faults(self, since: Micros) -> list[Window]:
-        """What lies between them."""
+        """The windows between faults."""
         edges = [since, *(edge for window in self.during_faults(since) for edge in window), self.end + 1]
         return [(first, last) for first, last in zip(edges[::2], edges[1::2], strict=True) if first < last]

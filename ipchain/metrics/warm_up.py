@@ -1,12 +1,11 @@
-"""Where a run has settled: MSER-5, which leaves out the start that disturbs the mean most.
+"""Finds the warm-up period of a run with MSER-5.
 
-The observations of one run are averaged in fives. For each number of fives left out at the start, the spread of the
-rest is divided by the square of how many remain; the best cut is where this is least. A best cut in the second half
-of the run means that no steady part was seen: then nothing is cut, and the answer says so.
+Evenly spaced observations are grouped in batches of five. The best cut minimises the squared deviations of the
+remaining batches, divided by the square of their count. If it lies in the second half, the run reached no steady state
+and nothing is cut. All comparisons are exact.
 
-All comparisons are between exact fractions. Sources: White 1997, "An Effective Truncation Heuristic for Bias
-Reduction in Simulation Output", Simulation 69; White, Cobb and Spratt 2000 (fives, and the half).
-Not here: which observations, such as the throughput of each second; the caller makes the row, evenly spaced.
+Sources: White 1997, "An Effective Truncation Heuristic for Bias Reduction in Simulation Output", Simulation 69; White,
+Cobb and Spratt 2000 (batches of five, and the half).
 """
 
 from collections import Counter
@@ -24,10 +23,10 @@ from ipchain.trace import FaultBegan, Trace
 BATCH: Final = 5
 
 FEWEST_BATCHES: Final = 10
-"""Fives below which a run is too short to tell its start from the rest."""
+"""A run with fewer batches is too short to find a warm-up."""
 
 KEPT_BATCHES: Final = 5
-"""Fives that every cut keeps: of fewer, the spread is small by accident."""
+"""Every cut keeps this many batches, because fewer can have a small variance by accident."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,15 +85,6 @@ def standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, Fraction
     return errors
 
 
-# How much of the start of a run to leave out, found from the run itself (MSER-5).
-#
-# What is looked at are the entries that became final in each second, from the first second to the first fault, and no
-# longer than the background load lasts: a fault is not a start, and what it does to the figures is what one came to
-# see. A run without background load has no steady state to reach; its steps are counted from the first.
-#
-# Not here: the rule that finds the cut (`ipchain.metrics.warm_up`).
-
-
 @dataclass(frozen=True, slots=True)
 class Settling:
     """Leave out what comes before `warm_up_us`.
@@ -111,7 +101,11 @@ NOTHING_TO_SETTLE: Final = Settling(0, None)
 
 
 def settling_of(scenario: Scenario, trace: Trace) -> Settling:
-    """Where this run settled. Cost: one pass over its events."""
+    """Find the warm-up from the entries that became final in each second.
+
+    Only the time under load and before the first fault counts, because the effect of a fault must not be cut away. A
+    run without load has no steady state and no warm-up.
+    """
     if not scenario.load:
         return NOTHING_TO_SETTLE
     entries = Entries()

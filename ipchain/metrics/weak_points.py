@@ -1,16 +1,11 @@
-"""What it takes to stop consensus: the fewest offices, the fewest lines, and whom everything passes through.
+"""The fewest offices and links whose failure stops consensus, and the fewest offices that can rewrite history.
 
-Consensus goes on as long as one group of offices that still reach one another is large enough for a quorum. An
-office that is lost takes its lines with it; a line counts when messages pass both ways. The question is asked of
-the network as it is drawn, before anything goes wrong.
+Consensus continues while one connected group of offices holds a quorum. A failed office takes its links with it, and a
+link counts only if it works both ways. The configured network is analysed, without faults. The search is exhaustive; if
+it would take too long, the answer is None and the report says "not measured".
 
-Exact answers only: every set of offices is tried, smallest first, and every way to fall into groups. Where that
-would be too many, the answer is None and a report says "not measured".
-
-Sources: articulation points and bridges, Tarjan 1972 (networkx); the fewest lines are a smallest cut into groups
-below the quorum, found by dynamic programming over sets of offices.
-
-Not here: dishonest offices (`rewriting_needs`, which depends on the protocol and not on the lines), and what did fail.
+Sources: Tarjan 1972 for articulation points and bridges (networkx); Srinivasan 2017, "Quantifying Decentralization",
+for the Nakamoto coefficient as a minimum over subsystems.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -23,27 +18,13 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.names import OfficeId
 from ipchain.scenario.network import Network
 
-# How few offices are enough, for each thing that some of them can do together: a Nakamoto coefficient by subsystem.
-#
-#     decide     the smallest coalition that adopts a motion                       constitution
-#     block      the smallest coalition without which nothing is adopted           constitution
-#     propose    the fewest offices that proposed more than half of the blocks     this run
-#     halt       the fewest silent offices that leave no quorum, or the hub        protocol
-#     rewrite    the fewest dishonest offices that can bring two histories about   protocol
-#
-# Two quorums of a protocol that expects lies share at least 2 quorum - n members; if all of those lie, both can be
-# complete (PBFT, section 3, quorum intersection). A protocol that expects no lies (Raft) can be broken by one.
-#
-# Source of the idea: Srinivasan 2017, "Quantifying Decentralization", a minimum over subsystems.
-#
-# Not here: how power is shared below these thresholds (`governance.power`).
-
 
 @dataclass(frozen=True, slots=True)
 class MinimumCounts:
-    """How few members of `members` are enough to halt or to rewrite, by the rules of the protocol.
+    """The fewest members that can decide (`quorum`), halt the protocol by silence, or fork it by lying.
 
-    `quorum` is how few can decide, which is how many must where each has one vote.
+    Two quorums of a Byzantine protocol share at least 2 quorum - n members, and if all of these lie, both can be
+    complete (PBFT, section 3). One liar can break a protocol that tolerates only crashes, such as Raft.
     """
 
     members: int
@@ -63,7 +44,7 @@ def fewest_by_protocol(model: str, powers: Sequence[int]) -> MinimumCounts:
 
 
 def _fewest_with(power: int, powers: Sequence[int]) -> int:
-    """How many members it takes to have so much power together."""
+    """The fewest members that together have this voting power."""
     return sum(held < power for held in accumulate(sorted(powers, reverse=True))) + 1
 
 
@@ -180,7 +161,7 @@ def _fewest_lines(graph: "nx.Graph[OfficeId]", quorum: int) -> tuple[Line, ...] 
 
 
 def _even_groups(offices: Sequence[OfficeId], most: int) -> list[tuple[OfficeId, ...]]:
-    """Where everybody has a line to everybody: as large as allowed, because a large group keeps most lines whole."""
+    """In a full mesh, the largest allowed groups cut the fewest links."""
     return [tuple(offices[at : at + most]) for at in range(0, len(offices), most)]
 
 
@@ -205,7 +186,7 @@ def _best_groups(
         others = rest ^ lowest
         best = -1
         part = others
-        while True:  # every subset of the others, as the lowest office's company
+        while True:  # every subset of the others can join the lowest office
             group = part | lowest
             if group.bit_count() <= most:
                 left = rest ^ group

@@ -1,4 +1,4 @@
-"""What can be seen of a run: its events (`events`, `law`), and the record of them in order (`journal`)."""
+"""The events of a run (`events`) and their ordered record (`journal`)."""
 
 from ipchain.trace.events import (
     LOST_UNHEARD,

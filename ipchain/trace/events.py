@@ -1,10 +1,10 @@
-"""Every event a run can leave behind.
+"""Every kind of event in a trace.
 
-Checkers, metrics and reports see these events and nothing else, so they work alike for simulated and
-real runs. An event carries plain values only: codes, numbers, words, digests in hexadecimal.
+Checkers, metrics and reports see only these events, so they work alike for simulated and live runs. Events carry plain
+values: codes, numbers, words, digests in hexadecimal, and legal dates in ISO form (empty for none).
 
-Deliveries leave no event of their own: `Sent` carries the moment of every arrival, and what was on its way
-but never arrived leaves a `Lost`. That keeps a vote among 64 offices cheap and the record complete.
+A delivery has no event. `Sent` carries all arrival times, and `Lost` records a message that was dropped in flight. This
+keeps a vote among 64 offices cheap and the record complete.
 """
 
 from typing import Final
@@ -25,7 +25,7 @@ class Event(Struct, frozen=True, tag_field="event", gc=False):
 
 
 class RunStarted(Event, frozen=True, tag=True):
-    """What was started: everything that decides the rest of the trace, beside the scenario itself."""
+    """The run begins. With the scenario, these values determine the rest of the trace."""
 
     scenario: str
     seed: int
@@ -54,9 +54,9 @@ class FaultEnded(Event, frozen=True, tag=True):
 
 
 class NetworkSplit(Event, frozen=True, tag=True):
-    """Where only listed links exist: the groups of offices that still reach one another, largest first.
+    """The groups of offices that are still connected, largest first. Only for a topology of listed links.
 
-    Left whenever a partition begins or ends; one group with everybody in it means that nothing is cut off.
+    Recorded whenever a partition begins or ends. A single group means that no office is cut off.
     """
 
     groups: tuple[tuple[OfficeId, ...], ...]
@@ -66,9 +66,9 @@ class NetworkSplit(Event, frozen=True, tag=True):
 
 
 class Requested(Event, frozen=True, tag=True):
-    """A step or a load request was handed in. `due` is when it should have been; delay counts from there.
+    """A client submitted a step or a load request. Its latency counts from `due`.
 
-    `request` is the step's id, or `load-id/office/number`; an entry on the ledger carries it as its reference.
+    `request` is the step's id, or `load-id/office/number`. The entry on the ledger carries it as its reference.
     """
 
     request: str
@@ -128,7 +128,7 @@ class BlockCommitted(Event, frozen=True, tag=True):
 class EntryExecuted(Event, frozen=True, tag=True):
     """An office executed one entry of a committed block.
 
-    `office` is the replica, `signer` the office that handed the entry in, `signature` its signature over
+    `office` is the replica, `signer` the office that submitted the entry, `signature` its signature over
     `body`. `outcome` is `final`, `refused`, `pending` or `repeated`; `reason` the code of a refusal.
     `status_before` and `status_after` are life-cycle states at the signer's register, empty where none.
     `owners` are the owners of record afterwards with their share, as (party, numerator, denominator).
@@ -156,7 +156,7 @@ class EntryExecuted(Event, frozen=True, tag=True):
 
 
 class LedgerShown(Event, frozen=True, tag=True):
-    """At the end of the run: how far an office is. `up` is False when it was still stopped."""
+    """The height and head of an office's ledger at the end of the run. `up` is False if it was still stopped."""
 
     office: OfficeId
     up: bool
@@ -205,7 +205,7 @@ class CertificateChecked(Event, frozen=True, tag=True):
 
 
 class MotionOpened(Event, frozen=True, tag=True):
-    """A motion was taken in under its name, the id of the step that proposed it; a ballot at `closes_at` is late.
+    """A motion was accepted under its name, the id of the step that proposed it; a ballot at `closes_at` is late.
 
     `concerns`: an office, a kind of decision (empty: the default rule), a version, an entry.
     `entitled`: each office whose ballot counts, with its votes over all chambers; 0 where it has a veto only.
@@ -223,7 +223,7 @@ class MotionOpened(Event, frozen=True, tag=True):
 
 
 class BallotTaken(Event, frozen=True, tag=True):
-    """A ballot was taken in: `yes`, `no` or `abstain`. It is the voter's only one, and final."""
+    """A ballot was accepted: `yes`, `no` or `abstain`. Each voter has one, and cannot change it."""
 
     office: OfficeId
     height: Height
@@ -246,7 +246,7 @@ class MotionDecided(Event, frozen=True, tag=True):
 
 
 class DecisionEnacted(Event, frozen=True, tag=True):
-    """In force from block `height` on, left with the block before; `obstacle`: why it has no effect after all."""
+    """A decision applies from block `height`; recorded one block earlier. `obstacle` says why it has no effect."""
 
     office: OfficeId
     height: Height
@@ -260,7 +260,7 @@ class DecisionEnacted(Event, frozen=True, tag=True):
 
 
 class VoteCast(Event, frozen=True, tag=True):
-    """An office bound itself: one choice per (phase, round, sequence), for ever.
+    """An office voted. It may make only one choice per (phase, round, sequence).
 
     Raft: phase `election`, round = term, choice = candidate. PBFT: phase `pre-prepare`, `prepare` or `commit`, choice =
     batch digest; `view-change`, round = new view. HotStuff: `vote`, choice = node; `timeout`, choice = highest view.
@@ -346,7 +346,7 @@ class CheckpointStable(Event, frozen=True, tag=True):
 
 
 class Sent(Event, frozen=True, tag=True):
-    """A message left an office. `arrivals` stand in the order of `receivers`; NEVER means lost at once."""
+    """An office sent a message. `arrivals` are in the order of `receivers`; NEVER means lost at once."""
 
     sender: OfficeId
     kind: str
@@ -381,35 +381,33 @@ class OfficeStopped(Event, frozen=True, tag=True):
 
 
 class OfficePaused(Event, frozen=True, tag=True):
-    """The office is frozen and keeps its memory."""
+    """The office is paused and keeps its memory."""
 
     office: OfficeId
 
 
 class OfficeResumed(Event, frozen=True, tag=True):
-    """The office goes on; `waiting` inputs had piled up."""
+    """The office resumes, with `waiting` inputs in its queue."""
 
     office: OfficeId
     waiting: int
 
 
 class OfficeHalted(Event, frozen=True, tag=True):
-    """The office stopped itself rather than go on wrongly."""
+    """The office stopped itself to stay safe."""
 
     office: OfficeId
     why: str
 
 
-# Events about confidential contents. None of them ever holds a text, a salt or a key.
-#
-# Not here: every other event (`events`), and what contents are (`ipchain.identity.confidential`).
+# ---- confidential contents: no event holds a text, a salt or a key ------------------------------
 
 
 class ContentsTried(Event, frozen=True, tag=True):
     """At the end of the run: an office tried to read the confidential contents of one entry on its copy of the ledger.
 
     `act` is the reference of the request, `entered_by` the office that entered it, `readers` those it names;
-    `commitment` is in hexadecimal. `came_of_it` is `read`, or why not: a word of `identity.contents.Unread`.
+    `commitment` is in hexadecimal. `came_of_it` is `read`, or why not: a word of `identity.confidential.Unread`.
     """
 
     office: OfficeId
@@ -421,19 +419,17 @@ class ContentsTried(Event, frozen=True, tag=True):
     came_of_it: str
 
 
-# Events about faults that struck, and disks that did not give back what they were given.
-#
-# Not here: when a fault was in force, and every other event (`events`).
+# ---- fault hits and damaged stores --------------------------------------------------------------
 
 
 LOST_UNHEARD: Final = "lost-unheard"
-"""A row of `StoreOpened`: its disk has lost blocks, and no colleague heard anything that rested on them."""
+"""A row of `StoreOpened`: the disk lost blocks, but no peer received a message that depended on them."""
 
 
 class FaultHit(Event, frozen=True, tag=True):
-    """How often a fault really did something: to messages, records, sectors, syncs. 0: it tested nothing.
+    """How often a fault affected a message, record, sector or sync. 0 means that it tested nothing.
 
-    Left when it ends, or with the run; by the kinds of fault that can miss.
+    Recorded at the end of the fault or of the run, for the kinds of fault that may have no effect.
     """
 
     fault: str
@@ -441,11 +437,10 @@ class FaultHit(Event, frozen=True, tag=True):
 
 
 class StoreOpened(Event, frozen=True, tag=True):
-    """A start found a disk that is not as the office left it: which row of the recovery table that is.
+    """An office started from a store that is not as it left it.
 
-    `row`: see docs/storage.md, or `set-back`: colleagues have heard more from it than its disk knows; or
-    `LOST_UNHEARD`. `may_vote` is False where the office may have forgotten what it said; it then follows the others
-    and promises nothing.
+    `row` is a row of the recovery table (docs/storage.md), `LOST_UNHEARD`, or `set-back` if peers know of records that
+    the store lacks. `may_vote` is False if the office may have forgotten votes; it then runs as a learner.
     """
 
     office: OfficeId
@@ -454,9 +449,7 @@ class StoreOpened(Event, frozen=True, tag=True):
     records: int
 
 
-# Events about the keys with which offices sign their entries and their votes.
-#
-# Not here: every other event (`events`), and what allows a change (`ipchain.identity.key_history`).
+# ---- keys ---------------------------------------------------------------------------------------
 
 
 class KeyChanged(Event, frozen=True, tag=True):
@@ -478,10 +471,9 @@ class KeyChanged(Event, frozen=True, tag=True):
 
 
 class VotesCounted(Event, frozen=True, tag=True):
-    """By the ledger of `office`, the block at `height` was decided by votes under these keys, by office.
+    """In the ledger of `office`, the block at `height` was decided by votes under these keys, by office.
 
-    Keys are public ones in hexadecimal. Told from the first change of a consensus key on, where decisions prove
-    themselves.
+    Keys are public keys in hexadecimal. Recorded after the first change of a consensus key, if decisions carry proofs.
     """
 
     office: OfficeId
@@ -489,12 +481,7 @@ class VotesCounted(Event, frozen=True, tag=True):
     keys: tuple[tuple[OfficeId, str], ...]
 
 
-# Events about the law of rights: which steps make one deal, and, at the end of a run, what the law makes of it all.
-#
-# Dates are legal dates in ISO form, empty where there is none. Each office speaks for its own register only, from its
-# own copy of the ledger; an office that is down says nothing.
-#
-# Not here: every other event (`events`), and how effect is worked out (`ipchain.rights.legal_effect`).
+# ---- deals and legal effects: each running office reports for its own register ------------------
 
 
 class DealAnnounced(Event, frozen=True, tag=True):
@@ -511,7 +498,7 @@ class EffectShown(Event, frozen=True, tag=True):
     refused it, `route` own, international or elsewhere. `effect` is the class of the entry's effect (empty where none
     applies), `has_effect` yes, no or unknown: against third parties. `contract_on` is the day of the contract or of
     the request, `entered_on` that of the entry, `since` that of the effect. `reason` is a code of
-    `rights.effect.EFFECT_REASONS`, `facts` what its sentence needs. `grounds` are the leaves of the office's file it
+    `rights.legal_effect.EFFECT_REASONS`, `facts` what its sentence needs. `grounds` are the leaves of the office's file it
     rests on: (leaf, value, source, as of, confidence, note), the deciding one first. `conflicts` are earlier licences
     on record that a licence collides with.
     """
@@ -556,15 +543,13 @@ class LifeShown(Event, frozen=True, tag=True):
     opposed_while: str
 
 
-# Events of dishonest offices: what they really did, for whoever looks at the whole run.
-#
-# No honest office sees these; what one can prove is `EvidenceHeld`.
+# ---- Byzantine offices --------------------------------------------------------------------------
 
 
 class Lied(Event, frozen=True, tag=True):
-    """A dishonest office did not say what an honest one would have said.
+    """A Byzantine office deviated from the protocol. Honest offices cannot see this; compare `EvidenceHeld`.
 
-    `how` is the behaviour, `kind` the message it concerns, `to` who was told something else, or nothing.
+    `how` is the behaviour, `kind` the message type, and `to` the offices that got a different message or none.
     """
 
     office: OfficeId
@@ -586,16 +571,14 @@ class EvidenceHeld(Event, frozen=True, tag=True):
     proof: bytes
 
 
-# Events about who agrees on blocks, where that changes.
-#
-# Not here: the decisions it follows from, and every other event (`events`).
+# ---- membership ---------------------------------------------------------------------------------
 
 
 class VotersChanged(Event, frozen=True, tag=True):
-    """From this height on the office counts the words of these members, and of nobody else.
+    """From this height on, the office counts the votes of these members only.
 
-    While `outgoing` is not empty, a change of members is under way, and a quorum of those is needed as well. An office
-    that starts says it again, unless those vote who did at the beginning.
+    While `outgoing` is not empty, the membership is changing and a quorum of `outgoing` is needed too. An office
+    records the event again at each start, unless the voters are the initial ones.
     """
 
     office: OfficeId
@@ -604,9 +587,7 @@ class VotersChanged(Event, frozen=True, tag=True):
     outgoing: tuple[OfficeId, ...] = ()
 
 
-# Events about the tree of proposals, where a protocol grows one.
-#
-# Not here: votes and decisions, which all protocols have (`events`).
+# ---- the tree of proposals ----------------------------------------------------------------------
 
 
 class NodeProposed(Event, frozen=True, tag=True):
@@ -624,13 +605,11 @@ class NodeProposed(Event, frozen=True, tag=True):
     certified: int
 
 
-# Events about answers that have to know everything final.
-#
-# Not here: every other event (`events`).
+# ---- linearizable reads -------------------------------------------------------------------------
 
 
 class CopyAsked(Event, frozen=True, tag=True):
-    """An office is to answer from a copy of the ledger that has everything final at this moment, anywhere."""
+    """A linearizable read begins: the answer must reflect every entry that is final anywhere at this moment."""
 
     office: OfficeId
     reference: str
@@ -645,7 +624,7 @@ class CopyConfirmed(Event, frozen=True, tag=True):
 
 
 class RightRead(Event, frozen=True, tag=True):
-    """What such an answer said: the newest entry that took effect on the right; empty when there is no such right."""
+    """The result of a linearizable read: the newest effective entry on the right, or empty for an unknown right."""
 
     step: str
     office: OfficeId
@@ -653,19 +632,9 @@ class RightRead(Event, frozen=True, tag=True):
     newest_entry: str
 
 
-# Words that events give as a reason, where measures look at them.
-#
-# Not here: reasons that are told only (each protocol's own).
-
-
 TURN_OVER: Final = "turn over"
-"""Why a round was entered, or a leader stepped down, where offices lead in turns and nothing went wrong."""
-
-
-# Every kind of event there is, for whoever reads events back or describes them.
-#
-# Not here: what an event says (the other modules of this package).
+"""The reason for entering a round or stepping down in a regular rotation of leaders."""
 
 
 KINDS: Final = tuple(kind for kind in Event.__subclasses__() if kind.__module__.startswith(f"{__package__}."))
-"""In the order in which they are defined. Kinds that a test makes up are not among them."""
+"""All kinds of event, in order of definition. This line must stay below the last one."""

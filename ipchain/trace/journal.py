@@ -1,7 +1,7 @@
-"""The events of one run in order: who watches them, the journal they are written to, the digest over all of them.
+"""Records the events of one run, passes them to watchers, and computes their digest.
 
-The digest is SHA-256 over the canonical bytes of (moment, event) in order: same scenario, same seed, same
-digest, on every machine.
+The digest is SHA-256 over the canonical bytes of each (moment, event). The same scenario and seed give the same digest
+on every machine.
 """
 
 import hashlib
@@ -15,13 +15,13 @@ from ipchain.trace.events import Event, Lost, Sent
 from ipchain.trace.packed_messages import PackedMessages, Store, in_memory, json_lines, pack
 
 Watcher = Callable[[Micros, Event], None]
-"""What looks at events while they happen: a checker's `observe`."""
+"""A callback for events as they happen, such as a checker's `observe`."""
 
 Listeners = Mapping[type[Event], tuple[Watcher, ...]]
-"""Who wants to see which kind of event."""
+"""The callbacks for each kind of event."""
 
 _HASH_CHUNK: Final = 64
-"""Few enough to be encoded while they are still close to the processor."""
+"""Records hashed together: few enough to be still in the processor's cache."""
 
 _LINES_PER_CHUNK: Final = 256
 
@@ -33,16 +33,25 @@ PACKED_TOGETHER: Final = 2_048
 
 
 class Trace:
-    """The events of one run in order, with their moments, and the digest over them.
+    """The events of one run with their moments, in order.
 
-    `watchers` see what happens in the order in which they stand here: a function every event but messages, a
-    mapping of listeners the kinds it names; `listeners` come after them.
-    `keep_messages` decides whether `Sent` and `Lost` stay in memory; they are in the digest either way.
+    `watchers` are called in order, then `listeners`. A function gets every event except messages; a mapping gets the
+    kinds that it names. `keep_messages` decides whether `Sent` and `Lost` are kept. The digest covers them either way.
     """
 
     __slots__ = (
-        "_digest", "_encode", "_keep_messages", "_pack_from", "_packed_away", "_pending", "_seen_by", "_unpacked",
-        "_watchers", "compact", "counts", "store",
+        "_callbacks",
+        "_digest",
+        "_encode",
+        "_keep_messages",
+        "_pack_from",
+        "_packed_away",
+        "_pending",
+        "_unpacked",
+        "_watchers",
+        "compact",
+        "counts",
+        "store",
     )  # fmt: skip
 
     def __init__(
@@ -62,8 +71,8 @@ class Trace:
         self.counts: dict[str, int] = {}
         """Messages sent by kind, counted once per receiver."""
         self._watchers = (*watchers, listeners or {})
-        self._seen_by: dict[type[Event], tuple[Watcher, ...]] = {}
-        """Who sees each kind, worked out when its first event comes: most events go to a few, one call each."""
+        self._callbacks: dict[type[Event], tuple[Watcher, ...]] = {}
+        """The callbacks for each kind, cached at its first event."""
         self._keep_messages = keep_messages
         self._digest = hashlib.sha256()
         self._pending: list[tuple[Micros, Event]] = []
@@ -72,21 +81,21 @@ class Trace:
     def listen(self, listeners: Listeners) -> None:
         """Add listeners. They are called after those that the trace already has."""
         self._watchers = (*self._watchers, listeners)
-        self._seen_by.clear()
+        self._callbacks.clear()
 
     def record(self, now: Micros, event: Event) -> None:
-        """Record that this happened now, and show it to whoever watches."""
+        """Record an event and pass it to the watchers."""
         record = (now, event)
         self.compact.append(record)
         pending = self._pending
         pending.append(record)
         if len(pending) >= _HASH_CHUNK:
             self._flush()
-        seen_by = self._seen_by.get(type(event))
-        if seen_by is None:
-            seen_by = self._who_sees(type(event))
-        for see in seen_by:
-            see(now, event)
+        callbacks = self._callbacks.get(type(event))
+        if callbacks is None:
+            callbacks = self._callbacks_for(type(event))
+        for callback in callbacks:
+            callback(now, event)
 
     def record_message(self, now: Micros, event: Sent | Lost) -> None:
         """Record a message. Watchers are not called: no guarantee is about single messages."""
@@ -168,25 +177,25 @@ class Trace:
                 part.insert(position, record)
             yield from part
 
-    def _who_sees(self, kind: type[Event]) -> tuple[Watcher, ...]:
-        """Everybody who is to see events of this kind, in their order."""
-        seen_by: list[Watcher] = []
+    def _callbacks_for(self, kind: type[Event]) -> tuple[Watcher, ...]:
+        """The callbacks for this kind of event, in order."""
+        callbacks: list[Watcher] = []
         for watcher in self._watchers:
             if callable(watcher):
-                seen_by.append(watcher)
+                callbacks.append(watcher)
             else:
-                seen_by += watcher.get(kind, ())
-        self._seen_by[kind] = tuple(seen_by)
-        return self._seen_by[kind]
+                callbacks += watcher.get(kind, ())
+        self._callbacks[kind] = tuple(callbacks)
+        return self._callbacks[kind]
 
     def _flush(self) -> None:
-        """Hash what waits. It is encoded as one list, for speed, and the list's own head is left out."""
+        """Hash the pending records. For speed they are encoded as one list, whose header is skipped."""
         pending = self._pending
         if pending:
-            self._digest.update(memoryview(self._encode(pending))[_head_bytes(len(pending)) :])
+            self._digest.update(memoryview(self._encode(pending))[_header_bytes(len(pending)) :])
             pending.clear()
 
 
-def _head_bytes(count: int) -> int:
-    """How long the head of a MessagePack array of so many elements is."""
+def _header_bytes(count: int) -> int:
+    """The size of the header of a MessagePack array with `count` elements."""
     return 1 if count < 16 else 3 if count < 1 << 16 else 5

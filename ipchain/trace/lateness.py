@@ -7,12 +7,12 @@ from typing import Final
 from ipchain.names import SECOND, Micros
 
 BEYOND_REPAIR_US: Final = 5 * SECOND
-"""Real time. A computer that was busy with something else for a moment catches up; one so late has too much to do."""
+"""In real time. A computer recovers from a short stall; one that is this late is overloaded."""
 
 
 @dataclass(frozen=True, slots=True)
 class Lateness:
-    """What came latest in a live run came `worst_us` late, at the moment `worst_at`; `allowed_us` would be in order."""
+    """The worst lateness of a live run, the moment at which it occurred, and the allowed lateness."""
 
     worst_us: Micros
     worst_at: Micros
@@ -20,9 +20,9 @@ class Lateness:
 
     @property
     def is_too_much(self) -> bool:
-        """True when the times of the scenario mean nothing any more."""
+        """True if the run no longer keeps the times of its scenario."""
         return self.worst_us > self.allowed_us
 
     def is_beyond_repair(self, speed: Fraction) -> bool:
-        """True when it is no use to play on, at so many seconds of the run in a real one."""
+        """True if the run should be aborted. `speed` is seconds of the run per real second."""
         return self.is_too_much and self.worst_us > BEYOND_REPAIR_US * speed
