@@ -110,16 +110,16 @@ def send_heartbeats(r: Replica, leadership: Leadership, now: Micros, effects: li
     """
     leadership.beat += 1
     read_index.begin_round(r, leadership)
-    beats: list[tuple[Progress, int, int]] = []
+    beats: list[tuple[int, int]] = []
     for follower in leadership.progress.values():
-        commit = rules.heartbeat_commit(leadership.matches[follower.seat], r.commit)
-        beats.append((follower, commit, follower.due))
+        beats.append((rules.heartbeat_commit(leadership.matches[follower.seat], r.commit), follower.due))
         follower.due = follower.sent
-    _, commit, due = beats[0]
-    if all(beat[1:] == (commit, due) for beat in beats):
+    if beats.count(beats[0]) == len(beats):
+        commit, due = beats[0]
         effects.append(Broadcast(Heartbeat(r.term, leadership.beat, commit, due)))
     else:
-        effects.extend(Send(f.office, Heartbeat(r.term, leadership.beat, commit, due)) for f, commit, due in beats)
+        for office, (commit, due) in zip(leadership.progress, beats, strict=True):
+            effects.append(Send(office, Heartbeat(r.term, leadership.beat, commit, due)))
     effects.append(SetTimer(HEARTBEAT, r.settings.heartbeat_us))
     for follower in leadership.progress.values():
         if follower.next < r.log.first and not follower.waiting:

@@ -20,7 +20,7 @@ from ipchain.consensus.raft.log import size_of
 from ipchain.consensus.raft.messages import AppendEntries, Entry, LogEntry, LogRecord
 from ipchain.consensus.raft.progress import Leadership, Progress
 from ipchain.consensus.raft.state import Replica
-from ipchain.errors import invariant
+from ipchain.errors import InvariantViolation, invariant
 from ipchain.ledger.block import Batch
 from ipchain.names import Micros
 from ipchain.trace import QuorumReached
@@ -125,7 +125,8 @@ def acknowledge(r: Replica, leadership: Leadership, follower: Progress, match: i
 
     Late and duplicate replies never lower a match index.
     """
-    invariant(0 <= match <= r.log.last, "raft.match-within-log", match=match, last=r.log.last)
+    if not 0 <= match <= r.log.last:
+        raise InvariantViolation("raft.match-within-log", match=match, last=r.log.last)
     found = not follower.replicating and match >= follower.next - 1
     if found:
         follower.replicating = True

@@ -183,4 +183,4 @@ def append_was_lost(expected: int, verified: int, match: int) -> bool:
 
     Source: own. The paper retries each call without end; here the heartbeat's answer says whether to.
     """
-    return max(verified, match) < expected
+    return verified < expected and match < expected

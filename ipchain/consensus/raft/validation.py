@@ -83,14 +83,14 @@ def check_append_refused(message: messages.AppendRefused) -> str | None:
 
 def check_heartbeat(message: messages.Heartbeat) -> str | None:
     """Four numbers, the term from 1 on."""
-    if not (_number(message.term) and _number(message.beat) and _number(message.commit) and _number(message.expected)):
+    if not _four_numbers(message.term, message.beat, message.commit, message.expected):
         return reasons.OUT_OF_RANGE
     return None if message.term >= 1 else reasons.OUT_OF_RANGE
 
 
 def check_heartbeat_reply(message: messages.HeartbeatReply) -> str | None:
     """Four numbers."""
-    if _number(message.term) and _number(message.beat) and _number(message.expected) and _number(message.verified):
+    if _four_numbers(message.term, message.beat, message.expected, message.verified):
         return None
     return reasons.OUT_OF_RANGE
 
@@ -108,3 +108,9 @@ def _changes_voters(entry: object) -> bool:
 def _number(value: object) -> bool:
     """True for a whole number in the range of terms and indices; True and False are no numbers."""
     return type(value) is int and 0 <= value <= _LARGEST
+
+
+def _four_numbers(a: int, b: int, c: int, d: int) -> bool:
+    """`_number` for all four in one call, because most messages are heartbeats."""
+    are_ints = type(a) is type(b) is type(c) is type(d) is int
+    return are_ints and 0 <= a <= _LARGEST and 0 <= b <= _LARGEST and 0 <= c <= _LARGEST and 0 <= d <= _LARGEST
