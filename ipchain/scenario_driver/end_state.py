@@ -64,9 +64,9 @@ def record_end_state(
             continue
         registers = host.office.registers
         for right in rights:
-            start_number = registers.start_number(right, host.office_id, today)
-            if start_number is not None:
-                record(now, _life_shown(start_number))
+            life = registers.life(right, host.office_id, today)
+            if life is not None:
+                record(now, _life_shown(life))
         for one in registers.effects(host.office_id, today):
             record(now, _effect_shown(one))
         for entry in entries_with_contents(host.office):
@@ -113,21 +113,21 @@ def _effect_shown(one: EffectView) -> EffectShown:
     )
 
 
-def _life_shown(start_number: LifeView) -> LifeShown:
+def _life_shown(life: LifeView) -> LifeShown:
     return LifeShown(
-        office=start_number.office,
-        right=start_number.right,
-        kind=start_number.kind.value,
-        mode=start_number.mode.value,
-        window=start_number.window,
-        source=start_number.source,
-        confidence=start_number.confidence.value,
-        filed_on=start_number.filed_on.isoformat(),
-        opposable_until=_iso(start_number.opposable_until),
-        stays=tuple((state.value, since.isoformat()) for state, since in start_number.stays),
-        protected_on=_iso(start_number.protected_on),
-        settled_on=_iso(start_number.settled_on),
-        opposed_while=start_number.opposed_while,
+        office=life.office,
+        right=life.right,
+        kind=life.kind.value,
+        mode=life.mode.value,
+        window=life.window,
+        source=life.source,
+        confidence=life.confidence.value,
+        filed_on=life.filed_on.isoformat(),
+        opposable_until=_iso(life.opposable_until),
+        stays=tuple((state.value, since.isoformat()) for state, since in life.stays),
+        protected_on=_iso(life.protected_on),
+        settled_on=_iso(life.settled_on),
+        opposed_while=life.opposed_while,
     )
 
 

@@ -407,7 +407,7 @@ class ContentsTried(Event, frozen=True, tag=True):
     """At the end of the run: an office tried to read the confidential contents of one entry on its copy of the ledger.
 
     `act` is the reference of the request, `entered_by` the office that entered it, `readers` those it names;
-    `commitment` is in hexadecimal. `came_of_it` is `read`, or why not: a word of `identity.confidential.Unread`.
+    `commitment` is in hexadecimal. `came_of_it` is `read`, or a word of `identity.confidential.Unread`.
     """
 
     office: OfficeId

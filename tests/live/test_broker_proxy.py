@@ -1,4 +1,4 @@
-"""The line between an office and a real broker."""
+"""The proxy between an office and a real broker."""
 
 import asyncio
 
@@ -66,7 +66,7 @@ def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_
     assert ("came", "US", "run/from/AU/all", said) in emulator.went
 
 
-def test_at_the_line_of_an_office_nobody_else_is_let_in(tmp_path):
+def test_a_proxy_refuses_the_certificate_of_another_office(tmp_path):
     def comes_in(port, credentials):
         try:
             ProbeConnection(LOOPBACK, port, credentials).close()
@@ -87,7 +87,7 @@ def test_at_the_line_of_an_office_nobody_else_is_let_in(tmp_path):
         assert asyncio.run(scene(broker)) == [True, False, False]
 
 
-def test_a_shut_relay_is_as_good_as_no_broker_and_opens_again_at_the_same_place(broker):
+def test_a_shut_proxy_refuses_connections_and_reopens_on_the_same_port(broker):
     async def scene():
         proxy = BrokerProxy("AU", BrokerEndpoint(broker.host, broker.port), Crossing())
         port = await proxy.open()

@@ -1,4 +1,4 @@
-"""A live run seals texts for real: only named offices read them, and its recordings hold none and are lived again."""
+"""A live run encrypts texts: only named offices read them, and recordings replay without containing them."""
 
 from functools import partial
 

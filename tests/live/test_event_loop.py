@@ -1,4 +1,4 @@
-"""The time of a live run is the time that its process had."""
+"""The event loop counts only its own processor time and requested sleep."""
 
 import asyncio
 import selectors

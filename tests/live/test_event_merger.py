@@ -1,4 +1,4 @@
-"""Events that many processes tell, in one order."""
+"""The events of several processes are merged in order of time."""
 
 from ipchain.live.processes.event_merger import EventMerger
 from ipchain.trace import Lost, OfficePaused, OfficeResumed, Trace
@@ -25,7 +25,7 @@ def test_events_enter_the_trace_in_the_order_of_their_moments_and_then_of_tellin
     assert offices(trace) == [(10, "EM"), (10, "AU"), (20, "RU"), (30, "US")]
 
 
-def test_what_is_told_too_late_counts_from_then():
+def test_a_late_event_gets_the_time_of_the_last_recorded_one():
     told, trace, _ = merger()
     told.add(50, OfficePaused("EM"))
     told.flush(200)

@@ -1,4 +1,4 @@
-"""Ways between offices that are processes: what leaves arrives when, as often and as surely as the scenario says."""
+"""The link emulator delays, duplicates and drops frames as the scenario says."""
 
 from dataclasses import replace
 from heapq import heappop, heappush
@@ -30,7 +30,7 @@ class Endpoint:
 
 
 class Fixture:
-    """A crossing with a clock that stands until it is told to go on."""
+    """A link emulator with a manual clock."""
 
     def __init__(self, **disorder):
         self.moment = 0
@@ -75,7 +75,7 @@ class Fixture:
         return [(now, event.receiver, event.why) for now, event in self.events if isinstance(event, Lost)]
 
 
-def test_a_word_to_all_arrives_everywhere_at_its_moment_and_not_before():
+def test_a_broadcast_arrives_everywhere_when_due_and_not_before():
     fixture = Fixture()
     frame = fixture.say(EM)
     fixture.until(30 * MS - 1)
@@ -91,7 +91,7 @@ def test_a_word_to_all_arrives_everywhere_at_its_moment_and_not_before():
     assert not fixture.late
 
 
-def test_a_word_to_one_reaches_one():
+def test_a_direct_message_reaches_only_its_recipient():
     fixture = Fixture()
     fixture.say(EM, to=US)
     fixture.until(50 * MS)
@@ -157,7 +157,7 @@ def test_a_cut_takes_what_is_under_way():
 
 
 @pytest.mark.parametrize("to", [None, US])
-def test_an_office_that_tests_the_broker_disturbs_nobody(to):
+def test_a_probe_of_the_broker_reaches_no_peer(to):
     fixture = Fixture()
     frame = fixture.sealers[EM].seal(PreVote(1, 0, 0), EM)
     fixture.emulator.published(EM, to, frame)

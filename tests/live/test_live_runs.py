@@ -6,7 +6,6 @@ from fractions import Fraction
 import pytest
 from conformance import both, committed, differences, findings
 
-from ipchain.checkers import judge as lateness
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
@@ -15,6 +14,7 @@ from ipchain.names import MILLISECOND, MINUTE, SECOND
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
 from ipchain.scenario.loader import load
+from ipchain.trace import lateness
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""The few bytes of MQTT that a relay understands (MQTT 3.1.1, sections 2.2, 3.1 and 3.3)."""
+"""The part of MQTT that the proxy parses (MQTT 3.1.1, sections 2.2, 3.1 and 3.3)."""
 
 import pytest
 
@@ -36,7 +36,7 @@ def test_a_numbered_publish_tells_its_number():
     assert acknowledgement(258) == b"\x40\x02\x01\x02"
 
 
-def test_a_client_that_may_be_frozen_promises_no_sign_of_life():
+def test_the_keep_alive_of_a_connect_is_turned_off():
     # MQTT, level 4, a clean session, 60 seconds, the name `EM`.
     connect = Packet(b"\x10\x0e", b"\x00\x04MQTT\x04\x02\x00\x3c\x00\x02EM")
     assert connect.type == CONNECT

@@ -97,8 +97,8 @@ def test_processes_enter_what_simulated_offices_enter(scenario, played):
     assert entered(played) == entered(simulated) == {"file", "sale", "second"}
 
 
-def test_the_dice_of_each_life_fall_as_in_a_simulation(played, recordings):
-    """They follow from the number of the start, under which a life is written down (`furnishing.at_start`)."""
+def test_each_start_has_the_same_random_stream_as_in_a_simulation(played, recordings):
+    """The streams follow from the start number, which also names the recording (`config_at_start`)."""
     starts = Counter(event.office for event in events(played, OfficeStarted))
     simulated = {f"{office}-{start}" for office, often in starts.items() for start in range(1, often + 1)}
 
@@ -144,7 +144,7 @@ def test_the_trace_stands_in_the_order_of_its_moments(played):
     assert moments == sorted(moments)
 
 
-def test_what_an_office_did_not_live_to_tell_its_disk_tells_in_the_same_words(scenario, played):
+def test_events_rebuilt_from_the_store_equal_the_reported_ones(scenario, played):
     signers, verifier = signers_and_verifier(scenario, "ed25519")
     desk = office_configs(scenario, signers, verifier, None)["AU"]
     told = [event for event in events(played, (BlockCommitted, EntryExecuted)) if event.office == "AU"]
@@ -170,7 +170,7 @@ print(world.trace.records[-1][1].why)
 def test_nothing_is_left_of_a_run_however_its_launcher_ends(ending, tmp_path):
     environment = {**os.environ, "TMPDIR": str(tmp_path)}
     words = [sys.executable, "-c", LAUNCHER, SCENARIO]
-    # Whoever runs the tests in the background has them ignore interrupts, and they would pass that on.
+    # Tests that run in the background ignore SIGINT, and child processes would inherit that.
     heeding = partial(signal.signal, signal.SIGINT, signal.SIG_DFL)
     with subprocess.Popen(words, env=environment, stdout=subprocess.PIPE, preexec_fn=heeding) as launcher:  # noqa: PLW1509
         launcher.stdout.readline()

@@ -1,4 +1,4 @@
-"""An office that does not answer its launcher is late from the moment at which it was asked."""
+"""An office that does not answer a ping counts as late from the time of the ping."""
 
 import asyncio
 from pathlib import Path
@@ -18,7 +18,7 @@ class SlowControl:
         await self.may_answer.wait()
 
 
-def test_an_office_owes_an_answer_until_it_gives_it_unless_it_was_frozen_meanwhile():
+def test_a_ping_is_pending_until_the_office_answers_or_is_paused():
     async def ask():
         layout = SimpleNamespace(data_of=Path)
         remote = RemoteOffice("EM", layout, None, None, now=None, record=None, failed=None)

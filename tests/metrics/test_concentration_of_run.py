@@ -1,4 +1,4 @@
-"""In whose hands a run lay, and how few are enough."""
+"""Concentration of proposals and leadership, and the thresholds of each protocol."""
 
 from fractions import Fraction
 

@@ -1,4 +1,4 @@
-"""Layers, deadlines and losses of real short runs, one for each thing that can stop what is handed over."""
+"""Layers, deadlines and losses in short runs, one for each way in which an exchange can fail."""
 
 from dataclasses import replace
 from datetime import date
@@ -159,7 +159,7 @@ class TestDesignations:
         assert stops(found)["designation", "AU"] == NOT_ANSWERED
         assert (ORGANISATIONAL, NOT_ANSWERED) in found.stops
 
-    def test_shares_of_several_owners_are_a_thing_that_nobody_can_tell(self):
+    def test_shares_of_several_owners_are_unjudged(self):
         share = "  - {id: half, assign: {right: mark, at_office: EM, from: aurora, to: borealis, share: 1/2}}\n"
         found = measured(MARK + share + self.EXTEND)
         (semantic,) = [one for one in found.rates if one.layer is SEMANTIC]

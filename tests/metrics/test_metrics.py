@@ -52,7 +52,7 @@ def seconds(*spans):
 
 
 def asked(at, name, office="EM", verb="register", late=0):
-    """Due at `at`, handed in `late` seconds later."""
+    """Due at `at`, submitted `late` seconds later."""
     return (at + late, Requested(name, True, office, verb, "mark", at * SECOND))
 
 
@@ -303,7 +303,7 @@ class TestLeadership:
         assert value(run("leader_changes", *self.STORY, *planned), "total") == 2
         assert value(run("leader_changes", *self.STORY, *planned, *unseated), "total") == 3
 
-    def test_nobody_is_missing_between_one_turn_and_the_next(self):
+    def test_regular_rotation_leaves_no_time_without_a_leader(self):
         leads, over = (0, LeaderChosen("EM", 1)), (10, SteppedDown("EM", 1, TURN_OVER))
         follows = ((12, RoundEntered("AU", 2, "AU", TURN_OVER)), (12, LeaderChosen("AU", 2)))
         late = ((15, RoundEntered("CH", 3, "CH", "no decision")), (15, LeaderChosen("CH", 3)))
@@ -342,7 +342,7 @@ class TestRecovery:
         gauge = run("recovery_time", *self.CUT, block(22, "EM", 2), block(25, "AU", 1))
         assert gauge.figure("max", WHOLE, end=END) == (5 * SECOND, 1)
 
-    def test_nobody_behind_is_no_time_at_all(self):
+    def test_recovery_time_is_zero_if_no_office_is_behind(self):
         gauge = run("recovery_time", *self.CUT[:3], (20, FaultEnded("cut")))
         assert gauge.figure("max", WHOLE, end=END) == (0, 1)
 

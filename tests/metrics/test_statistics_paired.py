@@ -148,7 +148,7 @@ def test_each_drawn_bit_turns_the_sign_of_one_difference():
     assert sign_flip(values, dice(), draws=300).p == Fraction(1 + far, 301)
 
 
-def test_differences_of_nothing_surprise_nobody():
+def test_zero_differences_are_not_significant():
     assert sign_flip([0] * 50, dice()).p == 1
 
 

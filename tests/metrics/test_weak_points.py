@@ -101,7 +101,7 @@ def test_a_line_that_carries_one_way_only_is_no_line():
     assert lines_of(codes, replace(scenario.network, topology="links", links=links)) == (("AU", "RU"), ("EM", "RU"))
 
 
-def test_whoever_orders_everything_is_where_the_network_can_be_stopped():
+def test_the_hub_is_a_single_point_of_failure():
     """Any office would be a quorum, and yet the loss of the hub is enough."""
     members = ("AU", "EM", "KR", "RU")
     found = weak_points(members, combinations(members, 2), 1, "EM")

@@ -1,4 +1,4 @@
-"""Steps that propose and vote, played: who hands in what, when a step ends, crashes, forgeries, determinism."""
+"""The steps `propose` and `vote`: submission, outcome, crashes, forgeries and determinism."""
 
 from dataclasses import replace
 
@@ -94,7 +94,7 @@ def filing(name, office, at_us, after=None):
 
 
 @MODELS
-def test_a_motion_is_called_like_its_step_and_every_office_hands_in_its_own_ballot(model):
+def test_a_motion_is_named_after_its_step_and_each_office_submits_its_ballot(model):
     made = played(model, (OUT, ballots("vote", "out", YES_OF_THREE, 7 * SECOND)))
     entries = seen(made, EntryExecuted, office=B)
 
@@ -215,7 +215,7 @@ def test_a_crashed_proposer_leaves_no_vote_open_for_ever(model):
     assert result(made, "vote")[0] == "lapsed"
 
 
-def test_whoever_is_cut_off_comes_to_the_same_result_later():
+def test_an_isolated_office_reaches_the_same_result_later():
     vote = ballots("vote", "out", ((A, "yes"), (C, "yes"), (B, "yes")), 7 * SECOND)
     made = played(steps=(OUT, vote), faults=(fault("partition", Partition(groups=((A, B, C), (D,))), 6, 20),))
 
@@ -253,7 +253,7 @@ def test_a_request_that_was_lost_and_taken_in_again_starts_its_followers_once():
 
 
 def forged(made, signer=B, named=A, motion="out"):
-    """A ballot in one office's name, signed by another's hand."""
+    """A ballot in one office's name, signed with another's key."""
     kind, payload = encode_request(Ballot(motion, "yes"))
     hand = made._configs[signer].signer
     return sign(Transaction(named, 77, 739_000, "forged", kind, payload), hand)

@@ -1,4 +1,4 @@
-"""The tables of chance against the standard library's mathematics, which the product may not use."""
+"""The distribution tables, compared with the standard library."""
 
 import math
 import statistics

@@ -1,4 +1,4 @@
-"""The garbage collector rests during a run and does not go through what the run left."""
+"""Garbage collection is disabled during a run and does not scan its survivors."""
 
 import gc
 import sys
@@ -10,8 +10,8 @@ from ipchain.scenario_driver import gc_pause
 from ipchain.scenario_driver.gc_pause import NEW_BLOCKS_AT_MOST, LastCollection, gc_disabled, gc_reduced
 
 
-class Knot:
-    """Something that only a search can free: it holds itself."""
+class Cycle:
+    """A reference cycle, which only the collector can free."""
 
     def __init__(self):
         self.self = self
@@ -57,7 +57,7 @@ def last_search(monkeypatch):
 
 def test_garbage_of_earlier_runs_is_collected_once_much_has_come(last_search):
     with gc_disabled():
-        left = weakref.ref(Knot())
+        left = weakref.ref(Cycle())
     assert left() is not None
 
     with gc_disabled():
@@ -68,8 +68,8 @@ def test_garbage_of_earlier_runs_is_collected_once_much_has_come(last_search):
         assert left() is None
 
 
-def test_what_is_in_memory_anyway_is_searched_once_and_not_before_every_run(last_search):
-    """With a notebook's libraries loaded, a search takes as long as a small run."""
+def test_existing_objects_are_scanned_once_and_not_before_every_run(last_search):
+    """With a notebook's libraries loaded, a full collection takes as long as a small run."""
     last_search.left = 0
     loaded = [[] for _ in range(2 * NEW_BLOCKS_AT_MOST)]
     with gc_disabled():
@@ -80,14 +80,14 @@ def test_what_is_in_memory_anyway_is_searched_once_and_not_before_every_run(last
     assert gc.get_stats()[2]["collections"] == searches
 
 
-def test_what_a_long_life_begins_with_is_never_searched_and_what_comes_still_is():
+def test_a_node_collects_new_objects_but_not_those_from_before_its_start():
     before, there = gc.get_threshold(), [[]]
     with gc_reduced():
         assert gc.isenabled()
         assert gc.get_threshold()[0] > before[0]
         searched = {id(one) for one in gc.get_objects()}
         assert id(there) not in searched
-        left = weakref.ref(Knot())
+        left = weakref.ref(Cycle())
         gc.collect()
         assert left() is None
     assert gc.get_threshold() == before

@@ -1,4 +1,4 @@
-"""The fate of messages: delays, losses, repeats, narrow lines, routes."""
+"""The network model: delay, loss, duplication, bandwidth and routes."""
 
 from fractions import Fraction
 
@@ -102,7 +102,7 @@ def test_a_narrow_uplink_sends_to_one_after_the_other():
     assert net.copies(0, RU, (AU,), 500)[1] == [600_000]
 
 
-def test_a_closed_lane_delivers_nothing_and_closes_the_short_path():
+def test_a_closed_link_delivers_nothing_and_disables_the_fast_path():
     net = network()
     assert net.broadcast(0, EM, 10) is not None
     links = [DirectedLink(a, b, 100_000, 0, is_open=(a, b) != (EM, RU)) for a in OFFICES for b in OFFICES if a != b]

@@ -1,4 +1,4 @@
-"""A lie that was never told was no test of anything."""
+"""A Byzantine fault that caused no lie counts as not tested."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Whoever asks again and again, here and elsewhere, gets it once."""
+"""A request takes effect once, however often and wherever a client retries it."""
 
 from collections import Counter
 

@@ -1,4 +1,4 @@
-"""A simulated run with confidential texts: only named offices read them, and neither events nor chance know them."""
+"""Confidential texts in a simulation: only named offices read them, and they do not influence the trace."""
 
 import pytest
 

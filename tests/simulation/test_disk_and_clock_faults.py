@@ -37,7 +37,7 @@ def test_an_office_that_crashed_starts_again_only_when_there_is_room():
     assert stops(played) == [(5, "OfficeStopped", "X03"), (25, "OfficeStarted", "X03")]
 
 
-def test_an_office_that_had_nothing_to_write_lives_on():
+def test_an_office_with_nothing_to_write_keeps_running():
     played = world(faults=(fault("disk", FullDisk(("X03",)), 50, 5),))
     played.run()
 
@@ -82,7 +82,7 @@ def test_small_errors_of_every_clock_change_no_leader():
     assert same_ledger(played)
 
 
-def test_an_office_reads_one_clock_for_what_is_handed_in_and_for_what_it_hears():
+def test_an_office_uses_one_clock_for_requests_and_messages():
     """With two clocks, an hour apart, the hub would wait that hour before its next block."""
     ahead = fault("skew", Skew(("X01",), by_us=3600 * SECOND), 0, 1)
     played = world(settings=HubSettings(first_leader="X01"), faults=(ahead,))

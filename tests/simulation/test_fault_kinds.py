@@ -46,7 +46,7 @@ def test_a_sound_protocol_survives_it(name):
 
 @pytest.mark.parametrize("point", POINTS)
 def test_an_office_stops_exactly_there(point):
-    """What it said last, and what it wrote last, shows between which two deeds it stopped."""
+    """Its last message and last record show between which two effects it stopped."""
     played, _ = judged("raft", fault("crash", Crash(LEADER, point), 10, 15), seconds=60)
     ((when, stopped),) = events(played, "OfficeStopped")
     last = [event for at, event in events(played, "Sent") if at == when and event.sender == stopped.office]

@@ -1,4 +1,4 @@
-"""What was lost on its way to the others is told again, whatever else happens at its office."""
+"""An office retransmits lost entries."""
 
 import pytest
 
@@ -52,5 +52,5 @@ def test_new_requests_do_not_put_off_those_that_were_lost(model):
 
 
 def test_a_change_of_a_key_waits_for_the_change_before_it():
-    """Others refused it, as the key that it ends was not on the ledger yet, and nobody handed it in again."""
+    """Peers refuse the second change until the first is on the ledger, so it must be sent again."""
     assert broken(TWICE) == []

@@ -1,4 +1,4 @@
-"""On lines that carry the daily work many times over, repair must not choke on its own messages."""
+"""Retransmission must not congest links that have ample bandwidth for the load."""
 
 from collections import Counter
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Offices and lines that have a limit: what is more than they bear waits."""
+"""Messages queue at offices and links with limited capacity."""
 
 from dataclasses import replace
 

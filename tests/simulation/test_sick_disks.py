@@ -1,4 +1,4 @@
-"""Disks that lie, tear and rot: what an office finds when it starts, and that nobody is the worse for it."""
+"""Disk faults: how an office diagnoses its store at a start, and that all guarantees hold."""
 
 import pytest
 from judged_runs import broken, judged
@@ -85,7 +85,7 @@ def test_two_illnesses_of_one_disk_and_a_crash_between_them():
     assert not broken(verdicts)
 
 
-def test_with_every_disk_set_back_all_stand_still_and_nobody_says_anything_wrong():
+def test_with_every_disk_rolled_back_all_offices_stop_safely():
     """Beyond what the model tolerates: what was final is gone, the checks say so, and nothing is decided anew."""
     played, verdicts = judged("raft", sick("lose-last-writes", 10, 15, ("X00", "X01", "X02", "X03", "X04")))
 
@@ -104,7 +104,7 @@ def test_under_raft_only_the_leader_can_tell_that_a_disk_was_set_back():
 
 
 @pytest.mark.parametrize("model", ["pbft", "hotstuff", "tendermint"])
-def test_one_colleague_alone_cannot_tell_an_office_that_it_may_speak(model):
+def test_one_peer_alone_cannot_allow_an_office_to_vote(model):
     """Where one may lie, two must answer: until the cable is mended an office that comes back stands still."""
     cut = fault("partition", Partition(groups=((WHO, "X03"), ("X00", "X01", "X04"))), 14.9, 10, "cut")
     stopped = fault("crash", Crash((WHO,)), 8, 7, "stopped")

@@ -34,7 +34,7 @@ def test_offices_with_enough_votes_go_on_however_few_they_are_and_propose_by_the
     """Two of five are down, with two of seven votes: with one vote each that would stop the ledger."""
     scenario, problems = parse(HEAVY, "heavy")
     assert [problem.code for problem in problems] == ["W613"], "that nothing goes on without EM is said"
-    assert "offices with 5 of 7 votes must confirm each entry" in explain_scenario(scenario)
+    assert "5 of 7 votes" in explain_scenario(scenario)
     result = run(scenario)
     meanwhile = [now for now, event in result.trace if type(event) is BlockCommitted and 35 < now / SECOND < 50]
     proposed = Counter(

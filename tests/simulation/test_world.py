@@ -292,7 +292,7 @@ def test_where_only_links_exist_a_cut_leaves_groups_and_messages_take_the_way_ro
 
 @BOTH
 def test_a_crash_while_paused_with_the_disk_at_work_leaves_no_request_undecided(model):
-    """What the disk had not confirmed to a frozen office is not on it: the office catches up and shows it then."""
+    """A sync that ended during the pause is lost in the crash, so the office catches up after its restart."""
     faults = [
         wrong
         for number in range(6)

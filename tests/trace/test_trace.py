@@ -142,7 +142,7 @@ def test_listeners_see_the_kinds_they_name_after_the_watchers():
     ]
 
 
-def test_what_is_left_while_others_are_told_keeps_its_place():
+def test_an_event_recorded_by_a_listener_keeps_its_order():
     """A listener that leaves an event itself: what it saw stands before what it says."""
     trace = Trace(listeners={LeaderChosen: (lambda now, _event: trace.record(now, STARTED),)})
     trace.record(20, LEADS)

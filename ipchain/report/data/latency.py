@@ -10,7 +10,7 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.experiment.runner import Result
-from ipchain.metrics.metric import Cut, Sample, Weighed, chosen, of_samples
+from ipchain.metrics.metric import Cut, Sample, Weighted, chosen, of_samples
 from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, time_to_final
 from ipchain.names import Micros
 from ipchain.report.data.series import Band, bands_of, spread_out, windows_during, windows_outside
@@ -112,7 +112,7 @@ def _spreads(requests: Requests, bands: Sequence[Band], since: Micros, end: Micr
     return tuple(_spread(group, name, chosen(samples, cut), len(chosen(unfinished, cut))) for group, name, cut in cuts)
 
 
-def _spread(group: Group, name: str, weighed: Sequence[Weighed], unfinished: int) -> Spread:
+def _spread(group: Group, name: str, weighed: Sequence[Weighted], unfinished: int) -> Spread:
     values = sorted(value for value, _ in weighed)
     places = spread_out(len(values), CURVE)
     return Spread(
@@ -129,7 +129,7 @@ def _spread(group: Group, name: str, weighed: Sequence[Weighed], unfinished: int
     )
 
 
-def _whole(stat: str, weighed: Sequence[Weighed]) -> Micros | None:
+def _whole(stat: str, weighed: Sequence[Weighted]) -> Micros | None:
     """A statistic that is one of the values: by nearest rank, or the greatest."""
     value, _ = of_samples(stat, weighed)
     return None if value is None else int(value)
