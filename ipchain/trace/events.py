@@ -498,7 +498,7 @@ class EffectShown(Event, frozen=True, tag=True):
     refused it, `route` own, international or elsewhere. `effect` is the class of the entry's effect (empty where none
     applies), `has_effect` yes, no or unknown: against third parties. `contract_on` is the day of the contract or of
     the request, `entered_on` that of the entry, `since` that of the effect. `reason` is a code of
-    `rights.legal_effect.EFFECT_REASONS`, `facts` what its sentence needs. `grounds` are the leaves of the office's file it
+    `legal_effect.EFFECT_REASONS`, `facts` what its sentence needs. `grounds` are the leaves of the office's file it
     rests on: (leaf, value, source, as of, confidence, note), the deciding one first. `conflicts` are earlier licences
     on record that a licence collides with.
     """

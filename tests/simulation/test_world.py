@@ -45,7 +45,7 @@ def test_same_scenario_and_seed_give_the_same_trace_under_any_hash_seed():
     code = (
         "import sys; sys.path.insert(0, 'tests/simulation')\n"
         "from worlds import world, fault\n"
-        "from ipchain.scenario.model import *\n"
+        "from ipchain.scenario.faults import *\n"
         "for model in ('raft', 'pbft'):\n"
         "    w = world(model, faults=(fault('crash', Crash(Role('leader')), 10, 8),"
         " fault('partition', Partition((('X00','X01'),('X02','X03','X04'))), 20, 5, 'cut')))\n"
@@ -312,4 +312,4 @@ def test_a_crash_while_paused_with_the_disk_at_work_leaves_no_request_undecided(
 def test_the_legal_calendar_stops_at_its_end():
     played = world(seconds=30)
     last = replace(played.scenario, calendar=date.max)
-    assert SimulatedWorld(last).legal_date(3 * 86_400 * SECOND) == date.max
+    assert SimulatedWorld(last).driver.calendar.legal_date(3 * 86_400 * SECOND) == date.max
