@@ -1,6 +1,9 @@
 """`ipchain check`: report errors and advice for scenarios without running them."""
 
 import os
+import sys
+from collections.abc import Sequence
+from pathlib import Path
 from typing import Annotated
 
 from cyclopts import Parameter
@@ -11,18 +14,22 @@ from ipchain.cli.options import PLAIN, AllowLarge, Output, flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import NothingToRun
 from ipchain.experiment.plan import found
+from ipchain.report.folder import writable, write_whole
 from ipchain.report.github import is_github
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.comparison import comparison_told
 from ipchain.scenario.explain import votes_told
+from ipchain.scenario.files import find
 from ipchain.scenario.loader import cells_of, examine
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.repair import rewritten
 from ipchain.scenario.yaml.problems import Problem, has_errors, in_order
 
 
 def check(
     *files: Annotated[str, Parameter(help="Files (*.ipchain.yaml), folders, or names of shipped scenarios.")],
     strict: Annotated[bool, flag("--strict", help="Advice counts as an error.")] = False,
+    fix: Annotated[bool, flag("--fix", help="Rewrite the files as they were understood; comments stay.")] = False,
     allow_large: AllowLarge = False,
     form: Annotated[Format | None, flag("--format", help="The format of the messages.")] = None,
     output: Output = PLAIN,
@@ -35,6 +42,10 @@ def check(
     sound: list[tuple[str, Scenario]] = []
     for where in wanted:
         scenario, told = examine(where, allow_large=allow_large)
+        if fix and _fix(where, told):
+            if not output.quiet:
+                _print_fixes(where, told)
+            scenario, told = examine(where, allow_large=allow_large)
         problems += told
         if scenario is not None:
             sound.append((where, scenario))
@@ -51,6 +62,27 @@ def check(
                 print(visible_text(f"  {sentence}"))
     wrong = has_errors(problems) or (strict and bool(problems))
     return Exit.USAGE if wrong else Exit.HELD
+
+
+def _fix(where: str, problems: Sequence[Problem]) -> bool:
+    """Rewrite one file, and keep its permissions. True if it changed. A shipped scenario has no path, and stays."""
+    file = find(where)
+    path = Path(file.path).resolve()
+    fixed = rewritten(file.raw, file.path, problems)
+    if fixed == file.raw or not path.is_file():
+        return False
+    mode, instead = path.stat().st_mode, "a copy that you may write"
+    writable(path, instead)
+    write_whole(path, fixed, instead)
+    path.chmod(mode)
+    return True
+
+
+def _print_fixes(where: str, problems: Sequence[Problem]) -> None:
+    name = find(where).path
+    for problem in problems:
+        if problem.file == name and (problem.edits or problem.code == "E109"):
+            print(visible_text(f"{problem.place}  fixed  {problem.message}"), file=sys.stderr)
 
 
 def promises(scenario: Scenario) -> str:

@@ -35,7 +35,7 @@ MEANING_PAGES: Final[Mapping[str, Page]] = {
         "no such office",
         "Offices are named by their codes of WIPO ST.3, and must take part in the scenario. The EUIPO is EM, not EU.\n"
         "QM to QY are free for invented offices.",
-        "offices: [EUIPO, RU, AU]",
+        "offices: [EIUPO, RU, AU]",
         "offices: [EM, RU, AU]",
     ),
     "E402": Page(
@@ -121,7 +121,8 @@ MEANING_PAGES: Final[Mapping[str, Page]] = {
     ),
     "E503": Page(
         "a fault or a load ends before it begins",
-        "'until' is a moment counted from the start, like 'at'. For a length of time, write 'for'.",
+        "'until' is a moment counted from the start, like 'at'. For a length of time, write 'for'.\n"
+        "The dates of steps must not go back either.",
         "faults:\n  - {at: 2 min, until: 1 min, crash: EM}",
         "faults:\n  - {at: 2 min, for: 1 min, crash: EM}",
     ),
@@ -243,8 +244,9 @@ MEANING_PAGES: Final[Mapping[str, Page]] = {
         "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}\n  seeds: 1-30",
     ),
     "W607": Page(
-        "true and false for yes and no",
-        "They are understood. The words of this format are 'yes' and 'no'.",
+        "another spelling that is understood",
+        "It has one meaning, like '10 minutes', 'trademark', 'EUIPO' or 'true', and the run uses that.\n"
+        "'ipchain check --fix' rewrites the file and keeps its comments.",
         "consensus: {model: raft, pre_vote: true}",
         "consensus: {model: raft, pre_vote: yes}",
     ),
@@ -399,7 +401,7 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
     ),
     "E109": Page(
         "a tab",
-        "YAML does not allow tabs for indentation, and they look like spaces. Set your editor to write spaces.",
+        "YAML does not allow tabs for indentation, and they look like spaces. 'ipchain check --fix' replaces them.",
         "network:\n\tprofile: lan",
         "network:\n  profile: lan",
     ),
@@ -407,7 +409,7 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
         "the mark of a word processor",
         "A curly quote, a non-breaking space, an en dash or a full-width sign stands where a plain sign is needed.\n"
         "Such signs are fine in titles and captions.",
-        "duration: 5\u00a0min",
+        "duration: \u201c5 min",
         "duration: 5 min",
     ),
     "E111": Page(
@@ -457,8 +459,8 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
     "E206": Page(
         "a value of another form",
         "A list stands where a single value is expected, a single value where keys are expected, or nothing at all.",
-        "tags: trade-mark",
-        "tags: [trade-mark]",
+        "seed: [42]",
+        "seed: 42",
     ),
     "E207": Page(
         "an unknown language",
@@ -499,13 +501,13 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
     "E304": Page(
         "not a date",
         "Dates are written year-month-day.",
-        "calendar: 31.12.2026",
-        "calendar: 2026-12-31",
+        "calendar: 01/02/2026",
+        "calendar: 2026-02-01",
     ),
     "E305": Page(
         "not a length of time",
         "Units of the network's time are us, ms, s, min, h and days; of legal terms days, months and years.\n"
-        "'m' is refused: is it a minute or a month?",
+        "'m' alone is refused: is it a minute or a month?",
         "duration: 5m",
         "duration: 5 min",
     ),
@@ -542,8 +544,8 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
     "E311": Page(
         "not a rate",
         "A rate is a number per s, min, h or day.",
-        "load:\n  - {register: {kind: patent}, rate: 20 per minute}",
-        "load:\n  - {register: {kind: patent}, rate: 20 / min}",
+        "load:\n  - {register: {kind: patent}, rate: 20 / week}",
+        "load:\n  - {register: {kind: patent}, rate: 3 / day}",
     ),
     "E312": Page(
         "not an amount of data",

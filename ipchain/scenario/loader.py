@@ -29,6 +29,7 @@ from ipchain.scenario.comparison import (
     probes,
 )
 from ipchain.scenario.consensus import check_keys, check_queries, members_of, parse_consensus
+from ipchain.scenario.corrections import corrected
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import parse_expectations
 from ipchain.scenario.faults import check_behaviours, parse_chaos, parse_faults
@@ -43,13 +44,14 @@ from ipchain.scenario.overrides import extended, overridden
 from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
 from ipchain.scenario.reader import read
 from ipchain.scenario.references import check_comparison, check_references
+from ipchain.scenario.repair import repaired_tree
 from ipchain.scenario.requirements import requirement
 from ipchain.scenario.steps import parse_load, parse_steps
 from ipchain.scenario.times import check_times, duration_of
 from ipchain.scenario.top_level import HEADER, TOP
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source, has_errors, in_order
 from ipchain.scenario.yaml.suggestions import listed
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, scenario_tree, tree_and_problems
+from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, tree_and_problems
 
 _LAW_LINE = re.compile(rb"^law: (.*)\n", re.MULTILINE)
 """The line in which a resolved scenario names its law. Those of the first release have none."""
@@ -156,13 +158,13 @@ def _examined(
 
 
 def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport, *, allow_large: bool) -> Node | None:
-    """The file's tree, merged with its base and the overrides; None if it cannot be parsed."""
-    tree, problems = scenario_tree(found.raw, found.path, allow_large=allow_large)
-    report.problems.extend(problems)
+    """The file's tree, merged with its base and the overrides, and corrected; None if it cannot be parsed."""
+    tree, problems, repairs, _ = repaired_tree(found.raw, found.path, allow_large=allow_large)
+    report.problems.extend((*repairs, *problems))
     if tree is not None:
         tree = _with_base(tree, found, report, allow_large=allow_large)
     # Without its base, a file would only get misleading errors about missing keys.
-    return overridden(tree, overrides, report) if tree is not None else None
+    return corrected(overridden(tree, overrides, report), report) if tree is not None else None
 
 
 def _compared(
@@ -237,8 +239,8 @@ def _with_base(tree: Node, found: Found, report: ProblemReport, *, allow_large: 
     raw = _fetched(leaf, found, report)
     if raw is None:
         return None
-    base, problems = scenario_tree(raw, leaf.text, allow_large=allow_large)
-    report.problems.extend(problems)
+    base, problems, repairs, _ = repaired_tree(raw, leaf.text, allow_large=allow_large)
+    report.problems.extend((*repairs, *problems))
     if not isinstance(base, MapNode):
         if not problems:
             report.add("E103", named.spot, f"'{leaf.text}' is no scenario", "name a file with keys and values")

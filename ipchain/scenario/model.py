@@ -6,6 +6,7 @@ scenario file.
 
 from dataclasses import dataclass, field
 from datetime import date
+from typing import Final
 
 from ipchain.names import Micros
 from ipchain.scenario.comparison import Choice, ComparisonPlan
@@ -25,6 +26,8 @@ from ipchain.scenario.steps import (
     Load,
     Step,
 )
+
+DEFAULT_CALENDAR: Final = date(2026, 1, 1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +50,7 @@ class Scenario:
     authors: tuple[str, ...] = ()
     tags: tuple[str, ...] = ()
     language: str = "en"
-    calendar: date = date(2026, 1, 1)
+    calendar: date = DEFAULT_CALENDAR
     law: str = NEWEST_EDITION
     """The law of `offices`, as `law_editions` writes it."""
     seed: int = 1

@@ -116,6 +116,19 @@ def names_of() -> Mapping[str, OfficeId]:
     return {name.casefold(): code for code, head_names in _heads() for name in head_names}
 
 
+@cache
+def offices_called(name: str) -> tuple[OfficeId, ...]:
+    """The offices that a name can mean. A short form also fits where it begins a name of two words: INPI Brazil."""
+    wanted = " ".join(name.split()).casefold()
+    if wanted not in names_of():
+        return ()
+    return tuple(
+        code
+        for code, names in _heads()
+        if any(wanted == one.casefold() or [wanted] == one.casefold().split()[:-1] for one in names)
+    )
+
+
 def invented_profile(
     code: OfficeId, name: str, near: OfficeId, *, weight: int = 1, review_us: Micros = 0
 ) -> OfficeProfile:
@@ -266,6 +279,11 @@ def parties_of(top: Block) -> tuple[Party, ...]:
 def unknown_office(text: str, spot: Position, report: ProblemReport) -> None:
     """Report a code that no office has, with the office that was probably meant."""
     said = f"there is no office code '{shortened(text)}'"
+    if len(several := offices_called(text)) > 1:
+        report.add(
+            "E401", spot, said, f"write {' or '.join(f'{code} ({load_profile(code).city})' for code in several)}"
+        )
+        return
     meant = names_of().get(text.strip().casefold())
     if meant is None and text.upper() in known_codes():
         meant = OfficeId(text.upper())

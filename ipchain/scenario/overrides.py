@@ -11,6 +11,7 @@ from typing import Final
 
 from ipchain.scenario.binding import Group
 from ipchain.scenario.consensus import CONSENSUS
+from ipchain.scenario.corrections import same_word
 from ipchain.scenario.governance import GOVERNANCE
 from ipchain.scenario.parsed import ProblemReport
 from ipchain.scenario.yaml.problems import Position, Source, shortened
@@ -154,7 +155,9 @@ def _without_foreign_settings(tree: Node, key: str, model: Node) -> Node:
         return tree
     if not isinstance(model, ScalarNode):
         return tree
-    foreign = {field.key for field in _OF_MODELS[key].fields if field.models and model.text not in field.models}
+    foreign = {
+        field.key for field in _OF_MODELS[key].fields if field.models and not same_word(model.text, field.models)
+    }
     kept = tuple(entry for entry in chosen.value.entries if entry.key.text not in foreign)
     group = Entry(chosen.key, MapNode(chosen.value.spot, kept))
     return MapNode(tree.spot, tuple(group if one is chosen else one for one in tree.entries))

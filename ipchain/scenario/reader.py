@@ -89,9 +89,6 @@ class Reader:
         if isinstance(read, InvalidValue):
             self._report.add_invalid(read, node.spot)
             return None
-        if shape.kind == "yes-no" and node.text in {"true", "false"}:
-            plain = "yes" if read else "no"
-            self._report.add("W607", node.spot, f"'{node.text}' is understood; the word here is '{plain}'")
         return Leaf(node.spot, node.text, shape.kind, read)
 
     def _word(self, node: ScalarNode, shape: OneOf) -> Leaf | None:

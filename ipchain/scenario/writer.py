@@ -12,6 +12,7 @@ from typing import Final
 from ipchain.scenario.binding import write_fields
 from ipchain.scenario.comparison import Choice, ComparisonPlan, compare_lines
 from ipchain.scenario.consensus import consensus_lines
+from ipchain.scenario.corrections import corrected
 from ipchain.scenario.expectations import (
     ALL_RUNS,
     Expectation,
@@ -24,12 +25,14 @@ from ipchain.scenario.loader import cells_of, load_text, text_of
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import network_lines, without_table
 from ipchain.scenario.offices import OfficeProfile, known_codes, load_profile
+from ipchain.scenario.parsed import ProblemReport
+from ipchain.scenario.repair import repaired_tree
 from ipchain.scenario.steps import (
     load_lines,
     step_lines,
 )
 from ipchain.scenario.top_level import HEADER
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, scenario_tree
+from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.writing import Line, quoted
 
 Sections = Mapping[str, Sequence[Line]]
@@ -174,7 +177,8 @@ class _Origin:
     """Where values came from: the file's own lines, overrides, an extended file, or defaults."""
 
     def __init__(self, scenario: Scenario) -> None:
-        tree, _ = scenario_tree(scenario.source, scenario.path, allow_large=True)
+        written = repaired_tree(scenario.source, scenario.path, allow_large=True).tree
+        tree = written and corrected(written, ProblemReport())
         self._tree = tree
         self._sets = {text.partition("=")[0].strip(): text for text in scenario.overrides}
         self._extends = isinstance(tree, MapNode) and tree.get("extends") is not None

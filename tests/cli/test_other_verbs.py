@@ -36,7 +36,7 @@ def test_check_states_the_arithmetic_of_a_sound_scenario(here):
 
 
 def test_check_tells_the_problems_of_all_files_at_once(here):
-    write(here, worse=HEALTHY.replace("EM, RU", "EUIPO, RU"))
+    write(here, worse=HEALTHY.replace("EM, RU", "EIUPO, RU"))
     said = ipchain("check", ".", cwd=here)
     assert said.code == 2
     assert "wrong.ipchain.yaml:5:11  error E303" in said.err

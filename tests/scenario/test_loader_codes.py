@@ -34,10 +34,10 @@ CASES = [
     ("E107", "x-note: [[[[[[[[[[[[[[[[[[[[[[[[⟦[⟧[1]]]]]]]]]]]]]]]]]]]]]]]]]]", "nested more than 24"),
     ("E108", "x-note: a⟦\x07⟧b", "an invisible character"),
     ("E109", "network:\n⟦\t⟧profile: lan", "a tab cannot be used here"),
-    ("E110", "duration: 5⟦\u00a0⟧min", "a non-breaking space stands in"),
+    ("E110", "duration: 5⟦\u00a0⟧m", "a non-breaking space stands in"),
     ("E110", "consensus: {model: raft, block_interval: 1⟦\u2013⟧2 s}", "an en dash"),
     ("E110", "⟦\u201c⟧seed\u201d: 1", "a curly quote"),
-    ("E110", "tags: [trade⟦\u2011⟧mark]", "a non-breaking hyphen"),
+    ("E110", "tags: [trade⟦\u2011⟧mark law]", "a non-breaking hyphen"),
     ("E111", "seed: 1\n⟦---⟧\nseed: 2", "a second document begins here"),
     ("E113", "? ⟦[⟧seed]\n: 1", "a key must be one word"),
     # ---- words
@@ -59,7 +59,7 @@ CASES = [
     ("E205", "expect:\n  - outcome: {step: file-mark, is: ⟦valid⟧}", "never ends as 'valid'"),
     ("E205", "expect:\n  - outcome: {step: file-mark, is: refused, because: ⟦not-the-owner⟧}", "'not-owner'?"),
     ("E204", "faults:\n  - at: 1 min\n    crash: EM\n    ⟦partition⟧: [[EM], [AU]]", "'crash' and 'partition'"),
-    ("E206", "tags: ⟦trade-mark⟧", "'tags' is a single value here"),
+    ("E206", "tags: ⟦trade mark⟧", "'tags' is a single value here"),
     ("E206", "⟦steps⟧: 5", None),
     ("E206", "⟦seed⟧:\ntags: [rights]", "'seed' has no value"),
     ("E207", "language: ⟦de⟧", "'de' is not a language"),
@@ -79,7 +79,7 @@ CASES = [
     ("E302", f"consensus: {{model: pbft, rotate_after: ⟦0⟧}}\n{FOUR}", "'rotate_after' is above 0"),
     ("E303", "duration: ⟦2⟧", "write '2 s' or '2 min'"),
     ("E303", "expect:\n  - limit: {metric: time_to_final, below: ⟦3⟧}", "write '3 s' or '3 min'"),
-    ("E304", "calendar: ⟦31.12.2026⟧", "is not a date"),
+    ("E304", "calendar: ⟦31.12.26⟧", "is not a date"),
     ("E305", "duration: ⟦5m⟧", "is 'm' a minute or a month?"),
     ("E306", "network: {loss: ⟦120 %⟧}", "more than the whole"),
     ("E307", "consensus: {pre_vote: ⟦maybe⟧}", "neither yes nor no"),
@@ -91,7 +91,7 @@ CASES = [
     ("E312", "network: {bandwidth: ⟦much⟧}", "is not a bandwidth"),
     ("E313", 'title: ⟦""⟧', "the text is empty"),
     # ---- names
-    ("E401", "offices: [⟦EUIPO⟧, RU, AU]", "EUIPO has the code EM (WIPO ST.3)"),
+    ("W607", "offices: [⟦EUIPO⟧, RU, AU]", "write 'EM'"),
     ("E401", "offices: [EM, RU, AU, ⟦ZZ⟧]", "there is no office code 'ZZ'"),
     ("E401", "consensus: {first_leader: ⟦JP⟧}", "JP takes no part in this scenario"),
     ("E401", "governance: {model: weighted, weights: {EM: 9, ⟦JP⟧: 1}}", "JP takes no part"),
@@ -273,7 +273,7 @@ def test_every_code_has_a_case_with_its_place():
 
 def test_every_code_in_the_package_has_a_page_and_every_page_a_use():
     package = Path(ipchain.__file__).parent
-    pages = {"code_pages_writing.py", "code_pages_meaning.py"}
+    pages = {"error_pages.py"}
     sources = [path.read_text(encoding="utf-8") for path in package.rglob("*.py") if path.name not in pages]
     used = {code for source in sources for code in re.findall(r'"([EW]\d{3})"', source)}
     assert used == set(CODES)

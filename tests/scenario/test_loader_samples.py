@@ -99,12 +99,6 @@ cable-cut.ipchain.yaml:55:5  error E202  unknown word 'asign' in a step
   More: ipchain explain E202
 
 1 error. Nothing was run. (exit 2)""",
-    "office-by-name": """\
-cable-cut.ipchain.yaml:14:11  error E401  there is no office code 'EUIPO'
-  14 | offices: [EUIPO, RU, AU]              # WIPO ST.3 codes: EUIPO, Rospatent, IP Australia
-     |           ^^^^^ EUIPO has the code EM (WIPO ST.3)
-
-1 error. Nothing was run. (exit 2)""",
     "no-unit": """\
 cable-cut.ipchain.yaml:104:10  error E303  '2' has no unit
   104 |     for: 2
@@ -120,6 +114,12 @@ def test_a_damaged_copy_gives_exactly_its_one_message(name):
     scenario, problems = parse(sample(f"damaged/{name}"), "cable-cut.ipchain.yaml")
     assert scenario is None
     assert str(ScenarioError(problems)) == DAMAGED[name]
+
+
+def test_an_office_by_its_name_is_taken_with_one_piece_of_advice():
+    scenario, (advice,) = parse(sample("damaged/office-by-name"), "cable-cut.ipchain.yaml")
+    assert [office.code for office in scenario.offices] == ["EM", "RU", "AU"]
+    assert advice.text() == "cable-cut.ipchain.yaml:14:11  advice W607  'EUIPO' is understood; write 'EM'"
 
 
 def test_a_json_file_is_a_scenario_too():

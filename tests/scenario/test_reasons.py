@@ -40,7 +40,7 @@ def test_each_is_explained_with_its_sentences(code):
 
 
 def test_a_wish_is_explained():
-    assert "fails nothing" in explain("wish")
+    assert "severity: should" in explain("wish")
 
 
 def test_a_list_too_long_for_a_message_is_a_page_of_its_own():

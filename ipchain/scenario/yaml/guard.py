@@ -189,9 +189,14 @@ def guarded_events(
         yield event
 
 
+def encoding_of(raw: bytes) -> tuple[bytes, str]:
+    """The byte order mark of a text, which can be empty, and its encoding."""
+    return next((row for row in _MARKS if raw.startswith(row[0])), (b"", "UTF-8"))
+
+
 def _decoded(raw: bytes, name: str) -> str:
     """Decode as UTF-8, or as the byte order mark says."""
-    mark, encoding = next((row for row in _MARKS if raw.startswith(row[0])), (b"", "UTF-8"))
+    mark, encoding = encoding_of(raw)
     if encoding == "UTF-32":
         raise Refused(Problem("E108", Position(Source(name, ()), 1, 1), "the file is written in UTF-32", _SAVE))
     body = raw[len(mark) :]

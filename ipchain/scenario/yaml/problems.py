@@ -26,7 +26,7 @@ class Source:
     """A text that is read: its name for messages, and its lines without their ends."""
 
     name: str
-    lines: tuple[str, ...] = field(repr=False)
+    lines: tuple[str, ...] = field(repr=False, hash=False)
 
     @staticmethod
     def of(name: str, text: str) -> "Source":
@@ -37,12 +37,20 @@ class Source:
 
 @dataclass(frozen=True, slots=True)
 class Position:
-    """A place in a source: line and column count from 1, in characters; the length is at least 1."""
+    """A place in a source: line and column count from 1, in characters."""
 
     source: Source = field(repr=False)
     line: int
     column: int
     length: int = 1
+
+
+@dataclass(frozen=True, slots=True)
+class Edit:
+    """Replace the characters at `spot` with `text`. A length of 0 inserts it."""
+
+    spot: Position
+    text: str
 
 
 class ProblemJson(TypedDict):
@@ -73,6 +81,8 @@ class Problem:
     note: str = ""
     advice: tuple[str, ...] = ()
     wide: bool = False
+    edits: tuple[Edit, ...] = ()
+    """The changes with which `ipchain check --fix` removes the problem."""
 
     @property
     def severity(self) -> Severity:
@@ -170,7 +180,9 @@ def has_errors(problems: Iterable[Problem]) -> bool:
 
 def render(problems: Sequence[Problem]) -> str:
     """All problems for people, the first `MOST_PROBLEMS` in full, and the count on the last line."""
-    shown = [problem.text() for problem in problems[:MOST_PROBLEMS]]
+    # Advice must not crowd out errors.
+    first = sorted(range(len(problems)), key=lambda at: problems[at].severity == "advice")[:MOST_PROBLEMS]
+    shown = [problems[at].text() for at in sorted(first)]
     hidden = len(problems) - len(shown)
     if hidden:
         shown.append(f"... and {hidden} more. Mend these first: one mistake often causes several messages.")

@@ -105,6 +105,9 @@ def duration(text: str, longest: Micros = LONGEST) -> Micros | InvalidValue:
     if bare := _without_unit(text, "write '{n} s' or '{n} min'") or _clock_time(text):
         return bare
     parts = _parts(text)
+    if parts is None and _possible_dates(text.strip()):
+        said = f"'{shortened(text)}' is a date, and this is a time of the run"
+        return InvalidValue("E305", said, "write it like '2 min'; 'calendar' and the step 'jump' set the legal date")
     if parts is None:
         return _repunctuated(text, lambda other: duration(other, longest), "E305") or InvalidValue(
             "E305", f"'{shortened(text)}' is not a length of time", "write it like '30 s' or '2 min 30 s'"

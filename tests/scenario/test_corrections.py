@@ -1,0 +1,161 @@
+"""A spelling with one meaning gives the scenario of the proper spelling, and `--fix` writes that spelling."""
+
+import json
+from datetime import date
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from small_scenario import whole
+
+from ipchain.cli.check import check
+from ipchain.cli.filing import action_of
+from ipchain.errors import UsageError
+from ipchain.rights.calendar import add_term
+from ipchain.scenario.loader import parse
+from ipchain.scenario.repair import rewritten
+from ipchain.scenario.writer import resolved
+from ipchain.scenario.yaml.problems import render
+
+FILING = "register: {right: m, kind: %s, at_office: %s, owner: %s}"
+FILED = FILING % ("trade-mark", "EM", "aurora")
+INVENTED = "offices: {EM: {}, RU: {}, QX: {name: Examplia, near: %s}}\nfaults: [{at: 1 s, crash: %s}]"
+
+
+def fixed(text):
+    return rewritten(text.encode(), "x", parse(text, "x")[1]).decode()
+
+
+def without_remarks(scenario):
+    return [line.partition(" #")[0].rstrip() for line in resolved(scenario).splitlines()]
+
+
+@pytest.mark.parametrize(
+    ("frame", "written", "proper"),
+    [
+        ("duration: %s   # 10 minutes", "10 minutes", "10 min"),
+        (
+            "duration: %s\nfaults: [{at: %s, for: %s, crash: RU}]",
+            ("1h 30m", "2 minutes 30 seconds", "1m10s"),
+            ("1 h 30 min", "2 min 30 s", "1 min 10 s"),
+        ),
+        ("duration: %s", "5\u00a0min", "5 min"),
+        ("duration: %s", "\u201c5 minutes\u201d", '"5 min"'),
+        ("consensus: %s", "\u2018hub\u2019", '"hub"'),
+        ("title: %s", "\u201cA sale: twice\u201d", '"A sale: twice"'),
+        ("parties: {aurora: {name: %s, home: EM}}", "\u201eAurora, Inc.\u201c", '"Aurora, Inc."'),
+        ("network: {bandwidth: %s}", "10 Mb/s", "10 Mbit/s"),
+        ("network:\n  loss: %s", "0,5 percent", "0.5 %"),
+        ("load: [{register: {kind: design}, rate: %s}]", "20 per minute", "20 / minute"),
+        ("consensus: {model: %s, %s: %s}", ("Raft", "pre-vote", "False"), ("raft", "pre_vote", "no")),
+        (f"steps:\n  - {FILING}", ("trademark", "EUIPO", "Aurora Foods"), ("trade-mark", "EM", "aurora")),
+        ("offices: %s", "EUIPO, \u7279\u8a31\u5e81, au", "[EM, JP, AU]"),
+        ("governance: {model: weighted, weights: {%s: 2}, veto: %s}", ("Rospatent", "RU"), ("RU", "[RU]")),
+        (INVENTED, ("Singapore", "Examplia"), ("SG", "QX")),
+        ("expect: [limit: {below: %s, metric: %s}]", ("3 seconds", "time to final"), ("3 s", "time_to_final")),
+        (
+            "variants: {network: {a: {delay: %s}}}\ncompare: {axes: {network: [a]}, seeds: %s}",
+            ("5 msec", "1\u201330"),
+            ("5 ms", "1-30"),
+        ),
+        ("%s: %s", ("date", "31 March 2026"), ("calendar", "2026-03-31")),
+        ("steps:\n  - jump: 1 month\n  - jump: %s", "2027-03-02", "1 year 1 month 1 day"),
+        (f"steps:\n  - %s: 2026-03-01  # kept\n    {FILED}", "at", "jump: 2 months\n  - x-date"),
+        (f"steps: [%s: 2026-03-01, {FILED}}}]", "{at", "{jump: 2 months}, {x-date"),
+        (f"steps:\n  - %s: 2026-01-01\n    {FILED}", "at", "x-date"),
+    ],
+)
+def test_one_meaning_is_taken_with_advice_and_can_be_written_back(frame, written, proper):
+    scenario, problems = parse(whole(frame % written), "x")
+    expected, none = parse(whole(frame % proper), "x")
+    assert ({problem.code for problem in problems}, none) == ({"W607"}, ())
+    assert without_remarks(scenario) == without_remarks(expected)
+    assert fixed(whole(frame % written)) == whole(frame % proper)
+
+
+@pytest.mark.parametrize(
+    ("piece", "named"),
+    [
+        ("duration: 5m", ("minute", "month")),
+        ("duration: 2:30", ("2 min 30 s", "2 h 30 min")),
+        ("calendar: 01/02/2026", ("2026-01-02", "2026-02-01")),
+        ("steps: [{at: 01/02/2026, jump: 1 day}]", ("is a date",)),
+        ("offices: [EM, INPI]", ("BR", "FR")),
+        ("network: {loss: 0,5 %}", ("E201",)),
+        ("duration: 3 minuets", ("3 min",)),
+        ("governance: {veto: no}", ("none",)),
+        ("seed: 1\nSeed: 2", ("E201",)),
+        ("Extends: base.yaml", ("'extends'",)),
+        (f"steps: [{{Confidential: {{to: [EM], text: x}}, {FILED}}}]", ("'confidential'",)),
+        ("steps: [jump: 2025-01-01]", ("2026-01-01",)),
+        ("steps: [{at: 2 s, jump: 2027-01-01}, {at: 1 s, jump: 1 day}]", ("E305",)),
+    ],
+)
+def test_anything_else_stays_an_error_and_is_not_rewritten(piece, named):
+    scenario, problems = parse(whole(piece), "x")
+    assert scenario is None
+    assert all(one in render(problems) for one in named)
+    assert fixed(whole(piece)) == whole(piece)
+
+
+def test_curly_quotes_in_valid_free_text_stay_part_of_it():
+    scenario, problems = parse(whole("title: \u201cA sale\u201d"), "x")
+    assert (scenario.title, problems) == ("\u201cA sale\u201d", ())
+
+
+@settings(max_examples=50, deadline=None)
+@given(st.sets(st.dates(date(2000, 1, 1), date(2100, 1, 1)), min_size=2, max_size=2).map(sorted))
+def test_a_jump_to_a_date_arrives_there(days):
+    scenario, _ = parse(whole(f"calendar: {days[0]}\nsteps: [jump: {days[1]}]"), "x")
+    assert add_term(days[0], scenario.steps[0].act.by) == days[1]
+
+
+def test_a_model_set_in_capitals_keeps_its_settings():
+    scenario, _ = parse(whole("consensus: {heartbeat: 100 ms}"), "x", overrides=("consensus.model=Raft",))
+    assert scenario.consensus.settings.heartbeat_us == 100_000
+
+
+def test_advice_does_not_crowd_out_an_error():
+    _, problems = parse(whole("steps:\n" + "  - jump: 1 week\n" * 30 + "seed: x"), "x")
+    assert "E301" in render(problems)
+
+
+@pytest.mark.parametrize("width", [2, 4])
+def test_tabs_hide_no_other_mistake_and_are_replaced(width):
+    text = whole("seed: x\nnetwork:\n    profile: wide")
+    tabbed = text.replace(" " * width, "\t")
+    assert [problem.code for problem in parse(tabbed, "x")[1]] == ["E109", "E301", "E205"]
+    assert fixed(tabbed) == text
+
+
+def test_a_tab_that_fits_two_levels_is_not_replaced():
+    text = whole("network:\n  links:\n    - between: [EM, RU]\n\tdelay: 5 ms")
+    assert [problem.code for problem in parse(text, "x")[1]] == ["E109"]
+    assert fixed(text) == text
+
+
+def test_json_stays_json():
+    file = {"ipchain": 1, "title": "x", "offices": "EUIPO", "consensus": {"pre_vote": True}}
+    assert json.loads(fixed(json.dumps(file))) == file | {"offices": ["EM"], "consensus": {"pre_vote": "yes"}}
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_the_command_keeps_encoding_line_ends_permissions_and_the_base(tmp_path, capsys, encoding):
+    base, path = tmp_path / "base.yaml", tmp_path / "own.ipchain.yaml"
+    base.write_text(whole("consensus: Raft"))
+    text = "# B\u00fcro\r\nextends: base.yaml\r\nnetwork:\r\n%sdelay: %s  # measured"
+    path.write_bytes((text % ("\t", "5 msec")).encode(encoding))
+    path.chmod(0o600)
+    assert (check(str(path)), check(str(path), fix=True), check(str(path), fix=True)) == (2, 0, 0)
+    assert path.read_bytes() == (text % ("  ", "5 ms")).encode(encoding)
+    assert (path.stat().st_mode & 0o777, base.read_text()) == (0o600, whole("consensus: Raft"))
+    assert capsys.readouterr().err.count("  fixed  ") == 2
+
+
+@pytest.mark.parametrize(
+    "words", ["register kind=trademark owner=ann", "extend to=EUIPO", "extend to=em", "extend to=\u201cEM\u201d"]
+)
+def test_a_filing_at_a_real_office_is_never_corrected(words):
+    act, *details = words.split()
+    with pytest.raises(UsageError, match=r"trademark|EUIPO|'em'|EM"):
+        action_of(act, ("right=m", *details))
