@@ -17,8 +17,8 @@ from ipchain.experiment.plan import found
 from ipchain.report.folder import writable, write_whole
 from ipchain.report.github import is_github
 from ipchain.report.visible_text import visible_text
-from ipchain.scenario.comparison import comparison_told
-from ipchain.scenario.explain import votes_told
+from ipchain.scenario.comparison import describe_comparison
+from ipchain.scenario.explain import describe_votes
 from ipchain.scenario.files import find
 from ipchain.scenario.loader import cells_of, examine
 from ipchain.scenario.model import Scenario
@@ -56,9 +56,9 @@ def check(
         for where, scenario in sound:
             print(visible_text(f"{where}: no errors; {promises(scenario)}"))
             if scenario.compare is not None:
-                for sentence in comparison_told(scenario.compare):
+                for sentence in describe_comparison(scenario.compare):
                     print(visible_text(f"  {sentence}"))
-            for sentence in votes_told(scenario):
+            for sentence in describe_votes(scenario):
                 print(visible_text(f"  {sentence}"))
     wrong = has_errors(problems) or (strict and bool(problems))
     return Exit.USAGE if wrong else Exit.HELD

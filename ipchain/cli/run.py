@@ -30,7 +30,7 @@ from ipchain.report.markdown import sheets
 from ipchain.report.moments import clock
 from ipchain.report.summary import as_json, together
 from ipchain.report.visible_text import visible_text
-from ipchain.scenario.comparison import comparison_told
+from ipchain.scenario.comparison import describe_comparison
 from ipchain.scenario.explain import timeline
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import language_of
@@ -69,7 +69,7 @@ def print_plan(
 def _tell_comparison(comparison: PlannedComparison) -> None:
     scenario = comparison.scenario
     print(visible_text(f"{scenario.title} ({comparison.named})"))
-    for line in comparison_told(comparison.comparing):
+    for line in describe_comparison(comparison.comparing):
         print(visible_text(f"  {line}"))
     print(f"  now: {len(comparison.cells)} cells, {len(comparison.seeds)} seeds")
     for line in timeline(scenario):

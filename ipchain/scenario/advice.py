@@ -27,7 +27,7 @@ from ipchain.scenario.network import delays_between
 from ipchain.scenario.offices import OfficeProfile
 from ipchain.scenario.parsed import Block, Leaf, ProblemReport
 from ipchain.scenario.steps import Propose, Vote
-from ipchain.scenario.vote_forecast import Forecast, Refusal, reckoned
+from ipchain.scenario.vote_forecast import Forecast, Refusal, forecast_votes
 from ipchain.scenario.yaml.problems import Position, has_errors
 
 
@@ -43,7 +43,7 @@ def advise_on_votes(top: Block, scenario: Scenario, report: ProblemReport) -> No
             spot = details.fields["decision"].spot if details else blocks[step.line].spot
             said = f"a decision of the kind '{kind}' is recorded, and nothing else happens"
             report.add("W611", spot, said, "", "The vote itself is played in full.")
-    forecast = reckoned(scenario)
+    forecast = forecast_votes(scenario)
     _open_at_the_end(top, scenario, forecast, report)
     meant = {one.check.step for one in scenario.expect if isinstance(one.check, Outcome)}
     for refusal in forecast.refusals:

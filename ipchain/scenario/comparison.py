@@ -475,7 +475,7 @@ def _resamples(measure: Block, report: ProblemReport) -> int:
     return RESAMPLES if stated is None else stated
 
 
-def comparison_told(plan: ComparisonPlan) -> Iterator[str]:
+def describe_comparison(plan: ComparisonPlan) -> Iterator[str]:
     """One sentence for each of: cells, seeds, baseline, figures, warm-up."""
     axes = " by ".join(f"{axis.key} ({', '.join(axis.variants)})" for axis in plan.axes)
     cells, seeds = len(plan.cells), len(plan.seeds)

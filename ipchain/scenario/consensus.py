@@ -125,7 +125,7 @@ def _protocol(settings: type[Settings], *keys: Key, check: Check | None = None) 
 _PROTOCOLS: Final[Mapping[str, Group]] = {
     "raft": _protocol(
         RaftSettings,
-        _timer("heartbeat", "how often a leader is heard"),
+        _timer("heartbeat", "the time between a leader's heartbeats"),
         Key(
             "election_timeout",
             Pair(Scalar("duration")),
@@ -134,7 +134,10 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             always=True,
         ),
         Key(
-            "pre_vote", Scalar("yes-no"), "ask before standing, so that a returning office unseats nobody", always=True
+            "pre_vote",
+            Scalar("yes-no"),
+            "poll before an election, so that a returning office does not unseat the leader",
+            always=True,
         ),
         Key("check_quorum", Scalar("yes-no"), "a leader that hears no majority steps down", always=True),
         Key(

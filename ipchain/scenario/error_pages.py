@@ -6,7 +6,6 @@ example in a small scenario: the bad one must give its code, and the good one no
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from types import MappingProxyType
 from typing import Final
 
 
@@ -30,321 +29,8 @@ _INVENTED = "offices:\n  EM: {}\n  RU: {}\n  AU: {}\n  QX: {name: Examplia, near
 _LIE = "faults:\n  - {{at: 1 min, for: 1 min, byzantine: {{office: {office}, behaviour: censor}}}}"
 _EQUIVOCATION = "faults:\n  - {at: 1 min, for: 1 min, byzantine: {office: QX, behaviour: equivocate}}"
 
-MEANING_PAGES: Final[Mapping[str, Page]] = {
-    "E401": Page(
-        "no such office",
-        "Offices are named by their codes of WIPO ST.3, and must take part in the scenario. The EUIPO is EM, not EU.\n"
-        "QM to QY are free for invented offices.",
-        "offices: [EIUPO, RU, AU]",
-        "offices: [EM, RU, AU]",
-    ),
-    "E402": Page(
-        "no such party",
-        "Owners and licensees are parties of the scenario, listed under 'parties'.",
-        "steps:\n  - register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: auroora}",
-        f"steps:\n  - {_FILE}",
-    ),
-    "E403": Page(
-        "a right or a proposal is used before it exists",
-        "A right exists from the step that registers it, and a motion is voted on after it was proposed.\n"
-        "Steps are due in order, unless they say 'at' or 'after'.",
-        f"steps:\n  - {_SALE}\n  - {_FILE}",
-        f"steps:\n  - {_FILE}\n  - {_SALE}",
-    ),
-    "E404": Page(
-        "no such step or fault",
-        "'after', 'during', 'step' and the like refer to the 'id' of a step or fault.",
-        "expect:\n  - outcome: {step: file-marks, is: final}",
-        "expect:\n  - outcome: {step: file-mark, is: final}",
-    ),
-    "E405": Page(
-        "no such variant",
-        "A cell of a comparison names a variant that is not there.",
-        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near, far]}",
-        "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
-        "compare:\n  axes: {network: [near, far]}",
-    ),
-    "E406": Page(
-        "no variants for an axis",
-        "An axis of a comparison is a key under 'variants'.",
-        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {networks: [near]}",
-        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}",
-    ),
-    "E407": Page(
-        "a territory outside the right",
-        "A right reaches where it was registered and where it was extended to. A licence cannot reach further.",
-        f"steps:\n  - {_FILE}\n"
-        "  - license: {right: aurora-mark, at_office: EM, from: aurora, to: borealis, territory: [AU]}",
-        f"steps:\n  - {_FILE}\n  - extend: {{right: aurora-mark, at_office: EM, to: [AU]}}\n"
-        "  - license: {right: aurora-mark, at_office: AU, from: aurora, to: borealis, territory: [AU]}",
-    ),
-    "E408": Page(
-        "a name stands twice",
-        "Ids, offices, rights and lines are named once each.",
-        "offices: [EM, RU, AU, EM]",
-        "offices: [EM, RU, AU]",
-    ),
-    "E409": Page(
-        "offices that do not fit together",
-        "The groups of a partition share no office and leave none out; a line has two different ends.",
-        "faults:\n  - {at: 1 min, for: 10 s, partition: [[EM], [RU]]}",
-        "faults:\n  - {at: 1 min, for: 10 s, partition: [[EM], [RU], [AU]]}",
-    ),
-    "E410": Page(
-        "a cell that is not compared",
-        "'where', 'exclude' and 'baseline' name cells of the comparison by variants of its axes; a further cell of\n"
-        "'include' takes a variant of every axis. What they name must be there, or it would change nothing.",
-        "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
-        "compare:\n  axes: {network: [near]}\n  baseline: {network: far}",
-        "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
-        "compare:\n  axes: {network: [near, far]}\n  baseline: {network: far}",
-    ),
-    "E411": Page(
-        "nothing is left to compare",
-        "'exclude' takes cells away, and here it takes every one.",
-        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}\n"
-        "  exclude:\n    - {network: near}",
-        "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
-        "compare:\n  axes: {network: [near, far]}\n  exclude:\n    - {network: near}",
-    ),
-    "E501": Page(
-        "something happens after the end",
-        "A step or fault lies outside the run. Make 'duration' longer, or the moment earlier.",
-        "duration: 2 min\nfaults:\n  - {at: 3 min, for: 10 s, crash: EM}",
-        "duration: 5 min\nfaults:\n  - {at: 3 min, for: 10 s, crash: EM}",
-    ),
-    "E502": Page(
-        "'within' reaches past the end",
-        "The run is over before the time allowed is, so the check could never be judged.",
-        "duration: 1 min\nexpect:\n  - outcome: {step: file-mark, is: final}\n    within: 2 min",
-        "duration: 5 min\nexpect:\n  - outcome: {step: file-mark, is: final}\n    within: 2 min",
-    ),
-    "E503": Page(
-        "a fault or a load ends before it begins",
-        "'until' is a moment counted from the start, like 'at'. For a length of time, write 'for'.\n"
-        "The dates of steps must not go back either.",
-        "faults:\n  - {at: 2 min, until: 1 min, crash: EM}",
-        "faults:\n  - {at: 2 min, for: 1 min, crash: EM}",
-    ),
-    "E505": Page(
-        "steps that wait for each other",
-        "Each step waits until another is decided, and none can be the first.",
-        f"steps:\n  - id: first\n    after: second\n    {_FILE}\n  - id: second\n    {_SALE}",
-        f"steps:\n  - id: first\n    at: 1 min\n    {_FILE}\n  - id: second\n    {_SALE}",
-    ),
-    "E601": Page(
-        "too few offices for a model",
-        "A model that withstands dishonest offices needs at least four: three votes must agree, and one may lie.",
-        "consensus: pbft",
-        "consensus: pbft\noffices: [EM, RU, AU, JP]",
-    ),
-    "E602": Page(
-        "a quota that can never be reached",
-        "More votes are needed than there are: nobody has a weight above 0, or more than all is asked for.",
-        "governance: {model: weighted, weights: {EM: 0, RU: 0, AU: 0}}",
-        "governance: {model: weighted, weights: {EM: 2, RU: 1, AU: 1}}",
-    ),
-    "E603": Page(
-        "settings of a model that do not fit together",
-        "A leader must be heard several times before it is given up; a longest wait is longer than the first.",
-        "consensus: {model: raft, heartbeat: 2 s, election_timeout: [1 s, 2 s]}",
-        "consensus: {model: raft, heartbeat: 250 ms, election_timeout: [1 s, 2 s]}",
-    ),
-    "E604": Page(
-        "more than is run without asking",
-        "At most 2,000 steps, 2,000 faults, 200,000 requests and 30 days of simulated time, and 64 cells and\n"
-        "10,000 runs of a comparison. '--allow-large' lifts these limits.",
-        "duration: 31 days",
-        "duration: 1 h",
-    ),
-    "E605": Page(
-        "a real office is to lie",
-        "No real office is shown lying, not even in a simulation. QM to QY are free for invented ones.",
-        f"consensus: pbft\n{_INVENTED}{_LIE.format(office='AU')}",
-        f"consensus: pbft\n{_INVENTED}{_LIE.format(office='QX')}",
-    ),
-    "E606": Page(
-        "a lie that the model has no words for",
-        "Whoever lies says something else than it should, and each model has its own words: only PBFT has\n"
-        "checkpoints, under Raft nothing is signed, and a hub's members do not vote.",
-        f"consensus: tendermint\n{_INVENTED}{_LIE.format(office='QX').replace('censor', 'false-checkpoint')}",
-        f"consensus: pbft\n{_INVENTED}{_LIE.format(office='QX').replace('censor', 'false-checkpoint')}",
-    ),
-    "E607": Page(
-        "a fault that only a simulation can play",
-        "Live offices have this computer's own disk and clock, which nobody breaks for a test, and they never\n"
-        "lie. Without '--transport' the scenario runs in virtual time, and the fault is played.",
-        "ipchain run my.ipchain.yaml --transport memory",
-        "ipchain run my.ipchain.yaml",
-        told=True,
-    ),
-    "E608": Page(
-        "something that the model does not know",
-        "Under a hub the offices that begin are members for ever, and each has one key for what it says to them.",
-        "consensus: {model: hub, members: [EM, RU]}",
-        "consensus: {model: raft, members: [EM, RU]}",
-    ),
-    "E690": Page(
-        "a word that is not available yet",
-        "The word is part of the format, and this version of the program cannot play it. It does nothing else instead.",
-        f"steps:\n  - id: file\n    at: 30 s\n    {_FILE}\n"
-        "  - propose: {at_office: EM, decision: revoke-entry, entry: file}",
-        "steps:\n  - at: 30 s\n    propose: {at_office: EM, decision: suspend-office, office: AU}",
-    ),
-    "E691": Page(
-        "a step that is not available yet",
-        "The step is part of the format, and this version of the program cannot play it.",
-        "steps:\n  - at: 30 s\n    leave: {office: AU}",
-        "steps:\n  - at: 30 s\n    propose: {at_office: EM, decision: expel-office, office: AU}",
-    ),
-    "E693": Page(
-        "a check that is not available yet",
-        "The check is part of the format, and this version of the program cannot judge it.",
-        "expect:\n  - limit: {metric: evidence_time, below: 3 s}",
-        "expect:\n  - always: same-ledger",
-    ),
-    "E695": Page(
-        "a setting that is not available yet",
-        "The key is part of the format, and this version of the program would not heed it.",
-        "measure: {warm_up: 10 s, windows: 10 s}",
-        "measure: {warm_up: 10 s}",
-    ),
-    "W601": Page(
-        "a model without protection against lies",
-        "The scenario makes an office dishonest under a model whose offices are trusted not to lie. What happens then\n"
-        "is shown, and guarantees the model never gave are not judged.",
-        f"consensus: raft\n{_INVENTED}{_LIE.format(office='QX')}",
-        f"consensus: pbft\n{_INVENTED}{_LIE.format(office='QX')}",
-    ),
-    "W602": Page(
-        "abstentions count as no",
-        "The quota is a share of all entitled votes unless 'quota_of: cast' is written. An abstention then counts\n"
-        "like a no. Write one of the two, so that readers need not know the default.",
-        "steps:\n  - id: motion\n    propose: {at_office: EM, decision: suspend-office, office: AU}\n"
-        "  - vote: {proposal: motion, ballots: {EM: yes, RU: abstain}}",
-        "governance: {model: one-office-one-vote, quota_of: cast}",
-    ),
-    "W603": Page(
-        "a wait that is over before a message can have come",
-        "Under Raft, offices will give a healthy leader up and stand for election before its answer can arrive. Under\n"
-        "the other models, offices that are up are passed over, until the wait has grown long enough.",
-        "consensus: {model: raft, heartbeat: 10 ms, election_timeout: [50 ms, 100 ms]}",
-        "consensus: {model: raft, heartbeat: 250 ms, election_timeout: [1 s, 2 s]}",
-    ),
-    "W604": Page(
-        "a check that is never tested",
-        "Nothing in the scenario can give the check a sample. A check without a sample never counts as held.",
-        "expect:\n  - limit: {metric: time_to_final, of: license, below: 3 s}",
-        "expect:\n  - limit: {metric: time_to_final, of: register, below: 3 s}",
-    ),
-    "W605": Page(
-        "few seeds for intervals",
-        "With fewer than 20 runs in each cell, intervals are wide and a difference is easily missed.",
-        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}\n  seeds: 1-5",
-        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}\n  seeds: 1-30",
-    ),
-    "W607": Page(
-        "another spelling that is understood",
-        "It has one meaning, like '10 minutes', 'trademark', 'EUIPO' or 'true', and the run uses that.\n"
-        "'ipchain check --fix' rewrites the file and keeps its comments.",
-        "consensus: {model: raft, pre_vote: true}",
-        "consensus: {model: raft, pre_vote: yes}",
-    ),
-    "W608": Page(
-        "variants that nothing compares",
-        "Variants take the place of other keys in the cells of a comparison. Without 'compare' nobody looks at them.",
-        "variants:\n  network:\n    near: {profile: lan}",
-        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}",
-    ),
-    "W609": Page(
-        "a spacing that stops the ledger early",
-        "Under authority rotation an office signs again only after the stated share of the offices has. Above a half,\n"
-        "more offices have to be up than the model needs by itself; at 100 % one stopped office stops the ledger.",
-        "consensus: {model: authority, spacing: 100 %}",
-        "consensus: {model: authority, spacing: 50 %}",
-    ),
-    "W610": Page(
-        "election timeouts without enough chance in them",
-        "Under Raft each office draws how long it waits for a silent leader. When the two bounds are closer together\n"
-        "than a message takes, all stand for election before they hear of one another, and nobody gets a majority.",
-        "consensus: {election_timeout: [2 s, 2 s]}",
-        "consensus: {election_timeout: [2 s, 4 s]}",
-    ),
-    "W611": Page(
-        "a decision that is recorded and not carried out",
-        "Offices can vote on an upgrade, and on admitting an office that takes no part in the scenario. The vote and\n"
-        "its result stand on the ledger, and nothing more happens: no version changes, and nobody joins who has no\n"
-        "computer here. An office that stands under 'offices' and not under 'members' does join.",
-        "steps:\n  - propose: {at_office: EM, decision: upgrade, version: '2.0'}",
-        "steps:\n  - propose: {at_office: EM, decision: suspend-office, office: AU}",
-    ),
-    "W612": Page(
-        "a motion or ballot that will be refused",
-        "By the moments and the constitution of the file, the ledger will not take it: it comes too late, or from an\n"
-        "office without a vote, or asks for what cannot be. Expect it with 'outcome: {step: ..., is: refused}', if it\n"
-        "is meant.",
-        "governance: {model: lead-office, lead: EM}\n"
-        "steps:\n  - id: motion\n    propose: {at_office: EM, decision: suspend-office, office: AU}\n"
-        "  - vote: {proposal: motion, ballots: {RU: yes, EM: yes}}",
-        "governance: {model: lead-office, lead: EM}\n"
-        "steps:\n  - id: motion\n    propose: {at_office: EM, decision: suspend-office, office: AU}\n"
-        "  - vote: {proposal: motion, ballots: {EM: yes}}",
-    ),
-    "W613": Page(
-        "an office without which no block is final",
-        "Under Tendermint with weights a block needs more than two thirds of all votes. Where one office has a third\n"
-        "or more, the ledger stands still whenever it does, however many others are up.",
-        "offices: {EM: {weight: 3}, RU: {}, AU: {}, JP: {}}\nconsensus: {model: tendermint, voting_power: weights}",
-        "offices: {EM: {weight: 2}, RU: {weight: 2}, AU: {weight: 2}, JP: {}}\n"
-        "consensus: {model: tendermint, voting_power: weights}",
-    ),
-    "W614": Page(
-        "more entries than blocks have room for",
-        "Blocks come at most as often as 'block_interval' says, or as messages travel, and each takes in at most\n"
-        "'block_size' entries. What comes beyond that waits longer and longer, as if the offices had stopped.",
-        "consensus: {model: raft, block_interval: 1 s, block_size: 1}\n"
-        "load:\n  - {register: {kind: trade-mark}, rate: 2 / s, at_offices: all}",
-        "consensus: {model: raft, block_interval: 1 s, block_size: 500}\n"
-        "load:\n  - {register: {kind: trade-mark}, rate: 2 / s, at_offices: all}",
-    ),
-    "W615": Page(
-        "a key that is stolen twice at once",
-        "The office notices the theft that ends first, and revokes the key for every thief. The end of the other\n"
-        "theft then revokes the new key, which nobody stole.",
-        "faults:\n  - {at: 30 s, for: 1 min, key: {office: EM, event: stolen}}\n"
-        "  - {at: 40 s, for: 1 min, key: {office: EM, event: stolen}}",
-        "faults:\n  - {at: 30 s, for: 1 min, key: {office: EM, event: stolen}}\n"
-        "  - {at: 2 min, for: 1 min, key: {office: EM, event: stolen}}",
-    ),
-    "W616": Page(
-        "a lie that nobody will tell",
-        "Some lies are about what a leader proposes. Where the leader stays and is another office, the fault hits\n"
-        "nothing, and the run is not tested. Where something else goes wrong the leader may\n"
-        "change, and nothing is said.",
-        f"consensus: pbft\n{_INVENTED}{_EQUIVOCATION}",
-        f"consensus: {{model: pbft, first_leader: QX}}\n{_INVENTED}{_EQUIVOCATION}",
-    ),
-    "W617": Page(
-        "a setting that no cell of a comparison has",
-        "A variant takes the place of the whole key that it is a variant of, with everything below it. What is\n"
-        "written there beside the variants counts only when the file is played without 'compare'.",
-        "consensus: {model: raft, block_size: 50}\n"
-        "variants:\n  consensus: {raft: {model: raft}, authority: {model: authority}}\n"
-        "compare: {axes: {consensus: [raft, authority]}}",
-        "variants:\n  consensus: {raft: {model: raft, block_size: 50}, authority: {model: authority, block_size: 50}}\n"
-        "compare: {axes: {consensus: [raft, authority]}}",
-    ),
-    "W618": Page(
-        "a partition that cuts no line",
-        "In a ring each office reaches its two neighbours: among three that is everybody. The fault would hit\n"
-        "nothing, and the run seem to survive it.",
-        "offices: [EM, RU, AU]\nfaults:\n  - {at: 1 min, for: 1 min, partition: {ring: yes}}",
-        "offices: [EM, RU, AU, KR]\nfaults:\n  - {at: 1 min, for: 1 min, partition: {ring: yes}}",
-    ),
-}
 
-
-WRITING_PAGES: Final[Mapping[str, Page]] = {
+CODES: Final[Mapping[str, Page]] = {
     "E101": Page(
         "the file is not YAML",
         "The text cannot be read as keys with values. Usual causes: a quote that is never closed, a space missing\n"
@@ -368,7 +54,7 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
     ),
     "E104": Page(
         "a key stands twice",
-        "Two values under one key contradict each other, and nobody can tell which one is meant.",
+        "Two values under one key contradict each other.",
         "seed: 1\nduration: 5 min\nseed: 2",
         "seed: 1\nduration: 5 min",
     ),
@@ -494,7 +180,7 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
     ),
     "E303": Page(
         "no unit",
-        "Every length of time, rate, share and size has a unit, so that nobody has to guess.",
+        "Every length of time, rate, share and size has a unit.",
         "duration: 2",
         "duration: 2 min",
     ),
@@ -559,8 +245,314 @@ WRITING_PAGES: Final[Mapping[str, Page]] = {
         'title: ""',
         "title: A sale and a licence",
     ),
+    "E401": Page(
+        "no such office",
+        "Offices are named by their codes of WIPO ST.3, and must take part in the scenario. The EUIPO is EM, not EU.\n"
+        "QM to QY are free for invented offices.",
+        "offices: [EIUPO, RU, AU]",
+        "offices: [EM, RU, AU]",
+    ),
+    "E402": Page(
+        "no such party",
+        "Owners and licensees are parties of the scenario, listed under 'parties'.",
+        "steps:\n  - register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: auroora}",
+        f"steps:\n  - {_FILE}",
+    ),
+    "E403": Page(
+        "a right or a proposal is used before it exists",
+        "A right exists from the step that registers it, and a motion is voted on after it was proposed.\n"
+        "Steps are due in order, unless they say 'at' or 'after'.",
+        f"steps:\n  - {_SALE}\n  - {_FILE}",
+        f"steps:\n  - {_FILE}\n  - {_SALE}",
+    ),
+    "E404": Page(
+        "no such step or fault",
+        "'after', 'during', 'step' and the like refer to the 'id' of a step or fault.",
+        "expect:\n  - outcome: {step: file-marks, is: final}",
+        "expect:\n  - outcome: {step: file-mark, is: final}",
+    ),
+    "E405": Page(
+        "no such variant",
+        "A cell of a comparison names a variant that is not there.",
+        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near, far]}",
+        "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
+        "compare:\n  axes: {network: [near, far]}",
+    ),
+    "E406": Page(
+        "no variants for an axis",
+        "An axis of a comparison is a key under 'variants'.",
+        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {networks: [near]}",
+        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}",
+    ),
+    "E407": Page(
+        "a territory outside the right",
+        "A right reaches where it was registered and where it was extended to. A licence cannot reach further.",
+        f"steps:\n  - {_FILE}\n"
+        "  - license: {right: aurora-mark, at_office: EM, from: aurora, to: borealis, territory: [AU]}",
+        f"steps:\n  - {_FILE}\n  - extend: {{right: aurora-mark, at_office: EM, to: [AU]}}\n"
+        "  - license: {right: aurora-mark, at_office: AU, from: aurora, to: borealis, territory: [AU]}",
+    ),
+    "E408": Page(
+        "a name stands twice",
+        "Ids, offices, rights and lines are named once each.",
+        "offices: [EM, RU, AU, EM]",
+        "offices: [EM, RU, AU]",
+    ),
+    "E409": Page(
+        "offices that do not fit together",
+        "The groups of a partition share no office and leave none out; a line has two different ends.",
+        "faults:\n  - {at: 1 min, for: 10 s, partition: [[EM], [RU]]}",
+        "faults:\n  - {at: 1 min, for: 10 s, partition: [[EM], [RU], [AU]]}",
+    ),
+    "E410": Page(
+        "a cell that is not compared",
+        "'where', 'exclude' and 'baseline' name cells of the comparison by variants of its axes; a further cell of\n"
+        "'include' takes a variant of every axis. What they name must be there, or it would change nothing.",
+        "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
+        "compare:\n  axes: {network: [near]}\n  baseline: {network: far}",
+        "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
+        "compare:\n  axes: {network: [near, far]}\n  baseline: {network: far}",
+    ),
+    "E411": Page(
+        "nothing is left to compare",
+        "'exclude' takes cells away, and here it takes every one.",
+        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}\n"
+        "  exclude:\n    - {network: near}",
+        "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
+        "compare:\n  axes: {network: [near, far]}\n  exclude:\n    - {network: near}",
+    ),
+    "E501": Page(
+        "something happens after the end",
+        "A step or fault lies outside the run. Make 'duration' longer, or the moment earlier.",
+        "duration: 2 min\nfaults:\n  - {at: 3 min, for: 10 s, crash: EM}",
+        "duration: 5 min\nfaults:\n  - {at: 3 min, for: 10 s, crash: EM}",
+    ),
+    "E502": Page(
+        "'within' reaches past the end",
+        "The run is over before the time allowed is, so the check could never be judged.",
+        "duration: 1 min\nexpect:\n  - outcome: {step: file-mark, is: final}\n    within: 2 min",
+        "duration: 5 min\nexpect:\n  - outcome: {step: file-mark, is: final}\n    within: 2 min",
+    ),
+    "E503": Page(
+        "a fault or a load ends before it begins",
+        "'until' is a moment counted from the start, like 'at'. For a length of time, write 'for'.\n"
+        "The dates of steps must not go back either.",
+        "faults:\n  - {at: 2 min, until: 1 min, crash: EM}",
+        "faults:\n  - {at: 2 min, for: 1 min, crash: EM}",
+    ),
+    "E505": Page(
+        "steps that wait for each other",
+        "Each step waits until another is decided, and none can be the first.",
+        f"steps:\n  - id: first\n    after: second\n    {_FILE}\n  - id: second\n    {_SALE}",
+        f"steps:\n  - id: first\n    at: 1 min\n    {_FILE}\n  - id: second\n    {_SALE}",
+    ),
+    "E601": Page(
+        "too few offices for a model",
+        "A model that withstands dishonest offices needs at least four: three votes must agree, and one may lie.",
+        "consensus: pbft",
+        "consensus: pbft\noffices: [EM, RU, AU, JP]",
+    ),
+    "E602": Page(
+        "a quota that can never be reached",
+        "More votes are needed than there are: all weights are 0, or more than all is asked for.",
+        "governance: {model: weighted, weights: {EM: 0, RU: 0, AU: 0}}",
+        "governance: {model: weighted, weights: {EM: 2, RU: 1, AU: 1}}",
+    ),
+    "E603": Page(
+        "settings of a model that do not fit together",
+        "A leader must be heard several times before it is given up; a longest wait is longer than the first.",
+        "consensus: {model: raft, heartbeat: 2 s, election_timeout: [1 s, 2 s]}",
+        "consensus: {model: raft, heartbeat: 250 ms, election_timeout: [1 s, 2 s]}",
+    ),
+    "E604": Page(
+        "more than is run without asking",
+        "At most 2,000 steps, 2,000 faults, 200,000 requests and 30 days of simulated time, and 64 cells and\n"
+        "10,000 runs of a comparison. '--allow-large' lifts these limits.",
+        "duration: 31 days",
+        "duration: 1 h",
+    ),
+    "E605": Page(
+        "a real office is to lie",
+        "No real office is shown lying, not even in a simulation. QM to QY are free for invented ones.",
+        f"consensus: pbft\n{_INVENTED}{_LIE.format(office='AU')}",
+        f"consensus: pbft\n{_INVENTED}{_LIE.format(office='QX')}",
+    ),
+    "E606": Page(
+        "a behaviour that the model does not allow",
+        "A behaviour falsifies certain messages, and each model has its own: only PBFT has\n"
+        "checkpoints, under Raft nothing is signed, and a hub's members do not vote.",
+        f"consensus: tendermint\n{_INVENTED}{_LIE.format(office='QX').replace('censor', 'false-checkpoint')}",
+        f"consensus: pbft\n{_INVENTED}{_LIE.format(office='QX').replace('censor', 'false-checkpoint')}",
+    ),
+    "E607": Page(
+        "a fault that only a simulation can play",
+        "Live offices have this computer's own disk and clock, which a test cannot break, and they never\n"
+        "lie. Without '--transport' the scenario runs in virtual time, and the fault is played.",
+        "ipchain run my.ipchain.yaml --transport memory",
+        "ipchain run my.ipchain.yaml",
+        told=True,
+    ),
+    "E608": Page(
+        "something that the model does not know",
+        "Under a hub the offices that begin are members for ever, and each has one key for what it says to them.",
+        "consensus: {model: hub, members: [EM, RU]}",
+        "consensus: {model: raft, members: [EM, RU]}",
+    ),
+    "E690": Page(
+        "a word that is not available yet",
+        "The word is part of the format, and this version of the program cannot play it. It does nothing else instead.",
+        f"steps:\n  - id: file\n    at: 30 s\n    {_FILE}\n"
+        "  - propose: {at_office: EM, decision: revoke-entry, entry: file}",
+        "steps:\n  - at: 30 s\n    propose: {at_office: EM, decision: suspend-office, office: AU}",
+    ),
+    "E691": Page(
+        "a step that is not available yet",
+        "The step is part of the format, and this version of the program cannot play it.",
+        "steps:\n  - at: 30 s\n    leave: {office: AU}",
+        "steps:\n  - at: 30 s\n    propose: {at_office: EM, decision: expel-office, office: AU}",
+    ),
+    "E693": Page(
+        "a check that is not available yet",
+        "The check is part of the format, and this version of the program cannot judge it.",
+        "expect:\n  - limit: {metric: evidence_time, below: 3 s}",
+        "expect:\n  - always: same-ledger",
+    ),
+    "E695": Page(
+        "a setting that is not available yet",
+        "The key is part of the format, and this version of the program would not heed it.",
+        "measure: {warm_up: 10 s, windows: 10 s}",
+        "measure: {warm_up: 10 s}",
+    ),
+    "W601": Page(
+        "a model without protection against lies",
+        "The scenario makes an office dishonest under a model whose offices are trusted not to lie. What happens then\n"
+        "is shown, and guarantees the model never gave are not judged.",
+        f"consensus: raft\n{_INVENTED}{_LIE.format(office='QX')}",
+        f"consensus: pbft\n{_INVENTED}{_LIE.format(office='QX')}",
+    ),
+    "W602": Page(
+        "abstentions count as no",
+        "The quota is a share of all entitled votes unless 'quota_of: cast' is written. An abstention then counts\n"
+        "like a no. Write one of the two, so that readers need not know the default.",
+        "steps:\n  - id: motion\n    propose: {at_office: EM, decision: suspend-office, office: AU}\n"
+        "  - vote: {proposal: motion, ballots: {EM: yes, RU: abstain}}",
+        "governance: {model: one-office-one-vote, quota_of: cast}",
+    ),
+    "W603": Page(
+        "a wait that is over before a message can have come",
+        "Under Raft, offices will give a healthy leader up and stand for election before its answer can arrive. Under\n"
+        "the other models, offices that are up are passed over, until the wait has grown long enough.",
+        "consensus: {model: raft, heartbeat: 10 ms, election_timeout: [50 ms, 100 ms]}",
+        "consensus: {model: raft, heartbeat: 250 ms, election_timeout: [1 s, 2 s]}",
+    ),
+    "W604": Page(
+        "a check that is never tested",
+        "Nothing in the scenario can give the check a sample. A check without a sample never counts as held.",
+        "expect:\n  - limit: {metric: time_to_final, of: license, below: 3 s}",
+        "expect:\n  - limit: {metric: time_to_final, of: register, below: 3 s}",
+    ),
+    "W605": Page(
+        "few seeds for intervals",
+        "With fewer than 20 runs in each cell, intervals are wide and a difference is easily missed.",
+        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}\n  seeds: 1-5",
+        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}\n  seeds: 1-30",
+    ),
+    "W607": Page(
+        "another spelling that is understood",
+        "It has one meaning, like '10 minutes', 'trademark', 'EUIPO' or 'true', and the run uses that.\n"
+        "'ipchain check --fix' rewrites the file and keeps its comments.",
+        "consensus: {model: raft, pre_vote: true}",
+        "consensus: {model: raft, pre_vote: yes}",
+    ),
+    "W608": Page(
+        "variants that nothing compares",
+        "Variants take the place of other keys in the cells of a comparison. Without 'compare' they have no effect.",
+        "variants:\n  network:\n    near: {profile: lan}",
+        "variants:\n  network:\n    near: {profile: lan}\ncompare:\n  axes: {network: [near]}",
+    ),
+    "W609": Page(
+        "a spacing that stops the ledger early",
+        "Under authority rotation an office signs again only after the stated share of the offices has. Above a half,\n"
+        "more offices have to be up than the model needs by itself; at 100 % one stopped office stops the ledger.",
+        "consensus: {model: authority, spacing: 100 %}",
+        "consensus: {model: authority, spacing: 50 %}",
+    ),
+    "W610": Page(
+        "election timeouts with too little randomness",
+        "Under Raft each office draws how long it waits for a silent leader. When the two bounds are closer together\n"
+        "than a message takes, all stand for election before they hear of one another, and none gets a majority.",
+        "consensus: {election_timeout: [2 s, 2 s]}",
+        "consensus: {election_timeout: [2 s, 4 s]}",
+    ),
+    "W611": Page(
+        "a decision that is recorded and not carried out",
+        "Offices can vote on an upgrade, and on admitting an office that takes no part in the scenario. The vote and\n"
+        "its result stand on the ledger, and nothing more happens: no version changes, and no office joins without a\n"
+        "computer here. An office that stands under 'offices' and not under 'members' does join.",
+        "steps:\n  - propose: {at_office: EM, decision: upgrade, version: '2.0'}",
+        "steps:\n  - propose: {at_office: EM, decision: suspend-office, office: AU}",
+    ),
+    "W612": Page(
+        "a motion or ballot that will be refused",
+        "By the moments and the constitution of the file, the ledger will not take it: it comes too late, or from an\n"
+        "office without a vote, or asks for what cannot be. Expect it with 'outcome: {step: ..., is: refused}', if it\n"
+        "is meant.",
+        "governance: {model: lead-office, lead: EM}\n"
+        "steps:\n  - id: motion\n    propose: {at_office: EM, decision: suspend-office, office: AU}\n"
+        "  - vote: {proposal: motion, ballots: {RU: yes, EM: yes}}",
+        "governance: {model: lead-office, lead: EM}\n"
+        "steps:\n  - id: motion\n    propose: {at_office: EM, decision: suspend-office, office: AU}\n"
+        "  - vote: {proposal: motion, ballots: {EM: yes}}",
+    ),
+    "W613": Page(
+        "an office without which no block is final",
+        "Under Tendermint with weights a block needs more than two thirds of all votes. Where one office has a third\n"
+        "or more, the ledger stands still whenever it does, however many others are up.",
+        "offices: {EM: {weight: 3}, RU: {}, AU: {}, JP: {}}\nconsensus: {model: tendermint, voting_power: weights}",
+        "offices: {EM: {weight: 2}, RU: {weight: 2}, AU: {weight: 2}, JP: {}}\n"
+        "consensus: {model: tendermint, voting_power: weights}",
+    ),
+    "W614": Page(
+        "more entries than blocks have room for",
+        "Blocks come at most as often as 'block_interval' says, or as messages travel, and each takes in at most\n"
+        "'block_size' entries. What comes beyond that waits longer and longer, as if the offices had stopped.",
+        "consensus: {model: raft, block_interval: 1 s, block_size: 1}\n"
+        "load:\n  - {register: {kind: trade-mark}, rate: 2 / s, at_offices: all}",
+        "consensus: {model: raft, block_interval: 1 s, block_size: 500}\n"
+        "load:\n  - {register: {kind: trade-mark}, rate: 2 / s, at_offices: all}",
+    ),
+    "W615": Page(
+        "a key that is stolen twice at once",
+        "The office notices the theft that ends first, and revokes the key for every thief. The end of the other\n"
+        "theft then revokes the new key, which was not stolen.",
+        "faults:\n  - {at: 30 s, for: 1 min, key: {office: EM, event: stolen}}\n"
+        "  - {at: 40 s, for: 1 min, key: {office: EM, event: stolen}}",
+        "faults:\n  - {at: 30 s, for: 1 min, key: {office: EM, event: stolen}}\n"
+        "  - {at: 2 min, for: 1 min, key: {office: EM, event: stolen}}",
+    ),
+    "W616": Page(
+        "a leader's lie by an office that never leads",
+        "Some lies are about what a leader proposes. Where the leader stays and is another office, the fault hits\n"
+        "nothing, and the run is not tested. Where something else goes wrong the leader may\n"
+        "change, and nothing is said.",
+        f"consensus: pbft\n{_INVENTED}{_EQUIVOCATION}",
+        f"consensus: {{model: pbft, first_leader: QX}}\n{_INVENTED}{_EQUIVOCATION}",
+    ),
+    "W617": Page(
+        "a setting that no cell of a comparison has",
+        "A variant takes the place of the whole key that it is a variant of, with everything below it. What is\n"
+        "written there beside the variants counts only when the file is played without 'compare'.",
+        "consensus: {model: raft, block_size: 50}\n"
+        "variants:\n  consensus: {raft: {model: raft}, authority: {model: authority}}\n"
+        "compare: {axes: {consensus: [raft, authority]}}",
+        "variants:\n  consensus: {raft: {model: raft, block_size: 50}, authority: {model: authority, block_size: 50}}\n"
+        "compare: {axes: {consensus: [raft, authority]}}",
+    ),
+    "W618": Page(
+        "a partition that cuts no line",
+        "In a ring each office reaches its two neighbours: among three that is everybody. The fault would hit\n"
+        "nothing, and the run seem to survive it.",
+        "offices: [EM, RU, AU]\nfaults:\n  - {at: 1 min, for: 1 min, partition: {ring: yes}}",
+        "offices: [EM, RU, AU, KR]\nfaults:\n  - {at: 1 min, for: 1 min, partition: {ring: yes}}",
+    ),
 }
-
-
-CODES: Final[Mapping[str, Page]] = MappingProxyType({**WRITING_PAGES, **MEANING_PAGES})
-"""Code to page, in order."""

@@ -16,7 +16,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.names import Micros
-from ipchain.scenario.comparison import Choice, comparison_told
+from ipchain.scenario.comparison import Choice, describe_comparison
 from ipchain.scenario.error_pages import CODES
 from ipchain.scenario.expectations import Always, Expectation
 from ipchain.scenario.faults import Fault
@@ -28,7 +28,7 @@ from ipchain.scenario.loader import cell_of, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.steps import Load, Step
 from ipchain.scenario.times import earliest_moments
-from ipchain.scenario.vote_forecast import ballots_told, constitution_told, is_governed
+from ipchain.scenario.vote_forecast import describe_ballots, describe_constitution, is_governed
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean
 from ipchain.sentences.glossary import Row, glossary, meanings
@@ -37,7 +37,7 @@ _DECISIVE: Final = frozenset({"governance", "offices", "steps", "duration"})
 """The keys that can change the result of a vote."""
 
 
-def votes_told(scenario: Scenario) -> tuple[str, ...]:
+def describe_votes(scenario: Scenario) -> tuple[str, ...]:
     """Who can block and decide, and how the given ballots come out; nothing where the file says nothing about votes.
 
     In a comparison, the sentences stand below the variants they are about.
@@ -59,13 +59,9 @@ def votes_told(scenario: Scenario) -> tuple[str, ...]:
 
 
 def _told(scenario: Scenario) -> tuple[str, ...]:
-    return (*constitution_told(scenario), *ballots_told(scenario)) if is_governed(scenario) else ()
+    return (*describe_constitution(scenario), *describe_ballots(scenario)) if is_governed(scenario) else ()
 
 
-_ORDINALS: Final = (
-    *("", "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth", "eleventh"),
-    *("eleventh", "twelfth"),
-)
 _UNDER: Final = " " * 7
 """Indentation for steps that wait for another step."""
 
@@ -83,7 +79,7 @@ def explain_scenario(scenario: Scenario) -> str:
         "\n".join([scenario.title, *_who(scenario)]),
         "\n".join(_comparison(scenario)),
         "\n".join([*timeline(scenario), *_background_load(scenario)]),
-        "\n".join(votes_told(scenario)),
+        "\n".join(describe_votes(scenario)),
         "\n".join(_checks(scenario)),
     ]
     return "\n\n".join(part for part in parts if part) + "\n"
@@ -91,7 +87,7 @@ def explain_scenario(scenario: Scenario) -> str:
 
 def _comparison(scenario: Scenario) -> Iterator[str]:
     if scenario.compare is not None:
-        yield from comparison_told(scenario.compare)
+        yield from describe_comparison(scenario.compare)
         yield f"What follows is the cell {scenario.compare.baseline.name}."
 
 
@@ -117,8 +113,8 @@ def explain_code(code: str) -> str:
     page = CODES.get(code.strip().upper())
     if page is None:
         raise UsageError(f"there is no code '{shortened(code)}'; codes go from {min(CODES)} to {max(CODES)}")
-    lines = [f"{code.strip().upper()}  {page.title}", "", page.meaning, "", "Not so:", "", *_indented(page.bad)]
-    return "\n".join([*lines, "", "But so:", "", *_indented(page.good)]) + "\n"
+    lines = [f"{code.strip().upper()}  {page.title}", "", page.meaning, "", "Wrong:", "", *_indented(page.bad)]
+    return "\n".join([*lines, "", "Right:", "", *_indented(page.good)]) + "\n"
 
 
 def explain_word(word: str) -> str:
@@ -237,7 +233,7 @@ def _checks(scenario: Scenario) -> Iterator[str]:
     if not written:
         yield also.replace(" more", "") + "."
     elif len(written) == 1:
-        yield f"{also} (the {_ORDINALS[built_in]} is number {written[0]})."
+        yield f"{also} (another is number {written[0]})."
     else:
         yield f"{also} (the others are numbers {joined([str(number) for number in written])})."
 

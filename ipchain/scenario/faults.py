@@ -79,7 +79,7 @@ Boundary = Literal["before-persist", "after-persist", "half-sent", "before-apply
 class Crash:
     """The process stops, memory and unsynced records are lost, the disk is kept; it restarts at the end.
 
-    With `at`, it stops the next time that it comes to this point, not at once.
+    With `at`, it stops it crashes when it next reaches this point.
     """
 
     target: Target
@@ -269,7 +269,7 @@ class Fault:
         )
 
     @property
-    def may_mean_nobody(self) -> bool:
+    def may_target_no_office(self) -> bool:
         """True if the target is `minority`, which is empty when the protocol tolerates no failure."""
         what = self.what
         meant: tuple[Target | None, ...]
@@ -442,7 +442,7 @@ _LINK: Final = link_key("link", "the two offices at its ends")
 _SHARE: Final = Key(
     "share",
     Scalar("share"),
-    "the part of the messages that suffers",
+    "the share of messages affected",
     required=True,
     above=Above(0, "a fault that touches no message is none", "write more than '0 %'"),
 )
@@ -454,14 +454,14 @@ _PARTITION: Final = Group(
         Partition,
         _target("isolate", "who is cut off from all others"),
         Key("groups", _GROUPS, "the same as a list of groups", read=_read_groups),
-        _target("from", "whose words do not arrive; the office hears everybody", "unheard"),
+        _target("from", "the office whose outgoing messages are lost", "unheard"),
         Key("to", Items(Scalar("office")), "where they do not arrive", default="anywhere", attribute="deaf"),
         _target("bridge", "the others fall into two halves, and only this office reaches both"),
         Key("ring", Scalar("yes-no"), "each office reaches only its two neighbours", attribute="is_ring"),
         Key(
             "every",
             Scalar("duration"),
-            "cut and joined in turns, each for so long",
+            "the partition flaps at this interval",
             above=Above(
                 0, "a partition that comes and goes takes longer than nothing", "write '3 s', or take the key away"
             ),
@@ -484,10 +484,10 @@ _CRASH: Final = Group(
                     "after-persist": "when a record is written, and before it says so",
                     "half-sent": "when half of the others have been told",
                     "before-apply": "before it enters a block that was decided",
-                    "after-apply": "when the block is on its disk, and before it tells anybody",
+                    "after-apply": "when the block is on its disk, and before it reports that",
                 },
             ),
-            "the next time that it comes to this point, not at once",
+            "it crashes when it next reaches this point",
             required=True,
             attribute="at",
         ),
@@ -498,7 +498,7 @@ _DRAWN: Final = {
     "clog": "messages that stop on their way",
     "busy": "slow offices",
     "skew": "wrong clocks",
-    "disk": "ill disks",
+    "disk": "failing disks",
     "partition": "groups without contact",
     "crash": "stopped offices",
     "pause": "frozen offices",
@@ -551,7 +551,7 @@ FAULT: Final = Choice(
             Busy,
             "an office is slow: every message keeps it busy, and the next one waits",
             _REQUIRED_OFFICE,
-            Key("each", Scalar("duration"), "how long each message keeps it", required=True),
+            Key("each", Scalar("duration"), "the processing time per message", required=True),
         ),
         Key(
             "pause",
@@ -570,7 +570,7 @@ FAULT: Final = Choice(
             Key(
                 "uneven",
                 Scalar("yes-no"),
-                "that is the average: most less, a few very much more",
+                "the delay is the mean of a long-tailed distribution",
                 attribute="is_uneven",
             ),
             exclusive=(("office", "link"),),
@@ -597,7 +597,7 @@ FAULT: Final = Choice(
         word(
             "insist",
             Insist,
-            "whoever has handed something in there hands it in again and again",
+            "clients of an office keep resubmitting their requests",
             _REQUIRED_OFFICE,
             Key(
                 "every",
@@ -645,7 +645,7 @@ FAULT: Final = Choice(
                                 "zeroed": "a sector is blank; at the end it restarts, and finds out",
                                 "stale": "a sector holds what was there before; at the end it restarts",
                                 "misdirected": "a sector lies where another belongs; at the end it restarts",
-                                "unwitnessed": "the file on how far it has spoken is gone; at the end it restarts",
+                                "unwitnessed": "the witness file is gone; at the end it restarts",
                                 "unreadable": "it restarts at once, cannot read its disk, and is down until the end",
                                 "lost": "everything is gone for good, and the office with it",
                             },
@@ -676,7 +676,7 @@ FAULT: Final = Choice(
         word(
             "key",
             KeyFault,
-            "a key is in the wrong hands, or in none; replaced at the end, if the others can decide",
+            "a key is stolen, lost or revoked; replaced at the end, if the others can decide",
             _ONE_OFFICE,
             Key(
                 "event",
@@ -684,7 +684,7 @@ FAULT: Final = Choice(
                     "key event",
                     {
                         "stolen": "a thief can sign too",
-                        "lost": "nobody can sign",
+                        "lost": "the office cannot sign",
                         "revoked": "its signatures count no more",
                     },
                 ),
@@ -696,7 +696,7 @@ FAULT: Final = Choice(
         Key(
             "broker",
             OneOf("broker fault", {"down": "no message passes", "slow": "every message waits a second"}),
-            "what carries every message fails",
+            "the message broker fails",
             read=lambda leaf, _: Broker(leaf.text),
             write=lambda broker: broker.state,
         ),

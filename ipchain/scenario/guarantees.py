@@ -65,6 +65,6 @@ def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
         idle.add(ON_SIGNATURES)
     if scenario.consensus.model not in WITH_RULES:
         idle.add(PROTOCOL_RULES)
-    if not any(fault.can_miss or fault.may_mean_nobody for fault in scenario.faults):
+    if not any(fault.can_miss or fault.may_target_no_office for fault in scenario.faults):
         idle.add(ON_STRIKES)
     return tuple(name for name in BUILT_IN if name not in idle)

@@ -167,10 +167,10 @@ LAW_CHECKS: Final = (
     word(
         "settles",
         Settles,
-        "a right's status is settled: nobody may oppose any more",
+        "a right's status is settled: it can no longer be opposed",
         Key("right", Scalar("right"), "the right that is looked at", required=True),
         Key("days", Keyed(Scalar("office"), Scalar("whole")), "days from the filing there until it is settled"),
-        Key("open_at", _OFFICES, "offices where it is open still at the end"),
+        Key("open_at", _OFFICES, "offices where it is still open at the end"),
         check=_check_settles,
     ),
     word(

@@ -361,7 +361,7 @@ NETWORK: Final = Group(
         Key(
             "handling",
             Scalar("duration"),
-            "what each message costs beside its way, see 'ipchain calibrate'",
+            "a fixed overhead per message, see 'ipchain calibrate'",
             default="0 s",
         ),
         Key(
@@ -374,7 +374,7 @@ NETWORK: Final = Group(
         Key(
             "processing",
             Scalar("duration"),
-            "how long each message keeps the office that gets it from the next one",
+            "how long each message occupies its receiver",
             default="0 s",
         ),
         Key("links", Items(_LINK), "pairs that differ from the profile", default="none", attribute=()),

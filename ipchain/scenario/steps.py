@@ -531,8 +531,8 @@ _LATEST: Final = Key(
     Scalar("yes-no"),
     "the office makes sure first that its copy has everything final; cut off, it waits",
 )
-_DOCUMENTS: Final = Key("documents", Items(Scalar("text")), "documents handed in with it", default="none")
-_SIGNED: Final = Key("signed", Scalar("date"), "the day of the contract", default="the day it is handed in")
+_DOCUMENTS: Final = Key("documents", Items(Scalar("text")), "attached documents", default="none")
+_SIGNED: Final = Key("signed", Scalar("date"), "the day of the contract", default="the day of submission")
 _DEAL: Final = Key("deal", Scalar("name"), "the deal it is a part of: all its steps, or none", default="none")
 _GROUNDS: Final = Key("grounds", Scalar("text"), "the reasons given", default="none")
 _BY: Final = Key("by", Scalar("party"), "the party that asks for it", default="the owners of record")
@@ -607,13 +607,13 @@ _TABLE: Final = (
         word(
             "license",
             License,
-            "the owner allows somebody to use the right",
+            "the owner allows a party to use the right",
             _RIGHT,
             _AT_OFFICE,
             Key("from", Scalar("party"), "who allows the use", required=True, attribute="licensor"),
             Key("to", Scalar("party"), "who may use it", required=True, attribute="licensee"),
             Key("territory", Items(Scalar("office")), "where, as office codes", required=True),
-            Key("exclusive", Scalar("yes-no"), "nobody else may get one there", always=True),
+            Key("exclusive", Scalar("yes-no"), "excludes other licences there", always=True),
             Key("term", Scalar("legal-term"), "how long", default="as long as the right"),
             Key("sublicence", Scalar("yes-no"), "the licensee may license further", always=True),
             Key("part_of", Items(Scalar("nice-class")), "only these Nice classes", default="all goods"),
@@ -645,7 +645,7 @@ _TABLE: Final = (
         action=lambda act: actions.Correct(act.right, "", "", "", act.grounds),
     ),
     _Verb(
-        word("oppose", Simple, "somebody objects to a right", *_SIMPLE),
+        word("oppose", Simple, "a party opposes a right", *_SIMPLE),
         action=lambda act: actions.Oppose(act.right, PartyId(act.by or ""), act.grounds),
     ),
     _Verb(
@@ -768,7 +768,7 @@ STEP: Final = Choice(
             OneOf(
                 "mark of a step",
                 {
-                    "submitted": "the earlier step was handed in",
+                    "submitted": "the earlier step was submitted",
                     "accepted": "the office took the earlier step in",
                     "final": "the earlier step is decided",
                 },
@@ -781,9 +781,9 @@ STEP: Final = Choice(
             "signed_by",
             OneOf(
                 "who signs",
-                {"office": "the office itself", "thief": "whoever stole its event key, in a fault of the kind 'key'"},
+                {"office": "the office itself", "thief": "the thief of its event key, in a fault of the kind 'key'"},
             ),
-            "who hands it in for the office",
+            "who submits it for the office",
             default="office",
             attribute="by_thief",
             read=lambda leaf, _: leaf.text == "thief",

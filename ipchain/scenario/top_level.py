@@ -31,7 +31,7 @@ OFFICE: Final = Group(
     "office",
     (
         Key("name", Scalar("text"), "the name of an invented office"),
-        Key("near", Scalar("office"), "the real office it lies beside, for delays and law"),
+        Key("near", Scalar("office"), "the real office whose location it shares"),
         Key("weight", Scalar("whole"), "its weight", default="1"),
         Key("keys", OneOf("kind of keys", {"own": "it keeps its own key"}), "who keeps its key", later=True),
         Key("review", Scalar("duration"), "how long a clerk takes for each request", default="0 s"),
@@ -101,7 +101,7 @@ HEADER: Final = with_defaults(
     ),
     Key("calendar", Scalar("date"), "the legal date of the first second", always=True),
     Key("law", Scalar("law"), "the edition of the offices' law", default="the office files", always=True),
-    Key("seed", Scalar("whole"), "the one source of chance", always=True),
+    Key("seed", Scalar("whole"), "the random seed", always=True),
 )
 """The keys that are plain attributes of `Scenario`."""
 
@@ -164,7 +164,7 @@ TOP: Final = Group(
         Key("variants", Variants(), "named replacements for other keys", default="none"),
         Key("compare", COMPARE, "a comparison of variants", default="none"),
         Key("measure", MEASURE, "how figures are taken"),
-        Key("budget", BUDGET, "when to stop trying"),
+        Key("budget", BUDGET, "limits on time and events"),
     ),
 )
 """Everything a scenario file can say."""

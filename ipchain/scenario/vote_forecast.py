@@ -100,11 +100,11 @@ class Forecast:
     refusals: tuple[Refusal, ...]
 
 
-def reckoned(scenario: Scenario) -> Forecast:
+def forecast_votes(scenario: Scenario) -> Forecast:
     """The outcome of every motion by the ballots of the file."""
-    reckoner = _Forecaster(scenario)
-    reckoner.go()
-    return Forecast(reckoner.council.polls, tuple(reckoner.refusals))
+    forecaster = _Forecaster(scenario)
+    forecaster.go()
+    return Forecast(forecaster.council.polls, tuple(forecaster.refusals))
 
 
 class _Forecaster:
@@ -180,7 +180,7 @@ def is_governed(scenario: Scenario) -> bool:
     return votes or asked or scenario.governance.constitution != default
 
 
-def constitution_told(scenario: Scenario) -> tuple[str, ...]:
+def describe_constitution(scenario: Scenario) -> tuple[str, ...]:
     """How the offices decide, and who can block and decide; one sentence or two for each rule."""
     constitution = scenario.governance.constitution
     first, *others = kinds_by_rule(constitution)
@@ -192,9 +192,9 @@ def constitution_told(scenario: Scenario) -> tuple[str, ...]:
     return tuple(told)
 
 
-def ballots_told(scenario: Scenario) -> tuple[str, ...]:
+def describe_ballots(scenario: Scenario) -> tuple[str, ...]:
     """How each motion comes out by the ballots of the file, and what is refused; without delays and faults."""
-    forecast = reckoned(scenario)
+    forecast = forecast_votes(scenario)
     told = [f'"{poll.motion.name}", by the given ballots: {_outcome(poll)}.' for poll in forecast.polls]
     by_step: dict[tuple[str, str], list[str]] = {}
     for refusal in forecast.refusals:

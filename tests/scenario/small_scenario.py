@@ -1,4 +1,4 @@
-"""A small whole scenario that pieces of text are put into, and pieces with the expected place marked."""
+"""Embed a piece of text in a small valid scenario, and mark the position at which an error is expected."""
 
 import re
 
@@ -130,4 +130,4 @@ measure: {warm_up: 5 s}
 budget: {wall_time: 90 s, events: 1000}
 """
 )
-"""A sound scenario that says nearly everything the format can say."""
+"""A valid scenario that uses nearly every key."""

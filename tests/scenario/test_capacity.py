@@ -1,4 +1,4 @@
-"""How many entries blocks can take in, by settings and lines."""
+"""The throughput that block settings and link delays allow."""
 
 from dataclasses import replace
 from fractions import Fraction

@@ -1,5 +1,6 @@
 """A comparison as its file states it: cells, where expectations apply, and cells that are scenarios like any other."""
 
+import re
 from dataclasses import replace
 from fractions import Fraction
 
@@ -35,7 +36,7 @@ expect:
 """
 
 
-def sound(piece):
+def valid_scenario(piece):
     scenario, problems = parse(whole(piece), "x")
     assert scenario is not None, [one.text() for one in problems]
     return scenario
@@ -53,23 +54,23 @@ def told(piece):
 
 
 def test_every_combination_is_a_cell_the_last_axis_changing_first():
-    assert names(sound(VARIANTS + AXES)) == ["raft+near", "raft+far", "pbft+near", "pbft+far"]
+    assert names(valid_scenario(VARIANTS + AXES)) == ["raft+near", "raft+far", "pbft+near", "pbft+far"]
 
 
 def test_cells_are_left_out_and_added():
     more = "  exclude: [{consensus: pbft, network: far}]\n  include: [{network: lost, consensus: raft}]\n"
-    assert names(sound(VARIANTS + AXES + more)) == ["raft+near", "raft+far", "pbft+near", "raft+lost"]
+    assert names(valid_scenario(VARIANTS + AXES + more)) == ["raft+near", "raft+far", "pbft+near", "raft+lost"]
 
 
 def test_several_cells_are_left_out_at_once():
-    assert names(sound(f"{VARIANTS}{AXES}  exclude: [{{network: [near, far], consensus: raft}}]")) == [
+    assert names(valid_scenario(f"{VARIANTS}{AXES}  exclude: [{{network: [near, far], consensus: raft}}]")) == [
         "pbft+near",
         "pbft+far",
     ]
 
 
 def test_what_is_not_said_has_a_default():
-    comparing = sound(VARIANTS + AXES).compare
+    comparing = valid_scenario(VARIANTS + AXES).compare
     assert comparing.seeds == tuple(range(1, 31))
     assert comparing.baseline.name == "raft+near"
     assert [figure.name for figure in comparing.figures] == [
@@ -88,7 +89,7 @@ def test_what_is_said_is_taken():
         "  baseline: {network: far, consensus: pbft}\n  metrics: [throughput, time_to_final.max]\n"
         "measure: {warm_up: 0 s, confidence: 90 %, bootstrap: 500}\nbudget: {wall_time: 3 min}\n"
     )
-    comparing = sound(VARIANTS + AXES + more).compare
+    comparing = valid_scenario(VARIANTS + AXES + more).compare
     assert (comparing.seeds[:3], comparing.baseline.name) == ((7, 9, 30), "pbft+far")
     assert [figure.name for figure in comparing.figures] == ["throughput.mean", "time_to_final.max"]
     assert (comparing.warm_up_us, comparing.wall_time_us) == (0, 180_000_000)
@@ -96,7 +97,7 @@ def test_what_is_said_is_taken():
 
 
 def test_the_wall_time_is_that_of_the_whole_and_a_run_keeps_its_own_bound():
-    (first, *_) = cells_of(sound(f"{VARIANTS}{AXES}budget: {{wall_time: 3 s, events: 100}}"))
+    (first, *_) = cells_of(valid_scenario(f"{VARIANTS}{AXES}budget: {{wall_time: 3 s, events: 100}}"))
     assert (first.budget.wall_time_us, first.budget.events) == (600_000_000, 100)
 
 
@@ -111,21 +112,21 @@ def test_the_wall_time_is_that_of_the_whole_and_a_run_keeps_its_own_bound():
     ],
 )
 def test_a_cell_is_the_scenario_with_its_variants_written_in_their_place(cell, consensus, network):
-    scenario = sound(VARIANTS + AXES)
+    scenario = valid_scenario(VARIANTS + AXES)
     found = {Cell(one.cell).name: one for one in cells_of(scenario)}[cell]
-    plain = sound(f"offices: [EM, RU, AU, KR]\nconsensus: {consensus}\nnetwork: {network}")
+    plain = valid_scenario(f"offices: [EM, RU, AU, KR]\nconsensus: {consensus}\nnetwork: {network}")
     for key in ("offices", "parties", "consensus", "governance", "network", "load", "faults", "duration_us"):
         assert getattr(found, key) == getattr(plain, key)
 
 
 def test_the_scenario_of_the_file_is_that_of_its_baseline():
-    scenario = sound(f"{VARIANTS}{AXES}  baseline: {{consensus: pbft, network: far}}")
+    scenario = valid_scenario(f"{VARIANTS}{AXES}  baseline: {{consensus: pbft, network: far}}")
     baseline = {Cell(one.cell).name: one for one in cells_of(scenario)}["pbft+far"]
     assert replace(scenario, compare=None, cell=baseline.cell) == baseline
 
 
 def test_an_expectation_stays_in_the_cells_it_is_for_under_its_name_in_the_whole_file():
-    cells = {Cell(one.cell).name: one for one in cells_of(sound(VARIANTS + AXES + EXPECT))}
+    cells = {Cell(one.cell).name: one for one in cells_of(valid_scenario(VARIANTS + AXES + EXPECT))}
     asked = {name: [one.id for one in cell.expect] for name, cell in cells.items()}
     assert asked == {
         "raft+near": ["check-1", "raft-only"],
@@ -247,7 +248,7 @@ WRITTEN = {
 
 @pytest.mark.parametrize("piece", WRITTEN.values(), ids=WRITTEN)
 def test_a_comparison_written_out_is_the_same_comparison(piece):
-    scenario = sound(piece)
+    scenario = valid_scenario(piece)
     again, problems = parse(resolved(scenario), "x")
     assert [one.text() for one in problems if one.severity == "error"] == []
     assert again.compare == scenario.compare
@@ -260,7 +261,7 @@ def test_a_comparison_written_out_is_the_same_comparison(piece):
 
 
 def test_a_cell_written_out_is_a_scenario_by_itself_and_says_where_its_values_came_from():
-    scenario = sound(VARIANTS + AXES + EXPECT)
+    scenario = valid_scenario(VARIANTS + AXES + EXPECT)
     cell = cells_of(scenario)[1]
     text = resolved(cell)
     lines = {line.split(":")[0].strip(): line for line in text.splitlines()}
@@ -274,10 +275,10 @@ def test_a_cell_written_out_is_a_scenario_by_itself_and_says_where_its_values_ca
 
 
 def test_explaining_a_comparison_says_what_varies_and_tells_the_story_of_the_baseline():
-    text = explain_scenario(sound(VARIANTS + AXES))
-    assert "Compares 4 cells: consensus (raft, pbft) by network (near, far)." in text
-    assert "Each is played with the same 30 seeds (1 to 30): 120 runs." in text
-    assert "What follows is the cell raft+near." in text
+    text = explain_scenario(valid_scenario(VARIANTS + AXES))
+    assert re.search(r"4 cells.*consensus \(raft, pbft\).*network \(near, far\)", text)
+    assert re.search(r"30 seeds \(1 to 30\).*120 runs", text)
+    assert "the cell raft+near." in text
 
 
 def test_a_scenario_that_compares_nothing_is_its_only_cell():

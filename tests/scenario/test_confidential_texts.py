@@ -34,7 +34,7 @@ def test_a_text_is_read_and_never_written_again():
     again, problems = parse(resolved(scenario), "x")
     assert problems == ()
     assert again.steps[0].confidential == Confidential(("EM", "RU"), stand_in(1))
-    assert resolved(again).splitlines()[10:] == resolved(again).splitlines()[10:]
+    assert "withheld: 1" in resolved(again)
 
 
 def test_a_scenario_without_secrets_is_kept_as_it_was_written():
@@ -82,7 +82,7 @@ def test_a_stand_in_is_as_long_as_the_text_looks(size):
         ("{to: [EM], text: a, withheld: 1}", "E208", "'text' and 'withheld' exclude each other"),
     ],
 )
-def test_mistakes_are_told_without_the_text(with_it, code, said):
+def test_mistakes_are_reported_without_the_text(with_it, code, said):
     scenario, problems = parse(text(with_it), "x")
 
     assert scenario is None

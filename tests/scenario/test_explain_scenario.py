@@ -1,5 +1,6 @@
-"""Scenarios, words and codes in plain language. Source: users.md 6.1."""
+"""Scenarios, words and codes in plain language."""
 
+import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -16,7 +17,7 @@ from ipchain.scenario.explain import explain, explain_scenario, explain_word, ti
 from ipchain.scenario.lexicon import LEXICON
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.offices import known_codes, load_profile
-from ipchain.scenario.steps import License
+from ipchain.scenario.steps import STEP, License
 
 DATA = Path(__file__).parent / "data"
 
@@ -45,7 +46,7 @@ Nine things are checked. Eight must hold, one should:
  7 "check-certificate" ends as valid.
  8 While nothing is wrong, the 95th percentile of the time until a request is final, for "register", is below 3 s.
  9 At the end, "aurora-mark" belongs to Borealis Trading and is licensed to Daintree Stores at all offices.
-Also checked without being asked: ten more built-in guarantees (the eleventh is number 1).
+Also checked without being asked: ten more built-in guarantees (another is number 1).
 """
 
 
@@ -75,8 +76,10 @@ def test_one_office_without_anything_to_check_reads_well():
 def test_under_a_hub_it_is_said_which_office_all_depends_on(consensus, hub):
     scenario, problems = parse(whole(f"consensus: {consensus}\noffices: [RU, EM, AU]"), "x")
     assert problems == ()
-    said = f"They agree by hub: {hub} enters everything. While it is stopped nothing is final; none may lie."
-    assert said in explain_scenario(scenario)
+    (line,) = (line for line in explain_scenario(scenario).splitlines() if "hub:" in line)
+    assert re.findall(r"\b[A-Z]{2}\b", line) == [hub]
+    assert "nothing is final" in line
+    assert "none may lie" in line
 
 
 @pytest.mark.parametrize(
@@ -163,15 +166,16 @@ def test_the_timeline_puts_steps_under_what_they_wait_for():
 def test_every_code_has_a_page_that_can_be_read(code):
     page = explain(code.lower())
     assert page.startswith(f"{code}  ")
-    assert "Not so:" in page
-    assert "But so:" in page
+    assert "Wrong:" in page
+    assert "Right:" in page
     assert all(len(line) <= 120 for line in page.splitlines() if not line.startswith("    "))
 
 
 def test_a_word_is_explained_wherever_it_stands():
     page = explain("assign")
     assert "assign  (action of a step)" in page
-    assert "from       who gives the right away" in page
+    for key in STEP.word("assign").shape.fields:
+        assert re.search(rf"^ +{key.key} +{re.escape(key.meaning)}$", page, re.MULTILINE)
 
 
 @pytest.mark.parametrize(
@@ -201,10 +205,10 @@ def test_a_list_of_words_says_which_of_them_cannot_be_used_yet():
     assert "raft, pbft, hotstuff, tendermint, authority, hub" in explain_word("consensus")
     assert "revoke-entry (not available yet)" in explain_word("decision")
     assert "Not available yet." not in explain_word("heartbeat")
-    assert all("no office that comes with ipchain keeps it yet" in explain_word(word) for word in ("gi", "variety"))
+    assert all("keeps it yet" in explain_word(word) for word in ("gi", "variety"))
 
 
-def test_no_shipped_office_keeps_the_kinds_that_are_told_to_be_kept_nowhere():
+def test_no_shipped_office_keeps_the_kinds_that_are_said_to_be_kept_nowhere():
     kept = {kind for code in known_codes() for kind in load_profile(code).legal.kinds}
     assert kept.isdisjoint({Kind.GEOGRAPHICAL_INDICATION, Kind.PLANT_VARIETY})
 

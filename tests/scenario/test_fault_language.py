@@ -1,4 +1,4 @@
-"""Every fault as people write it: read, told in two languages, and written again without a change."""
+"""Every fault is read, captioned in two languages, and written back unchanged."""
 
 from dataclasses import replace
 
@@ -64,7 +64,7 @@ def read(text):
 
 
 @pytest.mark.parametrize("written", FAULTS)
-def test_a_fault_is_read_told_and_written_again(written):
+def test_a_fault_is_read_captioned_and_written_again(written):
     fault = read(f"{HEAD}  - {{id: it, at: 1 min, for: 30 s, {written}}}\n")
 
     assert FAULTS[written] in fault_caption(fault, Names())
@@ -99,7 +99,7 @@ def test_a_fault_is_read_told_and_written_again(written):
         ("partition: {isolate: EM, every: 0 s}", "E302", "takes longer than nothing"),
     ],
 )
-def test_a_fault_that_makes_no_sense_is_told_with_its_place(written, code, said):
+def test_a_fault_that_makes_no_sense_is_reported_with_its_place(written, code, said):
     _, problems = parse(f"{HEAD}  - {{id: it, at: 1 min, for: 30 s, {written}}}\n", "x.yaml")
 
     (problem,) = problems
@@ -107,7 +107,7 @@ def test_a_fault_that_makes_no_sense_is_told_with_its_place(written, code, said)
     assert said in problem.text()
 
 
-def test_more_chaos_than_a_run_can_play_is_told_with_the_limit():
+def test_more_chaos_than_a_run_can_play_is_reported_with_the_limit():
     _, problems = parse(f"{HEAD}  - {{chaos: {{count: 2001, between: [1 min, 4 min]}}}}\n", "x.yaml")
 
     (problem,) = problems
@@ -137,7 +137,7 @@ def test_chaos_is_drawn_from_the_seed_and_written_out():
         ("at: 5 min, crash: all", "E501", "this fault begins when the run is over"),
     ],
 )
-def test_chaos_that_makes_no_sense_is_told(written, code, said):
+def test_chaos_that_makes_no_sense_is_reported(written, code, said):
     _, problems = parse(f"{HEAD}  - {{{written}}}\n", "x.yaml")
 
     assert [(one.code, one.line) for one in problems] == [(code, 6)]

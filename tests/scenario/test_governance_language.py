@@ -1,4 +1,4 @@
-"""Constitutions, motions and ballots in a scenario file: what is read, and what is told when it cannot be."""
+"""Reading constitutions, motions and ballots, and their errors."""
 
 from fractions import Fraction
 
@@ -25,7 +25,7 @@ FILED = "{right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora}"
 EACH = (("AU", 1), ("EM", 1), ("RU", 1))
 
 
-def sound(piece):
+def valid_scenario(piece):
     scenario, problems = parse(whole(piece), "x")
     assert scenario is not None, [problem.text() for problem in problems]
     assert not [problem for problem in problems if problem.severity == "error"]
@@ -33,18 +33,18 @@ def sound(piece):
 
 
 def constitution(stated):
-    return sound(f"governance: {stated}").governance.constitution
+    return valid_scenario(f"governance: {stated}").governance.constitution
 
 
 def motion(stated, governance="one-office-one-vote"):
     """The step of one proposal, and of a vote on it."""
     steps = f"steps:\n  - {{id: it, at: 10 s, propose: {{at_office: EM, {stated}}}}}\n"
-    return sound(f"{steps}governance: {governance}").steps[0].act
+    return valid_scenario(f"{steps}governance: {governance}").steps[0].act
 
 
 class TestModels:
     def test_without_a_word_every_office_has_one_vote_and_two_thirds_of_all_decide_within_two_minutes(self):
-        read = sound("seed: 1").governance
+        read = valid_scenario("seed: 1").governance
         assert (read.model, read.constitution.model) == ("one-office-one-vote", OneOfficeOneVote())
         assert read.constitution.members == ("EM", "RU", "AU")
         assert read.constitution.default == Rule(Fraction(2, 3), "all", more_than=False, veto=(), period_us=2 * MINUTE)
@@ -54,7 +54,7 @@ class TestModels:
         assert constitution("{model: weighted, weights: {RU: 1, EM: 5}}").model == Weighted((("EM", 5), ("RU", 1)))
 
     def test_without_weights_the_offices_own_weights_are_their_votes(self):
-        read = sound("offices: {EM: {weight: 3}, RU: {}, AU: {}}\ngovernance: weighted")
+        read = valid_scenario("offices: {EM: {weight: 3}, RU: {}, AU: {}}\ngovernance: weighted")
         assert read.governance.constitution.model == Weighted((("AU", 1), ("EM", 3), ("RU", 1)))
 
     def test_two_chambers_are_in_short_the_offices_and_the_weights_under_one_quota(self):
@@ -132,7 +132,7 @@ class TestMotions:
         assert motion("decision: suspend-office, office: AU, open_for: 30 s").open_for_us == 30 * SECOND
 
     def test_ballots_keep_the_order_of_the_file(self):
-        read = sound(
+        read = valid_scenario(
             "steps:\n  - {id: it, propose: {at_office: EM, decision: suspend-office, office: AU}}\n"
             "  - vote: {proposal: it, ballots: {RU: no, AU: abstain, EM: yes}}"
         )
@@ -140,7 +140,7 @@ class TestMotions:
         assert read.steps[1].say == 'The offices vote on "it": EUIPO yes; Rospatent no; IP Australia abstain'
 
     def test_expectations_on_decisions_and_power(self):
-        read = sound(
+        read = valid_scenario(
             "steps:\n  - {id: it, propose: {at_office: EM, decision: suspend-office, office: AU}}\n"
             "expect:\n  - decision: {proposal: it, is: lapsed}\n"
             "  - power: {veto_players: none, max_share: 1/3}\n"
@@ -259,7 +259,7 @@ CASES = [
 
 
 @pytest.mark.parametrize(("code", "piece", "said"), CASES, ids=[f"{n}-{code}" for n, (code, *_) in enumerate(CASES)])
-def test_what_cannot_be_is_told_once_and_at_its_place(code, piece, said):
+def test_what_cannot_be_is_reported_once_and_at_its_place(code, piece, said):
     text, line, column, length = marked(piece)
     scenario, problems = parse(text, "x.yaml")
     errors = [one for one in problems if one.severity == "error"]
@@ -309,7 +309,7 @@ ADVICE += [
 
 
 @pytest.mark.parametrize(("code", "piece", "said"), ADVICE)
-def test_what_will_come_to_nothing_is_told_as_advice(code, piece, said):
+def test_what_will_come_to_nothing_is_reported_as_advice(code, piece, said):
     text, line, column, length = marked(piece)
     scenario, problems = parse(text, "x.yaml")
     assert scenario is not None
@@ -378,7 +378,7 @@ GOVERNANCE = [
 def test_a_constitution_written_out_is_the_same_constitution(stated):
     own = stated == "weighted-by-office"
     offices = "offices: {EM: {weight: 3}, RU: {}, AU: {}}\n" if own else ""
-    first = sound(f"{offices}governance: {'weighted' if own else stated}")
+    first = valid_scenario(f"{offices}governance: {'weighted' if own else stated}")
     text = resolved(first)
     read, problems = parse(text, "resolved")
     assert [one.text() for one in problems] == []
@@ -396,7 +396,7 @@ def test_motions_and_ballots_written_out_are_the_same():
         "{id: f, vote: {proposal: a, ballots: {RU: yes, EM: abstain}}}",
     ]
     listed = "\n".join(f"  - {step}" for step in steps)
-    first = sound(f"governance: {{model: weighted, weights: {{EM: 1, AU: 1}}}}\nsteps:\n{listed}")
+    first = valid_scenario(f"governance: {{model: weighted, weights: {{EM: 1, AU: 1}}}}\nsteps:\n{listed}")
     read, _ = parse(resolved(first), "resolved")
     assert [step.act for step in read.steps] == [step.act for step in first.steps]
 

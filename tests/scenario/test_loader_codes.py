@@ -1,4 +1,4 @@
-"""Every code at its exact place: what is between the marks is what the message must point at."""
+"""Every error code points at exactly the text between the marks."""
 
 import re
 from pathlib import Path
@@ -253,7 +253,7 @@ BESIDE = {"E690", "E691", "E693", "E695", "W601"}
 
 
 @pytest.mark.parametrize(("code", "piece", "said"), CASES, ids=[f"{code}-{n}" for n, (code, *_) in enumerate(CASES)])
-def test_a_problem_is_told_once_and_at_its_place(code, piece, said):
+def test_a_problem_is_reported_once_and_at_its_place(code, piece, said):
     text, line, column, length = marked(piece)
     _, problems = parse(text, "x.yaml")
     found = [one for one in problems if one.code == code]
@@ -290,7 +290,7 @@ def test_the_bad_example_of_a_page_gives_its_code_and_the_good_one_does_not(code
     assert {one.code for one in good} <= later - {code}
 
 
-def test_at_most_twenty_problems_are_told_in_full_and_the_rest_counted():
+def test_at_most_twenty_problems_are_reported_in_full_and_the_rest_counted():
     _, problems = parse(whole("".join(f"bad{number}: 1\n" for number in range(30))), "x")
     from ipchain.scenario.yaml.problems import render
 

@@ -1,4 +1,4 @@
-"""Whatever a file says, it becomes a scenario or typed problems; nothing else ever happens. Source: U-03 to U-05."""
+"""Any text gives a scenario or typed problems, never an exception."""
 
 import random
 from pathlib import Path
@@ -32,32 +32,32 @@ WORDS = [
 ]
 
 
-def damaged(text, dice):
+def damaged(text, stream):
     """One sample with a few lines lost, doubled, moved, or with words exchanged."""
     lines = text.split("\n")
-    for _ in range(dice.randrange(1, 4)):
-        at = dice.randrange(len(lines))
-        match dice.randrange(7):
+    for _ in range(stream.randrange(1, 4)):
+        at = stream.randrange(len(lines))
+        match stream.randrange(7):
             case 0:
                 del lines[at]
                 lines = lines or [""]
             case 1:
-                lines.insert(at, lines[dice.randrange(len(lines))])
+                lines.insert(at, lines[stream.randrange(len(lines))])
             case 2:
-                lines[at] = " " * dice.randrange(5) + lines[at]
+                lines[at] = " " * stream.randrange(5) + lines[at]
             case 3:
                 key, colon, _ = lines[at].partition(":")
-                lines[at] = f"{key}{colon} {dice.choice(WORDS)}"
+                lines[at] = f"{key}{colon} {stream.choice(WORDS)}"
             case 4:
                 head, _, rest = lines[at].partition(":")
                 indent = head[: len(head) - len(head.lstrip(" -"))]
-                lines[at] = f"{indent}{dice.choice(WORDS)}:{rest}"
+                lines[at] = f"{indent}{stream.choice(WORDS)}:{rest}"
             case 5:
-                place = dice.randrange(len(lines[at]) + 1)
-                lines[at] = lines[at][:place] + dice.choice(WORDS) + lines[at][place + dice.randrange(3) :]
+                place = stream.randrange(len(lines[at]) + 1)
+                lines[at] = lines[at][:place] + stream.choice(WORDS) + lines[at][place + stream.randrange(3) :]
             case _:
                 words = lines[at].split(" ")
-                words[dice.randrange(len(words))] = dice.choice(WORDS)
+                words[stream.randrange(len(words))] = stream.choice(WORDS)
                 lines[at] = " ".join(words)
     return "\n".join(lines)
 
@@ -82,19 +82,19 @@ def judge(text):
 
 
 def test_damaged_samples_give_a_scenario_or_typed_problems():
-    dice = random.Random(4711)
+    stream = random.Random(4711)
     for _ in range(150):
-        judge(damaged(dice.choice(SAMPLES), dice))
+        judge(damaged(stream.choice(SAMPLES), stream))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(3))
 def test_many_damaged_samples_give_a_scenario_or_typed_problems(part):
     """In three parts, for as many processors."""
-    dice = random.Random(815)
-    texts = [damaged(dice.choice(SAMPLES), dice) for _ in range(1_500)]
-    sound = sum(judge(text) is not None for text in texts[part::3])
-    assert sound > 10, "the fuzz never reaches the later passes"
+    stream = random.Random(815)
+    texts = [damaged(stream.choice(SAMPLES), stream) for _ in range(1_500)]
+    valid = sum(judge(text) is not None for text in texts[part::3])
+    assert valid > 10, "the fuzz never reaches the later passes"
 
 
 @settings(max_examples=150, deadline=None, suppress_health_check=[HealthCheck.too_slow])

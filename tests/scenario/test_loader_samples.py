@@ -1,4 +1,4 @@
-"""The two sample files, their damaged copies, and what a scenario file becomes. Source: users.md 6 and 7.2."""
+"""Load the two sample files and their damaged copies."""
 
 from datetime import date
 from fractions import Fraction
@@ -28,7 +28,7 @@ def sample(name):
     return (DATA / f"{name}.ipchain.yaml").read_bytes()
 
 
-def sound(piece):
+def valid_scenario(piece):
     scenario, problems = parse(whole(piece), "x")
     assert problems == ()
     return scenario
@@ -76,7 +76,7 @@ def test_cable_cut_is_read_whole_and_without_advice():
     )
 
 
-def test_two_stories_is_sound_and_says_that_raft_bears_no_liar():
+def test_two_stories_is_valid_and_says_that_raft_tolerates_no_liar():
     scenario, problems = parse(sample("two-stories"), "two-stories.ipchain.yaml")
     assert scenario is not None
     (advice,) = problems
@@ -110,7 +110,6 @@ cable-cut.ipchain.yaml:104:10  error E303  '2' has no unit
 
 @pytest.mark.parametrize("name", DAMAGED)
 def test_a_damaged_copy_gives_exactly_its_one_message(name):
-    """users.md 7.2, to the letter."""
     scenario, problems = parse(sample(f"damaged/{name}"), "cable-cut.ipchain.yaml")
     assert scenario is None
     assert str(ScenarioError(problems)) == DAMAGED[name]
@@ -130,15 +129,17 @@ def test_a_json_file_is_a_scenario_too():
 
 
 def test_one_office_alone_runs_raft():
-    assert sound("offices: [EM]\n" + AT_EM).consensus.members == ("EM",)
+    assert valid_scenario("offices: [EM]\n" + AT_EM).consensus.members == ("EM",)
 
 
 def test_the_settings_of_both_models_are_read():
-    raft = sound("consensus: {model: raft, heartbeat: 100 ms, pre_vote: no, election_timeout: [700 ms, 900 ms]}")
+    raft = valid_scenario(
+        "consensus: {model: raft, heartbeat: 100 ms, pre_vote: no, election_timeout: [700 ms, 900 ms]}"
+    )
     assert raft.consensus.settings == RaftSettings(
         heartbeat_us=100_000, pre_vote=False, election_timeout_us=(700_000, 900_000)
     )
-    pbft = sound(
+    pbft = valid_scenario(
         "offices: [EM, RU, AU, NO]\n"
         "consensus: {model: pbft, view_change_timeout: 90 s, block_size: 9, first_leader: 'NO', status_interval: 1 s}"
     )
@@ -152,7 +153,7 @@ def test_the_settings_of_both_models_are_read():
 
 
 def test_the_network_of_the_file_lies_over_its_profile():
-    network = sound(
+    network = valid_scenario(
         "network: {profile: ideal, jitter: 5 ms, loss: 1 %, bandwidth: 10 Mbit/s, disk: 3 ms, "
         "links: [{between: [EM, AU], delay: 160 ms, one_way: yes}]}"
     ).network
@@ -162,7 +163,7 @@ def test_the_network_of_the_file_lies_over_its_profile():
 
 
 def test_every_fault_is_read_with_its_target():
-    faults = sound(
+    faults = valid_scenario(
         "faults:\n"
         "  - {at: 1 min, for: 5 s, crash: leader}\n"
         "  - {at: 1 min, until: 2 min, pause: [EM, RU]}\n"
@@ -201,7 +202,9 @@ def test_every_fault_is_read_with_its_target():
     ],
 )
 def test_a_bound_is_read_in_the_unit_of_its_metric(bound, low, high, low_in, high_in, before):
-    check = sound(f"expect:\n  - limit: {{metric: time_to_final, {bound}}}\n    during: file-mark").expect[0].check
+    check = (
+        valid_scenario(f"expect:\n  - limit: {{metric: time_to_final, {bound}}}\n    during: file-mark").expect[0].check
+    )
     assert (check.low, check.high) == (low, high)
     assert (check.low_included, check.high_included, check.of_before) == (low_in, high_in, before)
 
@@ -217,12 +220,12 @@ def test_a_bound_is_read_in_the_unit_of_its_metric(bound, low, high, low_in, hig
     ],
 )
 def test_every_unit_of_a_metric_has_its_bounds(metric, bound, value):
-    assert sound(f"expect:\n  - limit: {{metric: {metric}, at_most: {bound}}}").expect[0].check.high == value
+    assert valid_scenario(f"expect:\n  - limit: {{metric: {metric}, at_most: {bound}}}").expect[0].check.high == value
 
 
 def test_shares_of_rights_and_parts_of_goods_are_exact():
     act = (
-        sound(
+        valid_scenario(
             "steps:\n"
             "  - register: {right: r, kind: patent, at_office: EM, owner: aurora, documents: [a b, c]}\n"
             "  - assign: {right: r, at_office: EM, from: aurora, to: borealis, share: 1/3, part_of: [9, 35]}\n"
@@ -234,7 +237,7 @@ def test_shares_of_rights_and_parts_of_goods_are_exact():
 
 
 def test_an_invented_office_needs_its_name_and_place_and_may_be_weighed():
-    offices = sound(
+    offices = valid_scenario(
         "offices:\n  EM: {weight: 3}\n  QX: {name: Examplia, near: SG, weight: 2, review: 5 s}\n" + AT_EM
     ).offices
     assert [(one.code, one.weight, one.invented, one.review_us) for one in offices] == [
@@ -244,7 +247,7 @@ def test_an_invented_office_needs_its_name_and_place_and_may_be_weighed():
 
 
 def test_what_is_not_written_has_its_default():
-    scenario = sound("x-note: {anything: [at, all]}")
+    scenario = valid_scenario("x-note: {anything: [at, all]}")
     assert (scenario.seed, scenario.language, scenario.built_in) == (1, "en", True)
     assert (scenario.network.profile, scenario.governance.model) == ("geographic", "one-office-one-vote")
     assert scenario.budget.wall_time_us == 600_000_000
@@ -258,11 +261,11 @@ def test_a_run_without_a_length_ends_two_minutes_after_the_last_known_moment():
 
 
 def test_a_step_without_caption_gets_a_sentence():
-    assert sound("x-note: 1").steps[0].say == "Aurora Foods files the trade mark aurora-mark at EUIPO"
+    assert valid_scenario("x-note: 1").steps[0].say == "Aurora Foods files the trade mark aurora-mark at EUIPO"
 
 
 def test_weighted_governance_is_stated():
-    governance = sound(
+    governance = valid_scenario(
         "governance: {model: weighted, quota: 75 %, weights: {EM: 5, RU: 3, AU: 2}, veto: [EM]}"
     ).governance
     constitution = governance.constitution
@@ -272,7 +275,7 @@ def test_weighted_governance_is_stated():
 
 
 def test_kinds_and_loads_are_read():
-    loads = sound(
+    loads = valid_scenario(
         "load:\n"
         "  - {register: {kind: gi}, rate: 2 / s, share: equal, from: 1 min, until: 2 min, at_offices: [EM, AU]}\n"
     ).load
@@ -297,14 +300,14 @@ def test_reading_a_path_and_its_text_gives_the_same_scenario():
 
 
 def test_one_mistake_makes_one_message():
-    """Follow-on messages hide the cause: a misspelt verb, a missing unit and an unknown office are told once each."""
+    """Follow-on errors would hide the cause."""
     text = sample("cable-cut").decode()
     text = text.replace("register:\n      right", "regster:\n      right", 1).replace("[EM, RU, AU]", "[EMM, RU, AU]")
     _, problems = parse(text.replace("duration: 10 min", "duration: 10"), "x")
     assert [one.code for one in problems] == ["E303", "E401", "E202"]
 
 
-def test_two_filings_without_a_name_are_told_once_each():
+def test_two_filings_without_a_name_are_reported_once_each():
     """Found by the fuzz: the check for names that stand twice looked at names that were not there."""
     filing = "  - register: {kind: patent, at_office: EM, owner: aurora}\n"
     _, problems = parse(whole(f"steps:\n{filing}{filing}"), "x")

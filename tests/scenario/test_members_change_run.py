@@ -21,7 +21,7 @@ def played(model):
 
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "authority"])
 def test_who_was_expelled_decides_nothing_until_it_is_admitted_again(model):
-    """Norland: a member, expelled, admitted again. A quorum need not have asked it, but may not while it is out."""
+    """Norland is expelled and readmitted. No quorum may count it in between."""
     events = played(model)
     heights = {
         event.motion: event.height for event in events if type(event) is DecisionEnacted and event.concerns == "QN"

@@ -61,7 +61,7 @@ def test_the_bad_day_has_exact_shares():
 
 
 @pytest.mark.parametrize(("pair", "round_trip_ms"), [((EM, RU), 55), ((RU, AU), 230), ((EM, AU), 280)])
-def test_round_trips_are_those_of_the_survey_of_users(pair, round_trip_ms):
+def test_round_trips_follow_from_the_distance(pair, round_trip_ms):
     """Great circle at two thirds of light speed with a factor 1.6: about 55, 230 and 280 ms."""
     delays = delays_between(THREE, load_network("geographic"))
     there, back = delays[pair], delays[pair[1], pair[0]]
@@ -125,7 +125,7 @@ class TestMeasuredDelays:
         assert delays[RU, EM] == delays[EM, RU] == 31_500
         assert (delays[EM, AU], delays[AU, EM]) == (152_000, 149_250)
 
-    def test_a_missing_pair_is_told_and_not_made_up(self):
+    def test_a_missing_pair_is_reported_and_not_made_up(self):
         network = replace(load_network("measured"), delays_us={(EM, RU): 1})
         with pytest.raises(UsageError, match="no line for EM and AU"):
             delays_between(THREE, network)
@@ -193,9 +193,9 @@ def test_a_damaged_network_file_is_refused_at_its_place(before, after, code):
     assert before in text, "the planted fault must be planted"
     with pytest.raises(ScenarioError) as refused:
         read_network(text.replace(before, after).encode(), "geographic.yaml")
-    spoilt_line = text[: text.index(before)].count("\n") + 1
+    damaged_line = text[: text.index(before)].count("\n") + 1
     lines = {problem.line for problem in refused.value.problems if problem.code == code}
-    assert spoilt_line in lines
+    assert damaged_line in lines
 
 
 def test_a_spread_can_be_a_length_of_time():

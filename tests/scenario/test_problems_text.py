@@ -1,4 +1,4 @@
-"""How problems are told: to people, to machines, and on pull requests."""
+"""Problems as text, JSON and GitHub annotations."""
 
 import json
 

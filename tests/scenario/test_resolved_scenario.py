@@ -14,7 +14,7 @@ from ipchain.scenario.writer import resolved
 
 
 def bare(scenario):
-    """Without what belongs to the file and not to what happens."""
+    """The scenario without its source, path and line numbers."""
     sections = {
         key: tuple(replace(one, line=0) for one in getattr(scenario, key))
         for key in ("steps", "load", "faults", "chaos", "expect")

@@ -73,7 +73,7 @@ def test_a_file_lies_over_the_one_it_extends(folder):
     assert [(fault.id, fault.from_us) for fault in scenario.faults] == [("one", 180_000_000), ("two", 120_000_000)]
 
 
-def test_problems_of_the_extended_file_are_told_with_its_name(folder):
+def test_problems_of_the_extended_file_are_reported_with_its_name(folder):
     (folder / "base.ipchain.yaml").write_text(whole("seed: x"))
     _, problems = examine(extending(folder, "base.ipchain.yaml"))
     assert [(one.code, one.file, one.line) for one in problems] == [("E301", "base.ipchain.yaml", 12)]
@@ -98,7 +98,7 @@ OUTSIDE = [
 
 @pytest.mark.parametrize("named", OUTSIDE)
 def test_a_file_outside_the_scenarios_folder_is_not_read(folder, named):
-    """U-01, inputs: `extends` and tables of delays go the same way."""
+    """`extends` and tables of delays use the same reader."""
     with pytest.raises(NotReadable):
         checked_parts(named.replace("\\\\", "\\"))
     _, problems = examine(extending(folder, f'"{named}"'))
@@ -220,7 +220,7 @@ def test_load_raises_with_all_problems(folder):
     assert [one.code for one in wrong.value.problems] == ["E301", "E303"]
 
 
-def test_caps_are_lifted_by_whoever_runs_the_file(tmp_path):
+def test_caps_are_lifted_by_allow_large(tmp_path):
     path = tmp_path / "large.ipchain.yaml"
     path.write_text(whole("duration: 40 days"))
     assert [one.code for one in examine(path)[1]] == ["E604"]

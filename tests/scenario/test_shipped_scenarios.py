@@ -1,4 +1,4 @@
-"""The shipped scenarios: sound, readable, under unique names, and listed in their index."""
+"""The shipped scenarios are valid, have unique names, and are listed in their index."""
 
 import re
 from pathlib import Path
@@ -36,9 +36,9 @@ FOR_PBFT = [name for name in NAMES if len(load(name).offices) >= 4 and load(name
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_a_shipped_scenario_is_sound_and_without_advice(name):
+def test_a_shipped_scenario_is_valid_and_without_advice(name):
     scenario, problems = examine(name)
-    # Where it is the point that a model breaks, the advice that it may is no flaw.
+    # A scenario that shows a model breaking may get the warning about it.
     expected = {one.id: one for cell in cells_of(scenario) for one in cell.expect}
     shows_a_limit = {name for name, one in expected.items() if one.kind == "violates"}
     assert [one for one in problems if not (shows_a_limit and one.code == "W601")] == []
@@ -49,7 +49,7 @@ def test_a_shipped_scenario_is_sound_and_without_advice(name):
 
 
 @pytest.mark.parametrize("name", FOR_PBFT)
-def test_a_shipped_scenario_with_four_offices_is_sound_under_pbft_too(name):
+def test_a_shipped_scenario_with_four_offices_is_valid_under_pbft_too(name):
     scenario, problems = examine(name, overrides=("consensus.model=pbft",))
     assert problems == ()
     assert scenario.consensus.model == "pbft"

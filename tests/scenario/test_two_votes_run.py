@@ -1,11 +1,11 @@
-"""The shipped scenario on votes, played: what is reckoned beforehand is what comes out."""
+"""The forecast of the shipped voting scenario matches its run."""
 
 import pytest
 
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
 from ipchain.scenario.loader import load
-from ipchain.scenario.vote_forecast import reckoned
+from ipchain.scenario.vote_forecast import forecast_votes
 from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided
 
 
@@ -28,7 +28,7 @@ def test_every_expectation_holds(played):
 
 def test_the_reckoning_names_the_outcomes_and_refusals_of_the_run(played):
     scenario, result = played
-    reckoning = reckoned(scenario)
+    reckoning = forecast_votes(scenario)
     decided = {(event.motion, event.outcome) for event in events(result, MotionDecided)}
     assert decided == {(poll.motion.name, poll.status) for poll in reckoning.polls}
     refused = {

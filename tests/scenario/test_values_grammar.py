@@ -133,12 +133,12 @@ def test_a_value_is_read_exactly(read, text, value):
     ],
 )
 def test_a_wrong_value_is_refused_with_what_to_write(read, text, code, note):
-    complaint = read(text)
-    assert isinstance(complaint, InvalidValue)
-    assert (complaint.code, complaint.note) == (code, note)
+    invalid = read(text)
+    assert isinstance(invalid, InvalidValue)
+    assert (invalid.code, invalid.note) == (code, note)
 
 
-def test_a_number_without_a_unit_is_told_as_written():
+def test_a_number_without_a_unit_is_reported_as_written():
     assert values.duration("2").message == "'2' has no unit"
 
 

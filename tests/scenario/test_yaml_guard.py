@@ -49,7 +49,7 @@ HOSTILE = {
 
 @pytest.mark.parametrize(("text", "code", "line", "column"), HOSTILE.values(), ids=HOSTILE)
 def test_a_hostile_text_is_refused_at_its_place_in_little_memory(text, code, line, column, record_property):
-    """U-03: < 30 MB, and well under a second; figures go to the report, because the machine is shared."""
+    """Under 30 MB. The time is only reported, because it depends on the machine."""
     started = time.perf_counter()
     tree_and_problems(text, "hostile")
     record_property("milliseconds", round(1_000 * (time.perf_counter() - started)))

@@ -43,7 +43,7 @@ def test_every_key_and_value_knows_its_line_column_and_length():
 
 
 def test_values_stay_text_whatever_yaml_would_make_of_them():
-    """U-05: Norway is not False, 12:30 is not 750, and leading zeros stay."""
+    """Norway is not False, 12:30 is not 750, and leading zeros stay."""
     surprising = ["NO", "yes", "on", "12:30", "012", "1e3", "0x10", "nan", ".inf", "null", "~", "2026-01-01", "1_000"]
     tree = read_tree("".join(f"k{number}: {text}\n" for number, text in enumerate(surprising)), "x")
     assert [tree.get(f"k{number}").text for number in range(len(surprising))] == surprising
@@ -64,7 +64,7 @@ def test_a_duplicate_key_is_an_error_that_shows_both_lines():
     assert "Line 1 already says: seed: 1" in problems[0].text()
 
 
-def test_several_mistakes_of_the_guard_are_told_at_once():
+def test_several_mistakes_of_the_guard_are_reported_at_once():
     _, problems = tree_and_problems("a: &x 1\nb: *x\nc: !t 2\nc: 3\n", "x")
     assert [(one.code, one.line) for one in problems] == [("E105", 1), ("E105", 2), ("E106", 3), ("E104", 4)]
 
@@ -113,7 +113,7 @@ def test_windows_line_ends_do_not_shift_places():
         ("a: > x\n  y\n", 1, 6, "nothing may follow the '>' or '|' here"),
     ],
 )
-def test_the_parsers_complaints_are_told_in_plain_words_at_the_place_to_look(text, line, column, said):
+def test_the_parsers_errors_are_reported_in_plain_words_at_the_place_to_look(text, line, column, said):
     with pytest.raises(ScenarioError) as refused:
         read_tree(text, "x")
     problem = refused.value.problems[0]

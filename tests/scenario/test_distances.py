@@ -19,7 +19,7 @@ def float_distance_m(lat1: int, lon1: int, lat2: int, lon2: int) -> float:
 
 @given(LATITUDES, LONGITUDES, LATITUDES, LONGITUDES)
 def test_the_distance_agrees_with_floating_point_trigonometry(lat1, lon1, lat2, lon2):
-    """0.1 % is asked; a metre and a ten-millionth is what whole numbers give."""
+    """Integer arithmetic is accurate to a metre plus one part in ten million."""
     expected = float_distance_m(lat1, lon1, lat2, lon2)
     assert distance_m(lat1, lon1, lat2, lon2) == pytest.approx(expected, rel=1e-7, abs=2)
 
