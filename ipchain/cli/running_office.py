@@ -18,7 +18,7 @@ from ipchain.node.control_messages import NodeStatus
 from ipchain.node.presence import is_present
 from ipchain.node.storage.disk import check_access
 from ipchain.scenario.offices import INVENTED_CODES, known_codes, unknown_office
-from ipchain.scenario.reader import ProblemReport
+from ipchain.scenario.parsed import ProblemReport
 from ipchain.scenario.yaml.problems import Position, Problem, Source
 from ipchain.scenario.yaml.values import InvalidValue
 

@@ -59,7 +59,7 @@ def repaired_tree(raw: bytes, name: str, *, allow_large: bool) -> Repaired:
     best, *equal = (one for one, rank in zip(attempts, ranks, strict=True) if rank == min(ranks))
     is_certain = best.tree is not None and all(_content(one.tree) == _content(best.tree) for one in equal)
     count = sum("\t" in line for line in lines)
-    advice = (f"{count:,} lines have tabs.",) if count > 1 else ()
+    advice: tuple[str, ...] = (f"{count:,} lines have tabs.",) if count > 1 else ()
     advice += ("'ipchain check --fix' writes the spaces.",) if is_certain else ()
     return best._replace(repairs=(replace(tab, advice=advice), *best.repairs), is_certain=is_certain)
 
