@@ -90,15 +90,15 @@ def upgrade(other, start, stop):
     stop("US")
     assert start("US", other).wait(TIMEOUT_S) != 0
     assert "replays-to-the-recorded-state" in Path("US.log").read_text()
-    command("network up mixed.ipchain.yaml --no-start --folder new")
+    command("network up mixed.ipchain.yaml --no-start --port 8883 --folder new")
     assert start("US", other, "new").wait(TIMEOUT_S) == 2
     assert "unknown key 'law'" in Path("US.log").read_text()
 
 
 def play(other, model):
-    Path("mixed.ipchain.yaml").write_text(f"ipchain: 1\ntitle: Mixed\noffices: [EM, JP, PL, US]\nconsensus: {model}\n")
-    words = ["network", "up", "mixed.ipchain.yaml", "--no-start"]
-    subprocess.run([other, "-m", "ipchain", *words], check=True, capture_output=True)
+    Path("mixed.ipchain.yaml").write_text(f"ipchain: 1\ntitle: Mixed\nduration: 1 min\noffices: [EM, JP, PL, US]\nconsensus: {model}\n")
+    words = ["network", "up", "mixed.ipchain.yaml", "--no-start", "--port", "8883"]
+    subprocess.run([other, "-m", "ipchain", *words], check=True, stdout=subprocess.DEVNULL)
     nodes = {}
 
     def start(office, python, folder="network"):
