@@ -121,9 +121,9 @@ class ByzantineOffice:
             effects += self._from_double(now, self._double.receive(now, sender, heard))
         return [*effects, *added] if added or effects else NOTHING
 
-    def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
+    def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Submit a client's request."""
-        return self._attacked(now, self._honest.hand_in(now, legal_date, reference, request))
+        return self._attacked(now, self._honest.submit(now, legal_date, reference, request))
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle a timer of the honest office, of its double, or of an attack."""

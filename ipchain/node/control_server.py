@@ -362,7 +362,7 @@ class ControlServer:
             client.reply(RequestAccepted(call, at, is_in, was_in, outcome is None, outcome or ""))
             self._node.reach_soon("after-answer")
 
-        host.hand_in(Submitted(asked.legal_day, asked.reference, request), told)
+        host.submit(Submitted(asked.legal_day, asked.reference, request), told)
 
     def _sealed(self, asked: ConfidentialRequest, reference: str) -> Request:
         """The request with its text sealed. Raises EncodingError where that cannot be done."""

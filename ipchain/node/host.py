@@ -158,7 +158,7 @@ def give(office: Office, now: Micros, one: Input) -> Sequence[Effect]:
         case TimerFired(timer):
             return office.timeout(now, timer)
         case Submitted(legal_day, reference, request):
-            return office.hand_in(now, date.fromordinal(legal_day), reference, request)
+            return office.submit(now, date.fromordinal(legal_day), reference, request)
         case Started():
             return office.start(now)
         case _:
@@ -268,7 +268,7 @@ class AsyncOfficeHost:
         self._own.append((Started(), None))
         self.wake()
 
-    def hand_in(self, request: Submitted, told: Callable[[Micros], None]) -> None:
+    def submit(self, request: Submitted, told: Callable[[Micros], None]) -> None:
         """Pass a request to the office. `told` is called once its result is durable; never after a crash."""
         self._own.append((request, told))
         self.wake()

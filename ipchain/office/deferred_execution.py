@@ -30,10 +30,10 @@ class DeferredExecutionOffice(Office):
         """A commit and the effects that follow it."""
         super().__init__(config)
 
-    def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
+    def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Accept a client's request."""
         first = self._run_deferred(now)
-        effects = super().hand_in(now, legal_date, reference, request)
+        effects = super().submit(now, legal_date, reference, request)
         return [*first, *effects] if first else effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:

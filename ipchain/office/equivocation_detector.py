@@ -80,9 +80,9 @@ class EquivocationDetector:
         effects = self._office.receive(now, sender, message)
         return [*effects, *found] if found else effects
 
-    def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
+    def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Accept a client's request."""
-        return self._office.hand_in(now, legal_date, reference, request)
+        return self._office.submit(now, legal_date, reference, request)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Broadcast the new notes, or pass the timer to the office."""

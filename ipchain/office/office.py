@@ -215,7 +215,7 @@ class Office:
             effects += self._schedule_close(poll, max(poll.closes_at, now) - now)
         return effects
 
-    def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
+    def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Accept a client's request: sign, persist and relay it. A repeated reference has no effect."""
         # Below `store_height`, a block that is still missing may contain the reference.
         if self._own.knows(reference) or self.height < self._config.store_height:
@@ -325,7 +325,7 @@ class Office:
         action = self._obligations.pop(reference, None)
         if action is None:
             return NOTHING
-        return self.hand_in(now, self._registers.today, reference, action)
+        return self.submit(now, self._registers.today, reference, action)
 
     def _schedule_close(self, poll: Poll, ends_in_us: Micros) -> list[Effect]:
         """Set the timer at which it is this office's turn to close a vote."""
@@ -344,7 +344,7 @@ class Office:
         if any(self._mempool.still_waiting(entry) for entry in earlier):
             return [look_again]
         reference = closing_reference(motion, len(earlier))
-        return [*self.hand_in(now, self._registers.today, reference, Close(motion)), look_again]
+        return [*self.submit(now, self._registers.today, reference, Close(motion)), look_again]
 
     def _apply_effects(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Replace each `Commit` among the core's effects with a block to persist and its trace events."""

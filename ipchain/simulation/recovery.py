@@ -52,7 +52,7 @@ class Learner(Office):
         """A timer ran out."""
         return self._without_promises(super().timeout(now, timer))
 
-    def hand_in(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
+    def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Ignore the request: a learner signs nothing."""
         return NOTHING
 

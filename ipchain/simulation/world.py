@@ -236,7 +236,7 @@ class SimulatedWorld:
             assert host.wrapped is not None
             assert host.office is not None
             filed = sealed(request, reference, cipher) if isinstance(request, ConfidentialRequest) else request
-            effects = host.wrapped.hand_in(host.local_time(then), legal_date(then), reference, filed)
+            effects = host.wrapped.submit(host.local_time(then), legal_date(then), reference, filed)
             on_accepted(then, host.office.knows(reference))
             return effects
 

@@ -205,7 +205,7 @@ class BareOffice:
     def timeout(self, now, timer):
         return _shown(self._core.timeout(now, timer), self)
 
-    def hand_in(self, now, _day, _reference, command):
+    def submit(self, now, _day, _reference, command):
         self._ready.append(command)
         return _shown(self._core.request(now), self)
 
@@ -285,7 +285,7 @@ class InOneProcess:
         else:
             key, request = name, filing(name, self._words)
         self._waiting[key] = told
-        self._host.hand_in(Submitted(740_000, name, request), _nothing)
+        self._host.submit(Submitted(740_000, name, request), _nothing)
 
 
 def _nothing(_now):

@@ -42,7 +42,7 @@ class Puppet:
     def timeout(self, now, timer):
         return self._take(now, timer)
 
-    def hand_in(self, now, _on, reference, _request):
+    def submit(self, now, _on, reference, _request):
         return self._take(now, reference)
 
 

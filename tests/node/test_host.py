@@ -56,7 +56,7 @@ def test_what_needs_no_record_of_its_own_still_waits_for_those_before_it():
 def test_who_files_is_told_once_his_request_is_durable():
     async def scene():
         room, told = Room(Puppet(mark=(Persist("submission"),))), []
-        room.host.hand_in(Submitted(738_000, "mark", None), told.append)
+        room.host.submit(Submitted(738_000, "mark", None), told.append)
         await wait_us(5000)
         return told
 
@@ -101,7 +101,7 @@ def test_a_timer_that_waits_for_nothing_rings_behind_what_waits_already_and_shar
         )
         room = Room(office)
         for reference in ("one", "two"):
-            room.host.hand_in(Submitted(738_000, reference, None), lambda _: None)
+            room.host.submit(Submitted(738_000, reference, None), lambda _: None)
         await wait_us(5000)
         return office.took, room.outside
 

@@ -92,7 +92,7 @@ class Life:
             end = min(start + AT_ONCE, first + count)
             for number in range(start, end):
                 action = Register(f"mark/{number}", "trade-mark", "anna", "", (), (), "", (), "")
-                self.host.hand_in(Submitted(DAY.toordinal(), f"mark/{number}", action), lambda _at: None)
+                self.host.submit(Submitted(DAY.toordinal(), f"mark/{number}", action), lambda _at: None)
             while self.office.height < end or not self.host.is_settled:
                 assert not self.failures, self.failures
                 await asyncio.sleep(0.001)

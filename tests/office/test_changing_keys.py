@@ -158,13 +158,13 @@ def test_an_office_without_a_key_submits_the_change_under_the_key_that_it_brings
     """The recovery key authorises the change, so no other office has to submit it."""
     harness = KeyHarness(A)
     harness.enter(harness.signed(C, 1, revocation()))
-    (told,) = observed(harness.office.hand_in(60, DAY, "filed", filing()), AdmissionRefused)
+    (told,) = observed(harness.office.submit(60, DAY, "filed", filing()), AdmissionRefused)
     assert told.reason == "no-key"
 
-    effects = harness.office.hand_in(70, DAY, "new-key", rotation(by="recovery"))
+    effects = harness.office.submit(70, DAY, "new-key", rotation(by="recovery"))
     (record,) = [one.record for one in of_kind(effects, Persist)]
     assert harness.enter(record.entry)[0] == ["final"]
-    (record,) = [one.record for one in of_kind(harness.office.hand_in(80, DAY, "filed", filing()), Persist)]
+    (record,) = [one.record for one in of_kind(harness.office.submit(80, DAY, "filed", filing()), Persist)]
     assert harness.enter(record.entry)[0] == ["final"]
 
 
@@ -191,8 +191,8 @@ def test_waiting_entries_under_the_old_key_leave_every_mempool():
 
 def test_the_office_signs_again_what_waited_once_and_under_new_numbers():
     harness = KeyHarness(A)
-    harness.office.hand_in(10, DAY, "filed", filing())
-    change = next(one.record for one in of_kind(harness.office.hand_in(20, DAY, "change", rotation()), Persist)).entry
+    harness.office.submit(10, DAY, "filed", filing())
+    change = next(one.record for one in of_kind(harness.office.submit(20, DAY, "change", rotation()), Persist)).entry
 
     _, effects = harness.enter(change)
 
@@ -213,8 +213,8 @@ def test_an_entry_that_a_block_took_too_late_is_signed_again(crash):
         records.extend(one.record for one in of_kind(effects, Persist))
         return [one.entry for one in records if isinstance(one, SubmissionRecord)][-1]
 
-    filed = kept(harness.office.hand_in(10, DAY, "filed", filing()))
-    change = kept(harness.office.hand_in(20, DAY, "change", rotation()))
+    filed = kept(harness.office.submit(10, DAY, "filed", filing()))
+    change = kept(harness.office.submit(20, DAY, "change", rotation()))
     kept(harness.enter(change)[1])
     reasons, effects = harness.enter(filed)
     again = kept(effects)

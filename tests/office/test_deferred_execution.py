@@ -39,7 +39,7 @@ def test_the_answer_leaves_first_and_the_decision_follows(harness):
 @pytest.mark.parametrize(
     "ask",
     [
-        lambda office: office.hand_in(20, DAY, "file-1", filing()),
+        lambda office: office.submit(20, DAY, "file-1", filing()),
         lambda office: office.timeout(20, "core"),
         lambda office: office.receive(20, B, "another question"),
     ],

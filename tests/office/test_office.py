@@ -34,7 +34,7 @@ def submitted(effects):
 
 
 def test_an_entry_is_durable_before_anyone_hears_of_it(harness):
-    effects = list(harness.office.hand_in(0, DAY, "file-1", filing()))
+    effects = list(harness.office.submit(0, DAY, "file-1", filing()))
     kinds = [type(effect) for effect in effects]
 
     assert kinds == [Persist, Broadcast, SetTimer]
@@ -45,14 +45,14 @@ def test_an_entry_is_durable_before_anyone_hears_of_it(harness):
 def test_what_the_core_wants_sent_comes_after_the_record_too(harness):
     message = Relay(())
     harness.core.answers.append((Send(B, message),))
-    effects = list(harness.office.hand_in(0, DAY, "file-1", filing()))
+    effects = list(harness.office.submit(0, DAY, "file-1", filing()))
 
     assert type(effects[0]) is Persist
     assert effects[-1] == Send(B, message)
 
 
 def test_an_entry_says_who_when_and_what(harness):
-    entry = submitted(harness.office.hand_in(0, DAY, "file-1", filing()))
+    entry = submitted(harness.office.submit(0, DAY, "file-1", filing()))
     content = entry.content
 
     assert (content.office, content.number, content.reference) == (A, 1, "file-1")
@@ -62,8 +62,8 @@ def test_an_entry_says_who_when_and_what(harness):
 
 
 def test_a_reference_is_taken_in_once(harness):
-    first = harness.office.hand_in(0, DAY, "file-1", filing())
-    again = harness.office.hand_in(9, DAY, "file-1", filing("other"))
+    first = harness.office.submit(0, DAY, "file-1", filing())
+    again = harness.office.submit(9, DAY, "file-1", filing("other"))
 
     assert of_kind(first, Persist)
     assert again == NOTHING
@@ -74,25 +74,25 @@ def test_a_reference_is_taken_in_once(harness):
 
 def test_numbers_count_on_and_are_not_used_again_after_a_restart(harness):
     """The number of a lost record may be reused, because the entry was never sent."""
-    first = harness.office.hand_in(0, DAY, "one", filing("one"))
-    second = harness.office.hand_in(0, DAY, "two", filing("two"))
+    first = harness.office.submit(0, DAY, "one", filing("one"))
+    second = harness.office.submit(0, DAY, "two", filing("two"))
     assert [submitted(first).content.number, submitted(second).content.number] == [1, 2]
 
     harness.reopen(records([*first, *second]))
-    third = harness.office.hand_in(0, DAY, "three", filing("three"))
+    third = harness.office.submit(0, DAY, "three", filing("three"))
     assert submitted(third).content.number == 3
-    assert harness.office.hand_in(0, DAY, "two", filing("two")) == NOTHING
+    assert harness.office.submit(0, DAY, "two", filing("two")) == NOTHING
 
 
 def test_a_full_office_refuses_and_uses_up_neither_number_nor_reference(harness, monkeypatch):
     monkeypatch.setattr("ipchain.office.mempool.Mempool.admit_own", lambda *_: "mempool-full")
-    (only,) = harness.office.hand_in(0, DAY, "one", filing())
+    (only,) = harness.office.submit(0, DAY, "one", filing())
     monkeypatch.undo()
 
     assert isinstance(only.event, AdmissionRefused)
     assert only.event.reason == "mempool-full"
     assert not harness.office.knows("one")
-    assert submitted(harness.office.hand_in(0, DAY, "one", filing())).content.number == 1
+    assert submitted(harness.office.submit(0, DAY, "one", filing())).content.number == 1
 
 
 # ---- relaying -----------------------------------------------------------------------------------
@@ -126,8 +126,8 @@ def test_only_forgeries_do_not_wake_the_core(harness):
 
 
 def test_what_still_waits_is_told_again_and_what_is_settled_is_not(harness):
-    one = submitted(harness.office.hand_in(0, DAY, "one", filing("one")))
-    two = submitted(harness.office.hand_in(0, DAY, "two", filing("two")))
+    one = submitted(harness.office.submit(0, DAY, "one", filing("one")))
+    two = submitted(harness.office.submit(0, DAY, "two", filing("two")))
     harness.decide(batch(one))
     assert harness.office.timeout(60, RELAY_TIMER) == (SetTimer(RELAY_TIMER, RETRANSMIT_AFTER_US),), (
         "the second came meanwhile"
@@ -140,14 +140,14 @@ def test_what_still_waits_is_told_again_and_what_is_settled_is_not(harness):
 
 
 def test_the_timer_of_what_waits_is_not_put_off_by_what_comes(harness):
-    handed_in = [harness.office.hand_in(number, DAY, f"r{number}", filing(f"r{number}")) for number in range(5)]
+    handed_in = [harness.office.submit(number, DAY, f"r{number}", filing(f"r{number}")) for number in range(5)]
     set_at = [number for number, effects in enumerate(handed_in) if of_kind(effects, SetTimer)]
     assert set_at == [0]
 
 
 def test_a_relay_is_bounded(harness):
     for number in range(RELAY_AT_MOST + 20):
-        harness.office.hand_in(0, DAY, f"r{number}", filing(f"r{number}"))
+        harness.office.submit(0, DAY, f"r{number}", filing(f"r{number}"))
     harness.office.timeout(30, RELAY_TIMER)
     (relayed,) = of_kind(harness.office.timeout(60, RELAY_TIMER), Broadcast)
 
@@ -257,7 +257,7 @@ def lived(harness):
     """The durable records after ten blocks with own and foreign entries."""
     kept = []
     for number in range(1, 11):
-        mine = harness.office.hand_in(number, DAY, f"own-{number}", filing(f"own-{number}"))
+        mine = harness.office.submit(number, DAY, f"own-{number}", filing(f"own-{number}"))
         kept += records(mine)
         theirs = harness.signed(B, number, filing(f"b-{number}"))
         if number % 3:
@@ -308,7 +308,7 @@ def test_a_replay_of_the_blocks_gives_the_registers(harness):
 
 def test_the_cores_own_records_go_to_the_core_and_to_nobody_else(harness):
     own = Persist(Relay(()))
-    kept = [own, *records(harness.office.hand_in(0, DAY, "one", filing())), own]
+    kept = [own, *records(harness.office.submit(0, DAY, "one", filing())), own]
     harness.reopen(kept)
 
     assert list(harness.core.seat.recovered) == [own, own]

@@ -231,7 +231,7 @@ def test_an_office_that_enacted_otherwise_finds_nothing_of_the_others_and_works_
     shared = SharedExecutions()
     honest, odd = Ledger(shared), Ledger(shared)
     honest.decide(OUT)
-    monkeypatch.setattr(odd.state.registers.__class__, "take_note", lambda *_: None)
+    monkeypatch.setattr(odd.state.registers.__class__, "mix_into_root", lambda *_: None)
     odd.decide(OUT)
     monkeypatch.undo()
 

@@ -249,14 +249,14 @@ def play(seed, entries=ENTRIES):
             harness.today += timedelta(days=draw.choose((1, 40, 100, 400)))
         if past and draw.happens(1, 15):
             root = harness.registers.root
-            assert harness.hand_in(draw.choose(past))[0].outcome == "repeated"
+            assert harness.submit(draw.choose(past))[0].outcome == "repeated"
             assert harness.registers.root == root
             continue
         act = drawn_act(harness, draw)
         office = office_for(harness, draw, act)
         entry = harness.entry(office, act)
         past.append(entry)
-        receipt = harness.hand_in(entry)[0]
+        receipt = harness.submit(entry)[0]
         watch.see(harness, office, act, receipt)
         seen[receipt.verb, receipt.outcome] = seen.get((receipt.verb, receipt.outcome), 0) + 1
     return harness, seen

@@ -106,13 +106,13 @@ class RightsHarness:
         day = DAY.toordinal() if legal_date is None else legal_date
         return SignedTransaction(encode(Transaction(office, given, day, "step", kind, payload)), bytes(64))
 
-    def hand_in(self, *entries: SignedTransaction) -> list[Receipt]:
+    def submit(self, *entries: SignedTransaction) -> list[Receipt]:
         batch = Batch(OfficeId("EM"), 0, entries)
         self.batches.append(batch)
         return list(self.registers.apply(len(self.batches), batch))
 
     def do(self, office: str, action) -> Receipt:
-        return self.hand_in(self.entry(office, action))[0]
+        return self.submit(self.entry(office, action))[0]
 
     def must(self, office: str, action) -> Receipt:
         receipt = self.do(office, action)

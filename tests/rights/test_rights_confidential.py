@@ -45,8 +45,8 @@ def test_nothing_can_be_enclosed_twice():
 def test_the_register_takes_it_like_any_other_and_knows_where_it_stands():
     harness, plain = RightsHarness(), RightsHarness()
     entry = harness.raw("EM", *encode_request(enclosing(reference="step")))
-    (receipt,) = harness.hand_in(entry)
-    (other,) = plain.hand_in(plain.raw("EM", *encode_action(FILING)))
+    (receipt,) = harness.submit(entry)
+    (other,) = plain.submit(plain.raw("EM", *encode_action(FILING)))
 
     assert (receipt.outcome, receipt.owners, receipt.status_after) == (other.outcome, other.owners, other.status_after)
     assert plain.registers.confidential_entries == {}

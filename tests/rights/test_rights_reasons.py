@@ -57,27 +57,27 @@ def licensed(**terms):
 
 def unreadable_payload():
     harness = filed()
-    return harness.hand_in(harness.raw("EM", "renew", b"\xc1"))[0].reason
+    return harness.submit(harness.raw("EM", "renew", b"\xc1"))[0].reason
 
 
 def unreadable_body():
-    return RightsHarness().hand_in(SignedTransaction(b"nothing", bytes(64)))[0].reason
+    return RightsHarness().submit(SignedTransaction(b"nothing", bytes(64)))[0].reason
 
 
 def impossible_date():
     harness = RightsHarness()
-    return harness.hand_in(harness.raw("EM", *encode_action(filing()), legal_date=2**62))[0].reason
+    return harness.submit(harness.raw("EM", *encode_action(filing()), legal_date=2**62))[0].reason
 
 
 def number_used():
     harness = RightsHarness()
     first, second = (harness.entry("EM", filing(name), number=7) for name in ("mark", "other"))
-    return harness.hand_in(first, second)[1].reason
+    return harness.submit(first, second)[1].reason
 
 
 def unknown_office():
     harness = RightsHarness()
-    return harness.hand_in(harness.raw("ZZ", *encode_action(filing())))[0].reason
+    return harness.submit(harness.raw("ZZ", *encode_action(filing())))[0].reason
 
 
 def surrendered():

@@ -123,9 +123,9 @@ class TestExactlyOnce:
     def test_an_entry_that_comes_again_changes_nothing(self):
         harness = RightsHarness()
         entry = harness.entry("EM", filing())
-        first = harness.hand_in(entry)[0]
+        first = harness.submit(entry)[0]
         root = harness.registers.root
-        again = harness.hand_in(entry)[0]
+        again = harness.submit(entry)[0]
         assert (first.outcome, again.outcome, again.changed) == ("final", "repeated", ())
         assert again.status_after == "published"
         assert harness.registers.root == root
@@ -134,30 +134,30 @@ class TestExactlyOnce:
     def test_an_entry_twice_in_one_block_counts_once(self):
         harness = RightsHarness()
         entry = harness.entry("EM", filing())
-        assert [receipt.outcome for receipt in harness.hand_in(entry, entry)] == ["final", "repeated"]
+        assert [receipt.outcome for receipt in harness.submit(entry, entry)] == ["final", "repeated"]
 
     def test_a_refused_entry_stays_refused_when_it_comes_again(self):
         harness = RightsHarness()
         early = harness.entry("EM", Renew("mark"))
-        assert harness.hand_in(early)[0].reason == "unknown-right"
+        assert harness.submit(early)[0].reason == "unknown-right"
         harness.file()
-        assert harness.hand_in(early)[0].outcome == "repeated"
+        assert harness.submit(early)[0].outcome == "repeated"
 
     def test_a_number_is_used_once_whatever_became_of_its_entry(self):
         harness = RightsHarness()
-        harness.hand_in(harness.entry("EM", Renew("mark"), number=5))
+        harness.submit(harness.entry("EM", Renew("mark"), number=5))
         other = harness.entry("EM", filing(), number=5)
-        assert harness.hand_in(other)[0].reason == "number-used"
-        assert harness.hand_in(other)[0].outcome == "repeated"
-        assert harness.hand_in(harness.entry("AU", filing(), number=5))[0].outcome == "final"
+        assert harness.submit(other)[0].reason == "number-used"
+        assert harness.submit(other)[0].outcome == "repeated"
+        assert harness.submit(harness.entry("AU", filing(), number=5))[0].outcome == "final"
 
     def test_bytes_that_are_nothing_never_raise(self):
         harness = RightsHarness()
         junk = SignedTransaction(encode(("not", "a", "transaction")), bytes(64))
-        receipt = harness.hand_in(junk)[0]
+        receipt = harness.submit(junk)[0]
         assert (receipt.outcome, receipt.reason, receipt.signer, receipt.verb) == ("refused", "unreadable", "", "")
-        assert harness.hand_in(junk)[0].outcome == "repeated"
-        assert harness.hand_in(harness.raw("EM", "jump", b""))[0].reason == "unreadable"
+        assert harness.submit(junk)[0].outcome == "repeated"
+        assert harness.submit(harness.raw("EM", "jump", b""))[0].reason == "unreadable"
 
 
 class TestTheRoot:
@@ -172,7 +172,7 @@ class TestTheRoot:
         harness = RightsHarness()
         harness.file()
         root = harness.registers.root
-        harness.hand_in()
+        harness.submit()
         assert harness.registers.root == root
         harness.do("EM", sale("carpathia", "borealis"))
         assert harness.registers.root != root
@@ -185,7 +185,7 @@ class TestTheRoot:
                 harness.entry("EM", sale("aurora", "borealis")),
                 harness.entry("AU", sale("aurora", "carpathia")),
             ]
-            harness.hand_in(*(reversed(sales) if turned else sales))
+            harness.submit(*(reversed(sales) if turned else sales))
             roots.append(harness.registers.root)
         assert roots[0] != roots[1]
 
@@ -211,8 +211,8 @@ class TestTheCalendar:
     def test_today_never_goes_back(self):
         harness = RightsHarness()
         assert harness.registers.today == date.min
-        harness.hand_in(harness.entry("EM", filing("one"), on=date(2026, 5, 1)))
-        harness.hand_in(harness.entry("RU", filing("two"), on=date(2026, 2, 1)))
+        harness.submit(harness.entry("EM", filing("one"), on=date(2026, 5, 1)))
+        harness.submit(harness.entry("RU", filing("two"), on=date(2026, 2, 1)))
         assert harness.registers.today == date(2026, 5, 1)
 
     def test_an_unopposed_mark_is_registered_when_its_window_is_over(self):

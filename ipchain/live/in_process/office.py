@@ -147,4 +147,4 @@ class LiveOffice:
         if self.is_paused:
             self._filed.append(request)
         elif self._host is not None:
-            self._host.hand_in(*request(now))
+            self._host.submit(*request(now))
