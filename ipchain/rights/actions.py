@@ -50,7 +50,7 @@ class Assign(Struct, frozen=True, array_like=True, tag=73):
     """Hand over a share of the whole right, or some of its goods. `part_of` empty means all goods.
 
     The share is `share_numerator/share_denominator` of the whole right, not of what the assignor holds.
-    `signed_on` is the day of the contract as proleptic ordinal, 0: the day on which it is handed in.
+    `signed_on` is the day of the contract as proleptic ordinal, 0: the day on which it is submitted.
     """
 
     right: RightId

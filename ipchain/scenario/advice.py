@@ -53,7 +53,7 @@ def advise_on_votes(top: Block, scenario: Scenario, report: ProblemReport) -> No
 
 
 def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
-    """True for an upgrade, and for admitting an office that the scenario does not run."""
+    """True for an upgrade that adopts no law, and for admitting an office that the scenario does not run."""
     if isinstance(content, AdmitOffice):
         return content.office not in {one.code for one in scenario.offices}
     return isinstance(content, Upgrade) and not law_in(content.version)
