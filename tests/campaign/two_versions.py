@@ -96,7 +96,9 @@ def upgrade(other, start, stop):
 
 
 def play(other, model):
-    Path("mixed.ipchain.yaml").write_text(f"ipchain: 1\ntitle: Mixed\nduration: 1 min\noffices: [EM, JP, PL, US]\nconsensus: {model}\n")
+    Path("mixed.ipchain.yaml").write_text(
+        f"ipchain: 1\ntitle: Mixed\nduration: 1 min\noffices: [EM, JP, PL, US]\nconsensus: {model}\n"
+    )
     words = ["network", "up", "mixed.ipchain.yaml", "--no-start", "--port", "8883"]
     subprocess.run([other, "-m", "ipchain", *words], check=True, stdout=subprocess.DEVNULL)
     nodes = {}

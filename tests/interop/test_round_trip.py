@@ -62,9 +62,9 @@ class TestForms:
             ("RU", "opposition_until", Held.NO),
             ("IB", "opposition_until", Held.NO),
             ("EM", "divided_from", Held.YES),
-            ("AU", "divided_from", Held.UNKNOWN),
+            ("CN", "divided_from", Held.UNKNOWN),
             ("EM", "licence_territory", Held.YES),
-            ("GB", "licence_territory", Held.UNKNOWN),
+            ("US", "licence_territory", Held.UNKNOWN),
             ("IB", "licence_sublicence", Held.NO),
             ("EM", "licence_exclusive", Held.YES),
             ("CH", "licence_exclusive", Held.YES),
@@ -167,7 +167,7 @@ class TestTheWay:
         assert trip.loss == trip.least == Fraction(1, 3)
 
     def test_a_field_of_which_nobody_says_whether_it_is_held_is_neither_equal_nor_lost(self):
-        trip = there_and_back(mark("registered", "divided_from"), side("EM"), MODEL, side("AU"))
+        trip = there_and_back(mark("registered", "divided_from"), side("EM"), MODEL, side("CN"))
         assert trip == Trip(1, 0, 1)
         assert (trip.least, trip.loss) == (0, Fraction(1, 2))
 
