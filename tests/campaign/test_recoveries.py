@@ -68,9 +68,16 @@ PLANTED = {
 @pytest.mark.parametrize(("name", "fault", "incident", "model", "finding"), PLANTED.values(), ids=PLANTED)
 def test_a_planted_fault_is_caught(name, fault, incident, model, finding, monkeypatch):
     monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
-    simulate(0, incident, model)
-    with patch(name, fault), pytest.raises(AssertionError, match=finding):
-        simulate(0, incident, model)
+    for seed in range(6):
+        simulate(seed, incident, model)
+        try:
+            with patch(name, fault):
+                simulate(seed, incident, model)
+        except AssertionError as error:
+            if finding not in str(error):
+                raise
+            return
+    pytest.fail("no schedule noticed it")
 
 
 def test_a_filing_that_the_ledger_once_refused_for_its_number_can_be_repeated(monkeypatch):

@@ -78,7 +78,7 @@ def test_nobody_is_there_to_ask(tmp_path, command):
 
 def test_an_office_that_dies_with_an_entry_in_hand_leads_nobody_to_enter_it_twice(tmp_path):
     write(tmp_path, small=HEALTHY)
-    file = ("node", "file", "EM", "register", "right=mark-1", "kind=patent", "owner=ann", "--reference", "once")
+    file = ("node", "file", "EM", "register", "right=mark-1", "kind=design", "owner=ann", "--reference", "once")
     up = ("network", "up", "small.ipchain.yaml", "--offices")
     try:
         assert ipchain(*up, cwd=tmp_path, IPCHAIN_FAILPOINT="before-answer").code == 0

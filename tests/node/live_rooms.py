@@ -1,4 +1,4 @@
-"""A host on a loop that takes no time, around an office that does what a test says."""
+"""A host in virtual time around a scripted office."""
 
 import asyncio
 from functools import partial
@@ -20,7 +20,7 @@ def played(scene):
 
 
 class Puppet:
-    """An office that answers each input as it was told: by its name, or by the message that it hears."""
+    """An office with scripted effects, selected by the name of the input or by the message."""
 
     def __init__(self, **answers):
         self._answers = answers

@@ -52,7 +52,7 @@ def mark(number, owner="aurora"):
 
 
 class Room:
-    """The folder of one network, and the processes in it."""
+    """The folder of one network and its processes."""
 
     def __init__(self, folder, broker, scenario):
         self.folder = folder
@@ -89,7 +89,7 @@ class Room:
         return (self.folder / f"{office}.log").read_text()
 
     def kill(self, office):
-        """As a power cut, but for the disk."""
+        """Kill the process with SIGKILL."""
         self.processes[office].send_signal(signal.SIGKILL)
         self.processes[office].wait(PATIENCE_S)
 
@@ -124,7 +124,7 @@ class Room:
             try:
                 await life
             except StorageStopped:
-                # A process would be left now. This one goes on, and must not keep the files open.
+                # A real process would exit now. This one continues, so it must close the files.
                 with (office := ready.result())._thread as thread:
                     thread.submit(office._store.close).result()
                 raise
@@ -144,7 +144,7 @@ class Room:
 
 @contextmanager
 def room(folder, offices, model="raft"):
-    """A network of these offices. Nobody runs yet; whoever does is gone at the end."""
+    """A network with a running broker and no running office. All processes are killed at the end."""
     with running_broker(folder / "network", NETWORK, offices) as broker:
         made = Room(folder, broker, scenario_of(offices, model))
         try:
@@ -154,7 +154,7 @@ def room(folder, offices, model="raft"):
 
 
 async def until(holds):
-    """Ask again and again, not for ever."""
+    """Poll a condition, with a timeout."""
     latest = time.monotonic() + PATIENCE_S
     while not await holds():
         assert time.monotonic() < latest, "it never came"

@@ -1,4 +1,4 @@
-"""Words over the counter of a window: together, whole and in their order."""
+"""Framing on the control socket: messages are batched, complete and ordered."""
 
 import asyncio
 
@@ -8,7 +8,7 @@ from ipchain.node.control_messages import FrameReader, FrameWriter, TooLong
 
 
 class Wire:
-    """A transport that writes down what it is given at once."""
+    """A transport that records each write."""
 
     def __init__(self):
         self.writes = []

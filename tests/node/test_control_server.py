@@ -1,4 +1,4 @@
-"""The window of a running office: what is answered when, and what becomes of those who ask badly."""
+"""The control socket: when it replies, and how it treats invalid requests."""
 
 import asyncio
 import stat
@@ -48,7 +48,7 @@ async def is_there(window, right):
 
 
 async def spoken(path, raw):
-    """What the window answers to these bytes, until it ends the connection."""
+    """The replies to these bytes, until the server closes the connection."""
     with short_address(path) as address:
         reader, writer = await asyncio.open_unix_connection(address)
     writer.write(raw)
@@ -68,7 +68,7 @@ def test_an_office_that_waits_begins_when_told_and_tells_everything_from_its_fir
                 await em.hand_in(DAY, "early", mark(1))
             clock = RunClock.starting_now()
             await em.begin(clock)
-            with pytest.raises(RequestRefused, match="lives already"):
+            with pytest.raises(RequestRefused, match="already begun"):
                 await em.begin(clock)
             taken = await em.hand_in(DAY, "first", mark(1))
             assert taken.is_in

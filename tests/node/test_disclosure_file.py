@@ -73,7 +73,7 @@ def test_another_file_is_refused_in_words(raw):
 
 
 def test_offices_read_and_check_a_text_at_their_windows(tmp_path, capsys, monkeypatch):
-    """Three commands as people type them, at two offices that live."""
+    """Three commands against two running offices."""
     monkeypatch.chdir(tmp_path)
 
     def said(*words):

@@ -1,4 +1,4 @@
-"""Frames keep the key of the consortium file until somebody else may have it; votes do not."""
+"""Frames keep the key of the consortium file unless it may be stolen; votes do not."""
 
 import pytest
 
@@ -26,7 +26,7 @@ def key(role=CONSENSUS, number=0):
 
 
 class Place:
-    """EM's hands and the eyes of a colleague, over one ledger."""
+    """EM's signers and a peer's verifiers, over one ledger."""
 
     def __init__(self, *, holds_new=True, entered=b""):
         began = first_keys(NETWORK, {EM: PublicKeys(*(key(role) for role in KeyRole))})
@@ -83,7 +83,7 @@ def test_a_revoked_key_sends_no_frames_and_the_office_speaks_with_the_next_one(i
 
 
 def test_a_key_that_the_recovery_key_replaced_sends_no_frames_either():
-    """Up to the end of its epoch it votes, so it speaks as well."""
+    """Until its epoch ends it still votes, so its frames count too."""
     place = Place()
     place.rotate(3, by="recovery")
     assert [place.believes.verify(EM, "frame", b"said", under(one, "frame")) for one in (0, 1)] == [True, True]

@@ -40,7 +40,7 @@ def test_an_office_goes_on_while_its_disk_works_and_the_next_records_share_a_syn
 
 
 def test_what_needs_no_record_of_its_own_still_waits_for_those_before_it():
-    """Else an office could be heard to have reacted to what it may forget."""
+    """Otherwise peers could see a reaction to something that the office may forget."""
 
     async def scene():
         room = Room(Puppet(a=kept_then_said("a"), b=(Broadcast("b"),)))
@@ -143,7 +143,7 @@ def test_a_frozen_office_hears_and_says_nothing_and_goes_on_with_what_waited():
 
 
 def test_a_failed_sync_silences_an_office_for_good():
-    """After it nobody knows what the disk holds."""
+    """After a failed sync the contents of the disk are unknown."""
 
     class BadDisk:
         def write(self, _records, kept):

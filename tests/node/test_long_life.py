@@ -38,7 +38,7 @@ IDENTITY = StoreIdentity("long", ME, b"a key")
 DAY = date(2026, 1, 5)
 
 WARM_UP = ENTRIES = 1024
-"""What is bounded fills up and is let go of in turns that fit into this, or nearly."""
+"""Bounded caches fill and are evicted in cycles of about this length."""
 
 AT_ONCE = 128
 MOST_BYTES = 600
@@ -46,7 +46,7 @@ MOST_BYTES = 600
 
 
 class Alone:
-    """A port where nobody else is."""
+    """A port without peers."""
 
     def send(self, _to, _message):
         raise AssertionError("there is nobody")
@@ -59,7 +59,7 @@ class Alone:
 
 
 class Life:
-    """One life of the office on the store in this folder."""
+    """One start of the office on the store in this folder."""
 
     def __init__(self, folder, thread, *, is_new):
         def opened():

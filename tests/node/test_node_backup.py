@@ -1,4 +1,4 @@
-"""An office's records as one file: made while it runs or stands still, and put back without its vote."""
+"""Backups of a running or stopped office, and restoring them without the vote."""
 
 import asyncio
 import shutil

@@ -68,7 +68,7 @@ def test_a_running_office_takes_its_new_key_into_use_by_itself_also_after_a_kill
 
 
 def test_a_change_that_was_taken_in_survives_the_death_of_its_office(trio):
-    """Nobody else had heard of it, and the new key had signed nothing yet."""
+    """No peer has received the change, and the new key has signed nothing yet."""
     files(trio, 1)
     for office in ("AU", "RU"):
         trio.kill(office)

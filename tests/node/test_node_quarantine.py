@@ -1,4 +1,4 @@
-"""An office that lost what it had said follows the others and promises nothing."""
+"""A quarantined office follows the others and promises nothing."""
 
 import asyncio
 import json
@@ -93,7 +93,7 @@ def test_an_office_with_a_damaged_witness_stays_out_where_a_colleague_has_forgot
                     async with network.living("RU") as office:
                         await until(lambda: is_unconfirmed(network))
                         assert office.refuses_work()[0] == "quarantine"
-                        assert "Who started again meanwhile cannot" in office.refuses_work()[1]
+                        assert "Offices that restarted meanwhile cannot" in office.refuses_work()[1]
                     network.lines["RU"] = [line for line in network.lines["RU"] if "unconfirmed" not in line]
 
     async def knows_a_leader(office):
@@ -109,7 +109,7 @@ def test_an_office_with_a_damaged_witness_stays_out_where_a_colleague_has_forgot
 
 
 def damage_the_witness(folder):
-    """One byte of each slot is another."""
+    """Change one byte in each slot."""
     written = bytearray((folder / "safety.w").read_bytes())
     for slot in range(SLOTS):
         written[slot * SLOT_BYTES + 20] ^= 1

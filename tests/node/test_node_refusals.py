@@ -1,4 +1,4 @@
-"""What stops an office before it lives: each with its remedy and its exit code."""
+"""Errors at the start of a node, each with its remedy and exit code."""
 
 import shutil
 from types import SimpleNamespace
@@ -23,7 +23,7 @@ def network(tmp_path_factory):
 
 @pytest.fixture(autouse=True)
 def core_files_stay_as_they_are(monkeypatch):
-    """What a process forbids itself must not bind the tests."""
+    """Keep the node's limit on core files out of the test process."""
     monkeypatch.setattr("ipchain.cli.node_run.resource.setrlimit", lambda *_: None)
 
 
@@ -85,7 +85,7 @@ def test_a_broker_that_asks_for_certificates_is_not_spoken_to_without(network, t
 
 
 def test_an_office_that_lost_its_store_is_given_no_second_one_until_it_has_another_key(tmp_path, capfd):
-    """Its first life ends where it would connect, for want of a certificate."""
+    """The first start ends before connecting, because it has no certificate."""
     words = [*words_for(network_of(tmp_path, "first"), tmp_path / "data", broker="mqtts://127.0.0.1:8883"), "--new"]
     words += ["--credentials", str(tmp_path)]
     assert refusal(capfd, words)[0] == 4

@@ -1,4 +1,4 @@
-"""Offices that live: their keys change between two lives, and no key is ever found in what they leave."""
+"""Keys change between two starts, and no secret key appears in any file or log."""
 
 import asyncio
 import base64

@@ -51,7 +51,7 @@ def test_a_damaged_block_comes_back_by_its_hash_and_the_office_votes_again(tmp_p
 
 
 def test_a_block_that_rots_while_its_office_runs_is_served_to_nobody_and_comes_back(tmp_path, monkeypatch):
-    """It has left the office's memory; whoever asks for it makes the office look at the disk."""
+    """The block is no longer in memory, so a request for it reads the disk."""
     monkeypatch.setattr(catchup, "HELD_ENTRIES", 1)
     monkeypatch.setattr(catchup, "HELD_BLOCKS", 1)
 
@@ -91,13 +91,13 @@ def test_a_block_that_rots_while_its_office_runs_is_served_to_nobody_and_comes_b
 
 
 def rot(database):
-    """One bit of the first blocks is another."""
+    """Flip one bit in each of the first blocks."""
     for place, body in database.run("SELECT place, body FROM records WHERE kind = ?", (KIND_CODES["log"],))[:3]:
         database.run("UPDATE records SET body = ? WHERE place = ?", (body[:-1] + bytes([body[-1] ^ 1]), place))
 
 
 def damage_a_block(folder):
-    """One byte of the first block is another, with sound records behind it."""
+    """Change one byte of the first block; valid records follow it."""
     with closing(sqlite3.connect(folder / "ledger.db", isolation_level=None)) as database:
         place, body = database.execute(
             "SELECT place, body FROM records WHERE kind = ? ORDER BY place LIMIT 1", (KIND_CODES["log"],)

@@ -1,4 +1,4 @@
-"""A data folder that was set back as a whole looks sound to itself; colleagues know better."""
+"""A data folder that was rolled back as a whole looks valid; only peers can detect it."""
 
 import asyncio
 import json
@@ -19,7 +19,7 @@ DAY = date(2026, 3, 2)
 
 @pytest.fixture(autouse=True)
 def nobody_is_given_up_early(monkeypatch):
-    """On a slow machine a colleague may take long to answer."""
+    """On a slow machine a peer may take long to answer."""
     monkeypatch.setattr(restart, "GRACE_TICKS", PATIENCE_S)
 
 
@@ -91,7 +91,7 @@ def test_an_office_that_was_set_back_does_not_help_to_forget_what_it_had_acknowl
     ids=["a later number", "an earlier number", "planted: the same number"],
 )
 def test_a_clock_that_was_ahead_once_hides_no_folder_that_was_set_back(lost, restored, is_found, tmp_path, monkeypatch):
-    """Lives then count on from the number in the folder, and the copy of the folder counts on from the same one."""
+    """Instance numbers then continue from the stored one, in the folder and in its copy alike."""
     steps = clock_ahead(monkeypatch, lost, restored)
     if not is_found:
         monkeypatch.setattr(restart, "GRACE_TICKS", 1)
@@ -125,7 +125,7 @@ def test_a_clock_that_was_ahead_once_hides_no_folder_that_was_set_back(lost, res
 
 
 def test_an_office_whose_number_is_too_low_begins_again_above_it(tmp_path, monkeypatch):
-    """A clock was ahead once, and the file with the number is gone: colleagues would never hear the office again."""
+    """A clock was once ahead and the stored numbers are lost, so peers would reject the office for ever."""
     steps = clock_ahead(monkeypatch)
 
     async def play(network):
@@ -155,7 +155,7 @@ DAY_US = 86_400_000_000
 
 
 class Steps:
-    """By how much numbers of lives grow where the clock is behind them, and how far it is ahead."""
+    """Scripted steps of the instance number, and an offset of the clock."""
 
     def __init__(self, *steps):
         self.steps = list(steps)

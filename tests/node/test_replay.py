@@ -24,7 +24,7 @@ OFFICES = {"raft": ("AU", "EM", "RU"), "pbft": ("AU", "EM", "JP", "RU")}
 
 
 def recorded(folder, model):
-    """Lives of some offices, one of which lived twice; the recordings by name."""
+    """Recordings by name, of several offices, one of which was restarted."""
 
     async def play(network):
         async with AsyncExitStack() as lives:
@@ -61,7 +61,7 @@ def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, mo
     assert all(played.effects for played in again)
     assert main(["replay", str(tmp_path / "lives")]) == 0
 
-    # Another version of the code, which hardly waits before it tells its colleagues again.
+    # Imitates another version of the code, which retransmits much sooner.
     monkeypatch.setattr(furnishing, "RETRANSMIT_AFTER_US", 1)
     assert main(["replay", str(tmp_path / "lives")]) == 1
     assert "SetTimer(timer='office:relay'" in capfd.readouterr().out

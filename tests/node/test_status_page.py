@@ -1,4 +1,4 @@
-"""What a running office says of itself: its status page and its log."""
+"""The status page and the log of a node."""
 
 import asyncio
 import json

@@ -1,4 +1,4 @@
-"""Golden frames of every kind: nobody changes a byte without knowing, and others can read what we write."""
+"""Golden frames pin the bytes of every kind, and show that independent code can read them."""
 
 import hashlib
 import struct

@@ -1,4 +1,4 @@
-"""Each reason is given for what it names, in the stated order, and nothing dear is done before it must be."""
+"""Each rejection has the right reason, checks run in the documented order, and expensive ones run last."""
 
 from itertools import combinations
 
@@ -96,7 +96,7 @@ def test_an_offices_own_frame_is_known_as_such(wire):
 
 
 def test_a_later_process_with_this_offices_key_is_an_alarm_and_an_earlier_one_is_not(wire):
-    """Two processes of one office: the later goes on, the earlier stops. A replay of an earlier life stops nobody."""
+    """A higher instance of the same office is reported; a replay of a lower one is harmless."""
     assert wire.reason(wire.frame(VOTE, by=ME, instance=INSTANCE - 1), ME) is Reason.OLD_SESSION
     assert wire.reason(wire.frame(VOTE, by=ME, instance=INSTANCE + 1), ME) is Reason.OWN_KEY_ELSEWHERE
 
@@ -116,7 +116,7 @@ def test_every_reason_has_a_test_and_a_meaning():
 
 
 def spy(monkeypatch, wire):
-    """Notes which of the dear steps are taken."""
+    """Records which expensive steps run."""
     taken = []
     scan = prescan.values_in
     decoders = {kind: Noting(decoder, taken) for kind, decoder in wire.opener._receiver.decoders.items()}

@@ -1,4 +1,4 @@
-"""An office that cannot keep up does without new work, and then without what waits."""
+"""An overloaded office first refuses requests, then drops its queued messages."""
 
 import asyncio
 import json
@@ -27,7 +27,7 @@ def test_only_what_lasts_is_relieved_and_what_waits_is_let_go_once_in_a_while():
 
 
 def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, monkeypatch):
-    """Sixteen messages are many here, and a moment is long."""
+    """The queue limit is lowered to sixteen messages, and the time limit to almost nothing."""
     monkeypatch.setattr(inbox, "MOST_QUEUED", 16)
     monkeypatch.setattr(overload, "LONG_US", 1)
     monkeypatch.setattr(inside, "LOOKS_AT_BACKLOG_EVERY_S", 0.02)

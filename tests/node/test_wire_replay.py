@@ -44,7 +44,7 @@ def altered(frame, **header):
 
 @pytest.fixture
 def heard(name):
-    """A room of the kind's protocol, the message, and a frame that its office opened once."""
+    """A harness for the kind's protocol, the message, and a frame that was accepted once."""
     message = BY_KIND[name]
     wire = WireHarness(PROTOCOL_OF[type(message)])
     frame = wire.frame(message)
@@ -111,9 +111,9 @@ def test_across_views_and_heights(heard, change):
 
 @EVERY_KIND
 def test_across_directions(heard):
-    """A word to one office is none to another, nor to its sender, nor under another's name.
+    """A frame for one office is rejected by another, by its sender, and under another topic.
 
-    Votes of Raft do not name the candidate: delivered to two, one vote would elect two leaders.
+    Raft votes do not name the candidate: delivered to two, one vote would elect two leaders.
     """
     wire, message, _ = heard
     answer = wire.frame(message, recipient=OFFICES.index(THIRD))
@@ -132,7 +132,7 @@ def test_across_directions(heard):
 
 @EVERY_KIND
 def test_across_sessions(heard):
-    """The peer starts anew: what its earlier life said is over, also where nobody heard it at the time."""
+    """After the peer restarts, frames of its earlier instance are rejected, even those never seen."""
     wire, message, frame = heard
     unheard = wire.frame(message)
     assert isinstance(wire.open(wire.frame(message, instance=INSTANCE + 1, sequence=1)), Envelope)

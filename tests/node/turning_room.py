@@ -1,4 +1,4 @@
-"""What the tests of changing keys type at real offices, and enter there."""
+"""Commands and filings for the tests of key changes at running offices."""
 
 import asyncio
 import subprocess
@@ -14,13 +14,13 @@ DAY = date(2026, 3, 2)
 
 
 def typed(network, *words):
-    """What somebody types on the office's computer."""
+    """Run an ipchain command in the network's folder."""
     command = [sys.executable, "-m", "ipchain", *words]
     return subprocess.run(command, cwd=network.folder, capture_output=True, text=True, timeout=PATIENCE_S, check=False)
 
 
 def rotate(network, office="EM", at="EM", *words, role="event"):
-    """One of an office's keys is replaced, at the window of a running one."""
+    """Replace a key through the control socket of a running office."""
     return typed(
         network, "node", "rotate", office, role, "--consortium", network.folder / "consortium.yaml",
         "--keys", network.folder / "keys" / office, "--at-window", network.data(at), "--test-keys", *words,

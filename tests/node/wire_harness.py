@@ -1,4 +1,4 @@
-"""A consortium that talks in frames: signers, an ear, and a forge for frames that no honest office would make."""
+"""Signers, an opener, and a way to build invalid frames, for the tests of the wire."""
 
 from functools import cache
 
