@@ -29,7 +29,7 @@ class StoredRun:
 
     def __init__(self, folder: Path) -> None:
         """Raises UsageError for a damaged folder."""
-        self._name = str(folder)
+        self._name = str(folder.parent / folder.readlink() if folder.is_symlink() else folder)
         self._folder = folder.resolve()  # `latest` will move
         self._provenance = read_provenance(folder)
         self._summary: Summary | ComparisonSummary = (
@@ -93,8 +93,6 @@ class StoredRun:
             yield f"Repeated {self._name}: same trace hash, {now.trace_sha256}."
         else:
             yield f"Repeated {self._name}: the trace hash differs; was {was.trace_sha256}, is {now.trace_sha256}."
-            if b"confidential" in read_file(folder, "scenario.resolved.yaml", bytes):
-                yield "  Folders store no confidential texts, so this run used stand-ins for them."
             yield from _first_different_event(self._folder, folder)
         before, after = self._facts(), new._facts()
         for name in before | after:

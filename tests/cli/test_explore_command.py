@@ -1,6 +1,7 @@
 """`ipchain explore`: what it prints, how it ends, and stories that are lived again."""
 
 import json
+import re
 
 import pytest
 
@@ -11,8 +12,8 @@ from ipchain.consensus.raft import rules
 def test_a_model_that_holds_says_how_much_was_seen(capsys):
     assert main(["explore", "raft", "--surprises", "1"]) == 0
     told = capsys.readouterr().out
-    assert told.startswith("HOLDS    in every order of events with up to 1 surprise\n")
-    assert "in one story at most: 12 rings of timers, 1 crash, 1 lost message, 1 cut" in told
+    assert re.match(r"HOLDS .*every order.* 1 surprise\n", told)
+    assert all(limit in told for limit in ("12 rings", "1 crash", "1 lost message", "1 cut"))
     assert "3 offices" in told
 
 

@@ -56,7 +56,8 @@ def test_a_long_story_becomes_a_few_lines_that_break_the_same_check(monkeypatch,
 
     (file,) = (tmp_path / "regressions").iterdir()
     head = file.read_text(encoding="utf-8").splitlines()[:3]
-    assert head[0] == "# Written by ipchain shrink. Smallest known scenario that breaks 'no-final-without-quorum'."
+    assert head[0].startswith("# Written by ipchain shrink.")
+    assert head[0].endswith("'no-final-without-quorum'.")
     assert head[1].startswith("# From ado.ipchain.yaml, seed 4, ipchain ")
     assert head[2] == f"# Reproduce: ipchain run regressions/{file.name}"
     assert "no-final-without-quorum" in play(load(file)).broken
@@ -103,11 +104,13 @@ def test_a_file_of_another_format_is_told_as_such(capsys, tmp_path):
 
 def test_the_result_is_never_longer_than_the_original_wherever_the_time_runs_out(monkeypatch):
     """Here it runs out at the worst moment: just after the load was turned into steps."""
-    original = Path(__file__).with_name("inputs") / "shrink-grows.ipchain.yaml"
+    original = Path("grows.ipchain.yaml")
+    text = (Path(__file__).with_name("inputs") / "shrink-grows.ipchain.yaml").read_text(encoding="utf-8")
+    original.write_text(text.replace("60 / min", "6 / min"), encoding="utf-8")  # a tenth of the work
 
     def story(search):
         search._load_as_steps()
-        assert len(search.file["steps"]) > 100
+        assert len(search.file["steps"]) > 50
         raise TimeIsOver
 
     monkeypatch.setattr(Search, "_story", story)

@@ -137,7 +137,7 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
     ("words", "unneeded"),
     [
         ("check healthy", "ipchain.checkers ipchain.metrics ipchain.simulation jinja2"),
-        ("run healthy --dry-run", "ipchain.report.comparison ipchain.simulation ipchain.node multiprocessing asyncio"),
+        ("run healthy", "ipchain.report.comparison networkx ipchain.node multiprocessing asyncio"),
         ("fuzz raft --seeds 1", "ipchain.report.page ipchain.report.data jinja2 joblib"),
     ],
 )

@@ -139,13 +139,13 @@ def test_finished_runs_are_not_played_again(tmp_path, whole, monkeypatch):
     assert same(compare(small(), where=ONE, cache=RunCache(cache)), whole)
 
 
-def test_another_scenario_or_program_takes_nothing_from_the_shelf(tmp_path, monkeypatch):
+def test_another_scenario_or_program_takes_nothing_from_the_cache(tmp_path, monkeypatch):
     cache = tmp_path / "runs.jsonl"
     compare(small(), where=ONE, cache=RunCache(cache), seeds=[1])
     assert compare(small(TEXT + "# a remark\n"), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
     assert compare(small(overrides=("duration=31 s",)), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
     assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], signatures="ed25519").made == 4
-    for module in ("comparison", "cell_run"):
+    for module in ("comparison", "comparison_run"):
         monkeypatch.setattr(f"ipchain.experiment.{module}.code_sha256", lambda: "0" * 64)
     assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
 

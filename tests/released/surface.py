@@ -155,6 +155,11 @@ def written_words():
     return {name: sorted(set(words)) for name, words in found.items()}
 
 
+def facts_of(templates):
+    """The facts that each verdict sentence needs. Stored comparisons hold its key and these facts."""
+    return {key: sorted(set(re.findall(r"\{(\w+)", template))) for key, template in templates.items()}
+
+
 def documented_names():
     yield from (f"ipchain:{name}" for name in ipchain.__all__ if not name.startswith("_"))
     for module, names in SINGLE_NAMES.items():
@@ -168,6 +173,14 @@ def documented_names():
 if __name__ == "__main__":
     python = {name: found for one in documented_names() for name, found in python_surface(one).items()}
     python = {name: found for name, found in python.items() if not name.startswith(INTERNAL)}
-    parts = {"python": python, "commands": command_line(), "forms": written_forms(), "words": written_words()}
+    python["ipchain.scenario.model:Scenario"] = None  # users read its fields; only the loader builds one
+    sentences = import_module("ipchain.checkers.sentences").SENTENCES
+    parts = {
+        "python": python,
+        "commands": command_line(),
+        "forms": written_forms(),
+        "words": written_words(),
+        "sentences": facts_of(sentences),
+    }
     rows = [json.dumps([part, name, value]) for part, found in parts.items() for name, value in sorted(found.items())]
     Path(__file__).with_name("surface.json").write_text("[\n" + ",\n".join(rows) + "\n]\n")

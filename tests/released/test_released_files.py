@@ -121,6 +121,8 @@ def test_a_stored_run_repeats_with_its_hash_and_names_its_commit(command):
     said = command("run runs/design-7")
     assert "commit e59e4f6" in said
     assert "same trace hash" in said
+    old, new = (json.loads(Path("runs", name, "data/dossier.json").read_bytes()) for name in ("design-7", "design-7-2"))
+    assert {one["id"] for one in old["scorecard"]} <= {one["id"] for one in new["scorecard"]}
 
 
 def test_a_stored_comparison_repeats_with_its_hash(command):

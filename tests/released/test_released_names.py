@@ -6,6 +6,8 @@ from pathlib import Path
 import pytest
 import surface
 
+from ipchain.sentences.catalogue import section
+
 RELEASED = json.loads(Path(__file__).with_name("surface.json").read_bytes())
 
 
@@ -28,7 +30,7 @@ def accepts_old_calls(old, new):
     def required(names):
         return {name.lstrip("*") for name in names if name[-1] != "="}
 
-    return (
+    return old is None or (
         starts_with(positional(old), positional(new))
         and {name.strip("*=") for name in old} <= {name.strip("*=") for name in new}
         and required(new) <= required(old)
@@ -60,6 +62,7 @@ def test_python_names_accept_the_calls_of_the_release():
     [
         ("commands", surface.command_line, contains),
         ("forms", surface.written_forms, starts_with),
+        ("sentences", lambda: surface.facts_of(section("en", "observed")), lambda old, new: contains(new, old)),
         ("words", surface.written_words, contains),
     ],
 )
