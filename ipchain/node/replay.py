@@ -29,7 +29,7 @@ from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
 from ipchain.recovery.new_store import continuing
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_stored
+from ipchain.scenario.loader import load_as_played
 from ipchain.scenario_driver.office_setup import config_at_start, office_configs
 
 
@@ -100,7 +100,7 @@ def _first_difference(recorded: Sequence[bytes], now: Sequence[bytes]) -> int | 
 
 def _office(opening: Opening, recorded_keys: "_RecordedSigner") -> Office:
     name = opening.scenario_name
-    scenario = load_stored(ScenarioText(name, name, opening.scenario_source, allow_large=True))
+    scenario = load_as_played(ScenarioText(name, name, opening.scenario_source, allow_large=True))
     signers = dict.fromkeys((office.code for office in scenario.offices), recorded_keys)
     office_config = office_configs(scenario, signers, recorded_keys.verifier, None)[opening.office]
     if opening.keys:

@@ -1,7 +1,7 @@
 """Read a run folder: its summary, scenario and events."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cache, reduce
 from operator import or_
 from pathlib import Path
@@ -16,7 +16,7 @@ from ipchain.report.checksums import Damaged, matches_checksum, read_checksums, 
 from ipchain.report.folder import INPUTS
 from ipchain.report.summary import Summary
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import cells_of, load_stored
+from ipchain.scenario.loader import load_as_played
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import ScenarioError
 from ipchain.trace import Event
@@ -53,17 +53,11 @@ def read_scenario(folder: Path, name: str) -> Scenario:
     file = "scenario.resolved.yaml"
     text = ScenarioText(name, file, read_file(folder, file, bytes), read_inputs(folder), allow_large=True)
     try:
-        scenario = load_stored(text)
-        # The first release wrote no `law`, and its Raft had no commit notice.
-        if b"\nlaw:" not in text.source:
-            raft = [dict(one.cell) for one in cells_of(scenario, allow_large=True) if one.consensus.model == "raft"]
-            keys = {f"variants.consensus.{cell['consensus']}" if "consensus" in cell else "consensus" for cell in raft}
-            return load_stored(replace(text, overrides=tuple(f"{key}.commit_notice=no" for key in sorted(keys))))
+        return load_as_played(text)
     except ScenarioError as error:
         message = error.problems[0].message
         hint = f"; copy that file into {folder / INPUTS}" if "carried" in message else ""
         raise DamagedRun(f"{folder / file} cannot be loaded: {message}{hint}") from error
-    return scenario
 
 
 def read_inputs(folder: Path) -> tuple[tuple[str, bytes], ...]:

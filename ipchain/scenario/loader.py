@@ -124,6 +124,17 @@ def load_stored(text: ScenarioText, resolved: bytes | None = None) -> Scenario:
     return load_text(replace(text, overrides=(*text.overrides, f"law={law}")))
 
 
+def load_as_played(text: ScenarioText) -> Scenario:
+    """Load the resolved scenario of a run or recording, so that it behaves as it did then. Raises ScenarioError."""
+    scenario = load_stored(text)
+    if _LAW_LINE.search(text.source):
+        return scenario
+    # The first release wrote no `law`, and its Raft had no commit notice.
+    raft = [dict(one.cell) for one in cells_of(scenario, allow_large=True) if one.consensus.model == "raft"]
+    keys = {f"variants.consensus.{cell['consensus']}" if "consensus" in cell else "consensus" for cell in raft}
+    return load_stored(replace(text, overrides=tuple(f"{key}.commit_notice=no" for key in sorted(keys))))
+
+
 def cell_of(text: ScenarioText, choice: Choice) -> Scenario:
     """The scenario of one cell of a comparison. Raises ScenarioError."""
     found = from_text(text)
