@@ -60,7 +60,18 @@ def run_comparison(planned: PlannedComparison, settings: RunSettings, work: Work
     quiet, say = printer.output.quiet, printer.voice.say
     if not quiet:
         cells, overrides = [cell.name for cell in planned.cells], planned.selection.overrides
-        say((header(planned.scenario.name, VERSION, cells, planned.seeds, overrides, transport_label(settings)),))
+        say(
+            (
+                header(
+                    planned.scenario.name,
+                    VERSION,
+                    cells,
+                    planned.seeds,
+                    overrides,
+                    transport_label(settings, planned.scenario.duration_us * len(planned.cells) * len(planned.seeds)),
+                ),
+            )
+        )
     again = planned.command or reproduce(planned, settings)
     display = progress.bar if printer.is_terminal else progress.plain_lines
     with nullcontext(progress.silence) if quiet else display(printer.voice.stream, "comparing") as look:

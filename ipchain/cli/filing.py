@@ -64,26 +64,26 @@ def action_of(act: str, details: tuple[str, ...]) -> Action:
     kind = VERBS[_one_of("act", VERBS, act)]
     types = get_type_hints(kind)
     known = dict.fromkeys(_SHARE if name in _OF_SHARE else name for name in types)
-    said: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
     for detail in details:
         key, is_one, text = detail.partition("=")
         if not is_one or key not in known:
             raise UsageError(f"'{detail}' is no field of '{act}'; write KEY=VALUE with one of {', '.join(known)}")
-        if key in said:
+        if key in fields:
             raise UsageError(f"'{key}' is given twice; write it once")
-        said[key] = _value(key, types.get(key), text)
+        fields[key] = _value(key, types.get(key), text)
     for key in ("right", *_NEEDED.get(act, ())):
-        if said.get(key) in {None, "", ()}:
+        if fields.get(key) in {None, "", ()}:
             raise UsageError(f"'{act}' needs '{key}'; write {key}=...")
-    if said.get("accept") is False:
-        if not said.get("reason"):
+    if fields.get("accept") is False:
+        if not fields.get("reason"):
             raise UsageError("a refusal needs 'reason'; write for example reason=kind-not-kept")
-        _one_of("reason", REASONS, said["reason"])
-    if said.get("field") and not said.get("value"):
+        _one_of("reason", REASONS, fields["reason"])
+    if fields.get("field") and not fields.get("value"):
         raise UsageError("a correction of a field needs 'value'; write value=...")
     if _SHARE in known:
-        said |= zip(_OF_SHARE, said.pop(_SHARE, Fraction(1)).as_integer_ratio(), strict=True)
-    return kind(**{name: said.get(name, _empty(types[name])) for name in types})
+        fields |= zip(_OF_SHARE, fields.pop(_SHARE, Fraction(1)).as_integer_ratio(), strict=True)
+    return kind(**{name: fields.get(name, _empty(types[name])) for name in types})
 
 
 def _value(key: str, kind: Any, text: str) -> Any:
@@ -261,8 +261,8 @@ async def _entered(client: ControlClient, office: str, action: Action, on: date,
             await client.follow()
             taken = await client.hand_in(on, outcome.reference, action)
     except OfficeGone:
-        said = f"{office} ended before it answered, and may have stored it. Start it."
-        raise ComputerError(f"{said} {_AGAIN} --reference {outcome.reference}") from None
+        problem = f"{office} ended before it answered, and may have stored it. Start it."
+        raise ComputerError(f"{problem} {_AGAIN} --reference {outcome.reference}") from None
     if taken.was_in and taken.refusal:
         why = f"{REASONS.get(taken.refusal, taken.refusal)} ({taken.refusal})"
         print(visible_text(f"'{outcome.reference}' was refused before: {why} Use another --reference to try again."))

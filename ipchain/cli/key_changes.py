@@ -44,17 +44,17 @@ TIMEOUT_S: Final = 60
 Reply = TypeVar("Reply")
 
 
-def key_at(window: Path, office: OfficeId, role: KeyRole) -> bytes:
+def key_at(data: Path, office: OfficeId, role: KeyRole) -> bytes:
     """The newest key of an office, by the ledger of the one that runs in this folder."""
 
     async def ask(client: ControlClient, _told: "Outcome") -> bytes:
         return (await client.key_of(office, role)).key
 
-    return _at(window, ask)
+    return _at(data, ask)
 
 
 def rotate_at(
-    window: Path,
+    data: Path,
     network: str,
     office: OfficeId,
     role: KeyRole,
@@ -64,12 +64,12 @@ def rotate_at(
     recovery: Path | None,
 ) -> Exit:
     """Make a new key, let the office hold it, and enter the change."""
-    old = key_at(window, office, role)
+    old = key_at(data, office, role)
     test_keys = passphrase is None
     if recovery is None:
         agreeing = open_event_key(folder, network, office, old, passphrase, test_keys=test_keys, role=role)
     else:
-        agreeing = recovery_key(window, network, office, recovery, passphrase, test_keys=test_keys)
+        agreeing = recovery_key(data, network, office, recovery, passphrase, test_keys=test_keys)
     new = new_event_key(folder, network, office, passphrase, cost, role)
     change = RotateKey(office, role, old, public_half(new))
     by_new, agreed = (signature_of(change, network, office, key) for key in (new, agreeing))
@@ -77,32 +77,32 @@ def rotate_at(
     if recovery is not None:
         signed = SignedChange(change, by_new=by_new, by_recovery=agreed)
 
-    async def hand_over(client: ControlClient, told: Outcome) -> Exit:
+    async def hand_over(client: ControlClient, outcome: Outcome) -> Exit:
         if role is KeyRole.RECOVERY:
             print(visible_text(f"the new recovery key lies in {folder}; keep it offline"))
         elif (await client.standing()).office == office:
             await client.take_key(new, role)
         else:
             print(visible_text(f"{office} holds the new key from its next start on"))
-        entered = await _enter(client, told, network, signed)
-        if role is KeyRole.CONSENSUS and recovery is not None and told.ended.is_set():
+        entered = await _enter(client, outcome, network, signed)
+        if role is KeyRole.CONSENSUS and recovery is not None and outcome.ended.is_set():
             note_entered(folder, public_half(new))
         return entered
 
-    return _at(window, hand_over)
+    return _at(data, hand_over)
 
 
 def recovery_key(
-    window: Path, network: str, office: OfficeId, folder: Path, passphrase: Secret | None, *, test_keys: bool
+    data: Path, network: str, office: OfficeId, folder: Path, passphrase: Secret | None, *, test_keys: bool
 ) -> Secret:
     """The recovery key that the ledger has for an office by now, from the medium on which it lies."""
-    wanted, role = key_at(window, office, KeyRole.RECOVERY), KeyRole.RECOVERY
+    wanted, role = key_at(data, office, KeyRole.RECOVERY), KeyRole.RECOVERY
     return open_event_key(folder, network, office, wanted, passphrase, test_keys=test_keys, role=role)
 
 
-def enter_at(window: Path, network: str, signed: SignedChange) -> Exit:
+def enter_at(data: Path, network: str, signed: SignedChange) -> Exit:
     """Enter a change that is signed already."""
-    return _at(window, lambda client, told: _enter(client, told, network, signed))
+    return _at(data, lambda client, outcome: _enter(client, outcome, network, signed))
 
 
 class Outcome:
@@ -135,32 +135,32 @@ class Outcome:
                 print(visible_text(f"contested since the theft: {', '.join(one[:12] for one in event.contested)}"))
 
 
-async def _enter(client: ControlClient, told: Outcome, network: str, signed: SignedChange) -> Exit:
+async def _enter(client: ControlClient, outcome: Outcome, network: str, signed: SignedChange) -> Exit:
     act = act_of_change(signed)
     key = act.old.hex()[:12]
-    told.reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
+    outcome.reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
     has_ended = not (await client.key_of(act.office, KeyRole(act.role))).counts
     await client.follow()
-    taken = await client.hand_in(datetime.now(UTC).date(), told.reference, act)
+    taken = await client.hand_in(datetime.now(UTC).date(), outcome.reference, act)
     if not taken.is_in:
-        raise UsageError(f"the office refused this change: {_words(told.reason)}")
+        raise UsageError(f"the office refused this change: {_words(outcome.reason)}")
     try:
         async with asyncio.timeout(TIMEOUT_S):
-            await told.ended.wait()
+            await outcome.ended.wait()
     except TimeoutError:
         print(visible_text("the office has the change; it counts from the block after the one that takes it"))
         return Exit.HELD
-    if told.reason:
-        raise UsageError(f"block {told.height} refused the change: {_words(told.reason)}")
+    if outcome.reason:
+        raise UsageError(f"block {outcome.height} refused the change: {_words(outcome.reason)}")
     if has_ended:
         print(
             visible_text(
-                f"the key {key}… of {act.office} had ended before; the new one counts after block {told.height}"
+                f"the key {key}… of {act.office} had ended before; the new one counts after block {outcome.height}"
             )
         )
     else:
-        print(visible_text(f"the key {key}… of {act.office} counts up to block {told.height}, and no later"))
-    path = Path(f"{act.office}-{act.role}-after-{told.height}.yaml")
+        print(visible_text(f"the key {key}… of {act.office} counts up to block {outcome.height}, and no later"))
+    path = Path(f"{act.office}-{act.role}-after-{outcome.height}.yaml")
     write_files({path: change_text(network, signed).encode()}, force=True)
     print(visible_text(f"keep {path}: 'ipchain consortium renew' needs it before any later change"))
     return Exit.HELD
@@ -171,11 +171,11 @@ def _words(reason: str) -> str:
     return next((words for code, words in REASONS.items() if code == reason), reason)
 
 
-def _at(window: Path, exchange: Callable[[ControlClient, Outcome], Awaitable[Reply]]) -> Reply:
+def _at(data: Path, exchange: Callable[[ControlClient, Outcome], Awaitable[Reply]]) -> Reply:
     async def do() -> Reply:
-        told = Outcome()
-        async with connect_when_ready(window, told) as client:
-            return await exchange(client, told)
+        outcome = Outcome()
+        async with connect_when_ready(data, outcome) as client:
+            return await exchange(client, outcome)
 
     try:
         return asyncio.run(do())

@@ -5,24 +5,36 @@ import sys
 from collections.abc import Iterable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
+from math import ceil
 from pathlib import Path
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Output
 from ipchain.cli.play import Batch, Done, RunSettings, is_ci
 from ipchain.experiment.plan import Plan, PlannedRun
+from ipchain.experiment.transports import BY_PROCESSES
+from ipchain.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.github import annotations, is_github
 from ipchain.report.summary import together
 from ipchain.report.terminal import Voice, conclusion, failures, header, one_of_several, one_run
 from ipchain.report.visible_text import visible_text
+from ipchain.scenario.figures import span_text
 from ipchain.version import VERSION
 
 
-def transport_label(settings: RunSettings) -> str:
-    """How runs are played, in two or three words."""
-    how = "simulated" if settings.transport == "simulated" else f"live over {settings.transport}"
-    return how if settings.speed == 1 else f"{how}, speed {settings.speed}"
+def transport_label(settings: RunSettings, duration_us: Micros) -> str:
+    """How runs are played. For live runs of this total duration: how long they take, and how to shorten that."""
+    if settings.transport == "simulated":
+        return "simulated"
+    label = f"live over {settings.transport}" + ("" if settings.speed == 1 else f", speed {settings.speed}")
+    if settings.speed == "max":
+        return label
+    takes = span_text(ceil(duration_us / settings.speed / SECOND) * SECOND)
+    faster = "a higher --speed" if settings.transport in BY_PROCESSES else "--speed max"
+    if settings.transport in BY_PROCESSES and settings.speed == 1:
+        faster = "--speed 5"
+    return f"{label}, takes about {takes} (less with {faster})"
 
 
 class Printer:
@@ -37,10 +49,15 @@ class Printer:
         self.voice = Voice(stream, colour=colour)
 
     def open(self, planned: Plan, settings: RunSettings) -> None:
-        """The first line, before anything runs; among several runs each has a line of its own instead."""
-        if self._alone and not self.output.quiet:
+        """The first line, before anything runs. Several simulated runs have a line each instead."""
+        if self.output.quiet or not planned:
+            return
+        label = transport_label(settings, sum(scenario.duration_us for _, scenario in planned))
+        if self._alone:
             run, scenario = planned[0]
-            self.voice.say((header(replace(scenario, seed=run.seed), VERSION, transport_label(settings)),))
+            self.voice.say((header(replace(scenario, seed=run.seed), VERSION, label),))
+        elif settings.transport != "simulated":
+            self.voice.say((((f"ipchain {VERSION} · {label}", "strong"),),))
 
     def progress_display(self, planned: PlannedRun) -> AbstractContextManager[progress.Look]:
         """The progress display of this run."""

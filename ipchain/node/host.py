@@ -27,7 +27,7 @@ from msgspec import Struct
 
 from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Message, Observe, Persist, Record, Send, SetTimer
 from ipchain.errors import invariant
-from ipchain.names import Micros, OfficeId
+from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.record_writer import RecordWriter
 from ipchain.office.office import Office
@@ -35,13 +35,18 @@ from ipchain.office.state import Request
 from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.trace import Event
 
+LONG_TIMER_US: Final = 200 * MILLISECOND
+LONGEST_HOLD_US: Final = 30 * SECOND
+"""Timers of LONG_TIMER_US or more can be held back, but a peer that trickles a message must not stop them for good."""
+
 
 class _Timer:
     """A running timer. `wakes_at` is when the loop will check it; None once it has fired."""
 
-    __slots__ = ("due", "handle", "setting", "wakes_at")
+    __slots__ = ("due", "handle", "is_long", "setting", "wakes_at")
 
-    def __init__(self, setting: int, due: Micros, handle: asyncio.TimerHandle | None) -> None:
+    def __init__(self, setting: int, due: Micros, handle: asyncio.TimerHandle | None, *, is_long: bool = False) -> None:
+        self.is_long = is_long
         self.setting = setting
         self.due = due
         self.handle = handle
@@ -60,13 +65,18 @@ class Timers:
     simultaneous requests into one block.
     """
 
-    __slots__ = ("_clock", "_fire", "_on_fired", "_running", "_settings")
+    __slots__ = ("_clock", "_fire", "_holds", "_on_fired", "_running", "_settings")
 
     def __init__(
-        self, clock: RunClock, fire: Callable[[str, int], None], rang: Callable[[Micros, Micros], None] | None
+        self,
+        clock: RunClock,
+        fire: Callable[[str, int], None],
+        rang: Callable[[Micros, Micros], None] | None,
+        holds: Callable[[], bool] | None = None,
     ) -> None:
         self._clock = clock
         self._fire = fire
+        self._holds = holds
         self._on_fired = rang
         self._running: dict[str, _Timer] = {}
         self._settings = 0
@@ -74,15 +84,15 @@ class Timers:
     def set(self, timer: str, now: Micros, after_us: Micros) -> None:
         """Fire `after_us` after `now`; replaces an earlier setting."""
         self._settings += 1
-        due = now + after_us
+        due, is_long = now + after_us, after_us >= LONG_TIMER_US
         running = self._running.get(timer)
         if running is not None:
             if after_us > 0 and running.wakes_at is not None and running.wakes_at <= due:
-                running.setting, running.due = self._settings, due
+                running.setting, running.due, running.is_long = self._settings, due, is_long
                 return
             running.cancel()
         if after_us > 0:
-            self._running[timer] = _Timer(self._settings, due, self._wake_after(timer, after_us))
+            self._running[timer] = _Timer(self._settings, due, self._wake_after(timer, after_us), is_long=is_long)
         else:
             self._running[timer] = _Timer(self._settings, due, None)
             self._fire(timer, self._settings)
@@ -115,6 +125,9 @@ class Timers:
         now = self._clock.now()
         if running.due != running.wakes_at and now < running.due:
             running.handle, running.wakes_at = self._wake_after(timer, running.due - now), running.due
+            return
+        if self._holds is not None and running.is_long and now - running.due < LONGEST_HOLD_US and self._holds():
+            running.handle, running.wakes_at = self._wake_after(timer, LONG_TIMER_US), now + LONG_TIMER_US
             return
         running.wakes_at = None
         if self._on_fired is not None:
@@ -202,6 +215,7 @@ class AsyncOfficeHost:
 
     `leave` receives its events. `failed` is called once, with a write error or a bug; nothing is sent afterwards.
     `rang` receives the due time and the actual time of every timer, to measure lateness.
+    Long timers wait while `holds_timers` returns True.
     """
 
     __slots__ = (
@@ -237,6 +251,7 @@ class AsyncOfficeHost:
         failed: Callable[[BaseException], None],
         recorder: Recorder | None = None,
         rang: Callable[[Micros, Micros], None] | None = None,
+        holds_timers: Callable[[], bool] | None = None,
     ) -> None:
         self.office = office
         self._port = port
@@ -247,7 +262,7 @@ class AsyncOfficeHost:
         self._recorder = recorder
         self.wrong_clock: OfficeClock | None = None
         """The faulty clock that the office reads during a clock fault."""
-        self._timers = Timers(clock, self._fire, rang)
+        self._timers = Timers(clock, self._fire, rang, holds_timers)
         self._own: deque[tuple[Input, int | Callable[[Micros], None] | None]] = deque()
         """Local inputs: the start, fired timers and requests. They are handled before messages."""
         self._unwritten: list[Record] = []

@@ -210,7 +210,7 @@ class Node:
         """The cipher for confidential texts, with the current reading keys of the ledger."""
         cipher = self._config.cipher
         if self._config.keys is not None and isinstance(cipher, SealingCipher):
-            cipher.heed(self.office.consensus_keys.keys)
+            cipher.use_registry(self.office.consensus_keys.keys)
         return cipher
 
     @property
@@ -224,7 +224,7 @@ class Node:
         if keys is None or len(seed) != SEED_BYTES:
             return False
         if role == KeyRole.READING.value and isinstance(cipher, SealingCipher):
-            cipher.hold(Secret(seed))
+            cipher.add_key(Secret(seed))
             return True
         if role not in {one.value for one in ON_LEDGER}:
             return False
@@ -267,7 +267,14 @@ class Node:
         if self._config.failpoint is not None:
             port, writer = FailingPort(port, self._config.failpoint), FailingWriter(writer, self._config.failpoint)
         self.host = AsyncOfficeHost(
-            self.office, port, writer, clock, leave=self._record_event, failed=self.fail, recorder=self._recorder
+            self.office,
+            port,
+            writer,
+            clock,
+            leave=self._record_event,
+            failed=self.fail,
+            recorder=self._recorder,
+            holds_timers=self.port.holds_timers,
         )
         office = self.office
         self._record_event(

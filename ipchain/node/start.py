@@ -82,7 +82,7 @@ async def _run_once(
             "set-back", peer=error.proof.peer, heard=error.proof.heard, held=opened.store.last, why=error.proof.why
         )
         is_sound = False  # a store that cannot be marked has failed
-        await loop.run_in_executor(thread, opened.store.condemn, str(error))
+        await loop.run_in_executor(thread, opened.store.mark_rolled_back, str(error))
         is_sound = True
         raise
     except StoreRepaired:

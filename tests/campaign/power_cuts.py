@@ -4,7 +4,7 @@
     python tests/campaign/power_cuts.py 200000 --first 1000000
     python tests/campaign/power_cuts.py --rot 10000
 
-The lives of a store are those of `tests/node/power_cut_lives.py`, the damage that of `rot_schedules.py`; a seed is
+The lives of a store are those of `tests/node/power_cut_runs.py`, the damage that of `rot_schedules.py`; a seed is
 one disk. Prints one line per violation with the command that repeats it, then what was seen. No seed is left out.
 """
 
@@ -19,7 +19,7 @@ from ipchain import __version__
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "node"))
 
-from power_cut_lives import CUTS_PER_DISK, Tally, cuts
+from power_cut_runs import CUTS_PER_DISK, Tally, cuts
 from rot_schedules import DAMAGES_PER_DISK, Damage, damaged
 
 

@@ -43,10 +43,10 @@ def broker_of(cwd):
 
 
 def lets_in(cwd, credentials, office="EM"):
-    standing = read_state(cwd / "network")
-    place = standing.broker_of(office)
+    state = read_state(cwd / "network")
+    place = state.broker_of(office)
     try:
-        probe(place.host, place.port, standing.network, office, Credentials(credentials))
+        probe(place.host, place.port, state.network, office, Credentials(credentials))
     except ConnectFailed as error:
         return error.reason
     return True
@@ -227,7 +227,7 @@ def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch)
     monkeypatch.setattr("ipchain.node.local_network.offices._until_all_connected", no_waiting)
     monkeypatch.setattr("ipchain.node.local_network.offices.process.start", one_that_ended)
     assert ipchain("network", "up", "small.ipchain.yaml", "--no-start", "--port", "8883", cwd=cwd).code == 0
-    monkeypatch.setattr("ipchain.cli.network.bring_up", lambda _folder, standing: standing)
+    monkeypatch.setattr("ipchain.cli.network.bring_up", lambda _folder, state: state)
     monkeypatch.setattr("ipchain.cli.network.round_us", lambda *_: 1)
     assert ipchain("network", "up", "--offices", cwd=cwd).code == 0
     store = cwd / "network/offices/RU/data"
@@ -325,22 +325,22 @@ def test_offices_of_two_regions_hear_one_another_and_survive_the_loss_of_a_broke
 
     with line(cwd, "EM") as em, line(cwd, "RU") as ru:
         with line(cwd, "AU") as au:
-            speak_until_heard(au, "AU", em)
-            speak_until_heard(em, "EM", au)
+            publish_until_received(au, "AU", em)
+            publish_until_received(em, "EM", au)
             em.publish("small/to/AU/EM", b"for AU alone")
             assert heard_beside_calls(au) == ("small/to/AU/EM", b"for AU alone")
             # A broker fetches from another only what the offices there say.
             au.publish("small/from/RU/all", b"forged")
-            speak_until_heard(au, "AU", em)
+            publish_until_received(au, "AU", em)
 
         process.kill(read_state(cwd / "network").processes["broker-2"])
-        speak_until_heard(ru, "RU", em)
+        publish_until_received(ru, "RU", em)
         assert ipchain("network", "status", cwd=cwd).code == 1
 
         assert ipchain("network", "up", cwd=cwd).code == 0
         with line(cwd, "AU") as au:
-            speak_until_heard(em, "EM", au)
-            speak_until_heard(au, "AU", em)
+            publish_until_received(em, "EM", au)
+            publish_until_received(au, "AU", em)
 
 
 def line(cwd, office):
@@ -351,23 +351,23 @@ def line(cwd, office):
     return opened
 
 
-def speak_until_heard(speaker, name, hearer):
+def publish_until_received(sender, name, receiver):
     """Publish until a message arrives; bridges need a few seconds to connect."""
     call = f"call {next(CALLS)}".encode()
-    hearer.set_timeout(0.2)
+    receiver.set_timeout(0.2)
     latest = time.monotonic() + 60
     while time.monotonic() < latest:
-        speaker.publish(f"small/from/{name}/all", call)
+        sender.publish(f"small/from/{name}/all", call)
         with suppress(TimeoutError):
-            while (heard := hearer.receive())[1] != call:
+            while (heard := receiver.receive())[1] != call:
                 assert heard[1] != b"forged"
             return
     pytest.fail(f"{name} was not heard")
 
 
-def heard_beside_calls(hearer):
-    hearer.set_timeout(60)
-    while (heard := hearer.receive())[1].startswith(b"call"):
+def heard_beside_calls(receiver):
+    receiver.set_timeout(60)
+    while (heard := receiver.receive())[1].startswith(b"call"):
         pass
     return heard
 

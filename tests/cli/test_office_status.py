@@ -14,10 +14,13 @@ from commands import HEALTHY, ipchain, write
 from ipchain.node.local_network.state import read_state
 from ipchain.node.presence import present
 
-FULL_DISK = """
+CONFINED_OFFICE = """
 import os, sys
 from ipchain.cli.app import main
 from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.node.storage.store import Store
+backup = Store.backup
+Store.backup = lambda store, to: backup(store, to if "data" in to.parts else to.with_name("in-a-private-tmp"))
 FolderOnDisk.free_bytes = lambda _: 1 << (20 if os.path.exists("full") else 40)
 sys.exit(main())
 """
@@ -46,13 +49,16 @@ def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch
     shutil.copytree(tmp_path / "network/offices/EM", tmp_path / "elsewhere")
     broker = read_state(tmp_path / "network").broker_of("EM")
     arguments = f"node EM --consortium network/consortium.yaml --broker {broker} --folder {folder} --test-keys --new"
-    command = [sys.executable, "-c", FULL_DISK, *arguments.split()]
+    command = [sys.executable, "-c", CONFINED_OFFICE, *arguments.split()]
     with subprocess.Popen(command, cwd=tmp_path, stderr=subprocess.PIPE, text=True) as office:
         try:
             assert any("certificate-expires" in line for line in office.stderr)
             assert ipchain("network", "renew", cwd=tmp_path).code == 0
             warnings = status_with(0, tmp_path)["warnings"]
             assert ["EM uses" in warning for warning in warnings] == [True] * (folder == "elsewhere")
+
+            assert ipchain("node", "backup", "EM", "copy.db", "--folder", folder, cwd=tmp_path).code == 0
+            assert (tmp_path / "copy.db").read_bytes().startswith(b"SQLite")
 
             (tmp_path / "full").touch()
             assert "disk" in status_with(1, tmp_path)["problems"]["EM"]

@@ -87,7 +87,7 @@ def _forking_leader(_model: str, seed: int) -> Shown:
 def _power_cuts(_model: str, seed: int) -> Shown:
     """One disk with fifteen power cuts."""
     _at("node")
-    from power_cut_lives import cuts
+    from power_cut_runs import cuts
 
     return _unless(cuts(seed).violations, STORE)
 

@@ -1,4 +1,4 @@
-"""A disk in memory that keeps what was synced and, at a power cut, decides by dice about the rest.
+"""A disk in memory that keeps what was synced and, at a power cut, keeps a random part of the rest.
 
 Two images per file: what reads see, and what is on the medium. A write changes the first and waits; a sync moves what
 waits to the second. At a power cut each waiting write is kept (40 %), dropped (40 %) or torn at 512 bytes (20 %), in
@@ -198,16 +198,16 @@ class FaultyDisk:
         self.off = False
         return self
 
-    def after_power_cut(self, dice):
+    def after_power_cut(self, rng):
         """The disk as it is found when the power is back."""
         new = FaultyDisk()
         new.lies_about = self.lies_about
         names = dict(self.durable_names)
-        for put, gone in self.waiting_names[: dice.randint(0, len(self.waiting_names))]:
+        for put, gone in self.waiting_names[: rng.randint(0, len(self.waiting_names))]:
             for name in gone:
                 names.pop(name, None)
             names |= put
-        found = {id(file): File(_found(file, dice)) for file in names.values()}
+        found = {id(file): File(_found(file, rng)) for file in names.values()}
         new.names = {name: found[id(file)] for name, file in names.items()}
         new.durable_names = dict(new.names)
         return new
@@ -218,23 +218,23 @@ class FaultyDisk:
         return b"" if file is None else bytes(file.durable)
 
 
-def _found(file, dice):
+def _found(file, rng):
     content = bytearray(file.durable)
     for offset, written in file.waiting:
-        fate = dice.random()
+        fate = rng.random()
         if fate < 0.4:
             _apply(content, offset, written)
         elif fate >= 0.8 and written is not None:
-            _tear(content, offset, written, dice)
+            _tear(content, offset, written, rng)
     return content
 
 
-def _tear(content, offset, written, dice):
+def _tear(content, offset, written, rng):
     """Some of the sectors arrive, others do not."""
     start, end = offset, offset + len(written)
     while start < end:
         stop = min(end, (start // SECTOR + 1) * SECTOR)
-        if dice.random() < 0.5:
+        if rng.random() < 0.5:
             _put(content, start, written[start - offset : stop - offset])
         start = stop
 

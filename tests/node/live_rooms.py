@@ -49,7 +49,7 @@ class Puppet:
 class Room:
     """One host with its port, its disk, and what was seen of it outside. Use it inside `played`."""
 
-    def __init__(self, office, *, sync_us=1000, writer=None):
+    def __init__(self, office, *, sync_us=1000, writer=None, **host):
         loop = asyncio.get_running_loop()
         self.clock = RunClock.starting_now(reading=loop.now_ns)
         self.writer = writer or MemoryWriter(self.clock, sync_us)
@@ -59,7 +59,7 @@ class Room:
         """What left, with its moment: messages, events, answers."""
         self.failures = []
         self.host = AsyncOfficeHost(
-            office, self, self.writer, self.clock, leave=self._left, failed=self.failures.append
+            office, self, self.writer, self.clock, leave=self._left, failed=self.failures.append, **host
         )
 
     def _left(self, now, event):

@@ -36,15 +36,15 @@ class Damage:
 
 def damaged(seed, most=DAMAGES_PER_DISK):
     """One store, damaged in `most` ways, each time from its sound state."""
-    dice = Random(f"rot {seed}")
-    records = made_records(dice.randint(8, 60), seed, sizes=(20, 60, 300, 300, 5000))
-    closed = dice.random() < 0.5
+    rng = Random(f"rot {seed}")
+    records = made_records(rng.randint(8, 60), seed, sizes=(20, 60, 300, 300, 5000))
+    closed = rng.random() < 0.5
     before, sound = _stages(records, closed=closed)
     seen = Damage()
     for number in range(most):
         disk = copied(sound)
-        rot = dice.choice((*ROT, *STALE))
-        words = rot(disk, dice, before) if rot in STALE else rot(disk, dice)
+        rot = rng.choice((*ROT, *STALE))
+        words = rot(disk, rng, before) if rot in STALE else rot(disk, rng)
         seen.schedules += 1
         _look(disk, records, seen, f"seed {seed}, damage {number}, {len(records)} records, {words}")
     return seen

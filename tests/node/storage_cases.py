@@ -41,9 +41,9 @@ def real_records(model):
 
 def made_records(count, seed=0, sizes=(20, 60, 300)):
     """Records of no meaning, every third of them no promise."""
-    dice = Random(f"records {seed}")
+    rng = Random(f"records {seed}")
     return tuple(
-        StoredRecord("log" if number % 3 == 2 else "safety", b"%d:" % number + dice.randbytes(dice.choice(sizes)))
+        StoredRecord("log" if number % 3 == 2 else "safety", b"%d:" % number + rng.randbytes(rng.choice(sizes)))
         for number in range(count)
     )
 

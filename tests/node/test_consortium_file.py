@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 import pytest
-from keys_room import NETWORK, cards_of, consortium_in
+from key_fixtures import NETWORK, cards_of, consortium_in
 
 from ipchain.errors import UsageError
 from ipchain.identity.office_signer import PublicKeys

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
-from keys_room import consortium_in
+from key_fixtures import consortium_in
 from msgspec.structs import replace as changed
 from nodes_room import mark, room, until
 

@@ -219,3 +219,15 @@ def test_a_flood_of_messages_leaves_the_loop_its_turns():
         return turns
 
     assert played(scene) > 10
+
+
+@pytest.mark.parametrize(("busy_until_s", "fires_at_s"), [(0, 1), (4.9, 5), (1000, 31)])
+def test_a_busy_line_holds_long_timers_back_for_a_limited_time(busy_until_s, fires_at_s):
+    async def scene():
+        office = Puppet(start=(SetTimer("short", 1000), SetTimer("long", 1_000_000)))
+        room = Room(office, holds_timers=lambda: room.clock.now() < busy_until_s * 1_000_000)
+        room.host.start()
+        await wait_us(60_000_000)
+        return [(round(at / 1000), name) for at, name in office.took[1:]]
+
+    assert played(scene) == [(1, "short"), (fires_at_s * 1000, "long")]

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import msgspec
 import pytest
-from keys_room import NETWORK, PASSPHRASE
+from key_fixtures import NETWORK, PASSPHRASE
 
 from ipchain.errors import UsageError
 from ipchain.identity.did import did_of

@@ -1,7 +1,7 @@
 """Files that people hand on arrive in any state: whatever is in them, the answer is a sentence with a place."""
 
 import pytest
-from keys_room import NETWORK
+from key_fixtures import NETWORK
 
 from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
 from ipchain.identity.purposes import KeyRole

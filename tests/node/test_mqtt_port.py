@@ -324,6 +324,7 @@ def test_on_a_slow_line_a_heartbeat_overtakes_a_large_append(broker, monkeypatch
             assert [(await next_of(em))[1] for _ in range(2)] == [Heartbeat(1, 2, 0, 0), append]
             assert [(await next_of(ru))[1] for _ in range(2)] == [append, Heartbeat(1, 2, 0, 1)]
             assert em.notes.notes["slow-line"] == 1
+            assert not em.holds_timers(), "Raft needs its timers for heartbeats"
 
     asyncio.run(play())
 

@@ -120,3 +120,13 @@ def test_a_malformed_packet_delivers_nothing_and_harms_nothing(packet):
     line.deliver()
 
     assert line.arrived == [LARGE]
+
+
+def test_only_frames_of_several_pieces_make_a_line_busy():
+    line = Line()
+    line.put(b"small")
+    line.deliver()
+    assert max(line.au.busy_at, line.em.busy_at) < 0
+    line.put(LARGE)
+    line.deliver()
+    assert line.now - 1 < line.em.busy_at < line.au.busy_at == line.now

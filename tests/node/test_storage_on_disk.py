@@ -437,7 +437,7 @@ WRITER = """
 
 def test_a_killed_process_loses_nothing_it_has_acknowledged(node):
     """Reliability B-07, for the store alone: SIGKILL at a drawn moment, many times on one folder."""
-    dice = random.Random(7)
+    rng = random.Random(7)
     acknowledged = 0
     command = [sys.executable, "-c", textwrap.dedent(WRITER), str(node)]
     for _ in range(6):
@@ -446,7 +446,7 @@ def test_a_killed_process_loses_nothing_it_has_acknowledged(node):
             assert case == "normal"
             assert int(found) >= acknowledged
             acknowledged = int(found)
-            for _ in range(dice.randint(1, 40)):
+            for _ in range(rng.randint(1, 40)):
                 acknowledged = int(writer.stdout.readline())
             writer.kill()
             rest = writer.stdout.read().split("\n")  # a last line may be cut short, but not one before it

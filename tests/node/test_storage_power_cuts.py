@@ -7,7 +7,7 @@ import planted_storage
 import pytest
 from faulty_disk import FaultyDisk, PowerCut
 from faulty_folder import home
-from power_cut_lives import Tally, cuts
+from power_cut_runs import Tally, cuts
 from storage_cases import IDENTITY, LIMITS, PLACE, bodies, filled_disk, made_records, opened
 
 from ipchain.node.storage.opening import create_store

@@ -230,7 +230,7 @@ def test_a_record_is_found_by_its_hash_and_a_damaged_one_is_not_given_away():
 def test_a_store_that_was_set_back_is_in_quarantine_from_the_next_opening_on():
     disk = filled_disk(made_records(6))
     store = opened(disk).store
-    store.condemn("a colleague heard more")
+    store.mark_rolled_back("a colleague heard more")
     with pytest.raises(InvariantViolation, match="no-promise-in-quarantine"):
         store.append(made_records(1))
     store.close()

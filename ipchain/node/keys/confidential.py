@@ -66,11 +66,11 @@ class SealingCipher:
         self._sealing = {one: SealedBox(VerifyKey(key).to_curve25519_public_key()) for one, key in readers.items()}
         self.readers = frozenset(readers)
 
-    def heed(self, keys: KeyRegistry) -> None:
+    def use_registry(self, keys: KeyRegistry) -> None:
         """From now on, encrypt for the reading keys on this ledger."""
         self._seal_for(keys.readers(self._first))
 
-    def hold(self, secret: Secret) -> None:
+    def add_key(self, secret: Secret) -> None:
         """Add a secret reading key."""
         self._boxes.insert(0, SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()))
 

@@ -98,6 +98,8 @@ class Pacer:
     def __init__(self, send: Callable[[OfficeId | None, bytes], None]) -> None:
         self._send = send
         self._peers: dict[OfficeId, _Peer] = {}
+        self.busy_at = -inf
+        """When a piece of a large frame last arrived or was acknowledged."""
         self.lost = 0
         """Frames dropped from a full or stalled queue."""
 
@@ -153,9 +155,13 @@ class Pacer:
             if kind == SLOW:
                 self._send(office, HEADER.pack(MAGIC, AGREED, 0, 0, 0))
         elif kind == PIECE:
+            if len(packet) - HEADER.size < total:
+                self.busy_at = now
             self._send(office, HEADER.pack(MAGIC, ACK, traffic, offset, total))
             return _reassemble(peer.received[traffic], packet[HEADER.size :], offset, total)
         elif packet == peer.awaited_ack:
+            if peer.sent_bytes < total:
+                self.busy_at = now
             peer.awaited_ack = b""
             peer.queues[traffic].acknowledge(peer.sent_bytes, total)
             peer.resize(now - peer.sent_at)

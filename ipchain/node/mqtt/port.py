@@ -102,6 +102,9 @@ YIELD_S: Final = 3
 ASKS_AFTER: Final = 8
 """The second of every so many failed attempts is followed by a probe for the cause."""
 
+HOLD_AFTER_TRANSFER_S: Final = 2
+"""Time for the votes on a large block to arrive."""
+
 REPORT_EVERY_S: Final = 2
 CERTIFICATE_WARNING_EVERY_S: Final = 24 * 3600
 
@@ -204,6 +207,15 @@ class MqttPort:
         """The next queued message, consensus first."""
         envelope = self._inbox.take()
         return None if envelope is None else (envelope.sender, envelope.message)
+
+    def holds_timers(self) -> bool:
+        """Whether timeouts should wait, because this office's slow line is carrying a large frame.
+
+        A protocol without heartbeats judges its leader by the arrival of blocks, and would replace each leader before
+        its block is through. Raft's timers keep running, because they send the heartbeats.
+        """
+        is_busy = time.monotonic() - self._pacer.busy_at < HOLD_AFTER_TRANSFER_S
+        return self._echo.is_slow and is_busy and Heartbeat not in self._kinds
 
     # ---- figures ---------------------------------------------------------------------------------
 

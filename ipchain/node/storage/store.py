@@ -303,7 +303,7 @@ class Store:
         except OSError as error:
             raise self._stop(_stopped("witness", error)) from error
 
-    def condemn(self, words: str) -> None:
+    def mark_rolled_back(self, words: str) -> None:
         """Mark the store as rolled back, which peers have proved. Close it; it reopens in quarantine."""
         self._check_alive()
         self._promises = False

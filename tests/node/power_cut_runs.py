@@ -1,16 +1,16 @@
-"""Many short lives of one store: it writes, the power goes at a drawn call, it is opened again, and so on.
+"""Many short runs of one store: it writes, the power goes at a drawn call, it is opened again, and so on.
 
-Each life ends by a power cut or a kill at a drawn change to the disk (writes, syncs, creations, renamings; the opening
+Each run ends by a power cut or a kill at a drawn change to the disk (writes, syncs, creations, renamings; the opening
 itself is hit as often as any other time), by an error of a drawn call and a kill after it, or by a proper close. A
 kill leaves everything in the kernel's memory, synced or not. What must hold after each:
 
 - every record that was acknowledged is there, with its bytes, in its order (no acknowledged record lost);
 - after them comes nothing, or the whole batch that was under way (no half transaction, nothing invented);
 - the store is found normal: an honest disk is no reason for quarantine;
-- when `append` returned, the witness on the medium, not in memory, already named the last record (no early word),
+- when `append` returned, the witness on the medium, not in memory, already named the last record (no early reply),
   and it still does when the power is back.
 
-What a store returns on opening counts as acknowledged from then on: the office may speak of all of it.
+What a store returns on opening counts as acknowledged from then on: messages may depend on it.
 """
 
 from collections import Counter
@@ -73,7 +73,7 @@ def cuts(seed, most=CUTS_PER_DISK):
 class _Lives:
     def __init__(self, seed):
         self.seed = seed
-        self.dice = Random(f"power cuts {seed}")
+        self.rng = Random(f"power cuts {seed}")
         self.disk = FaultyDisk()
         self.known = []
         self.under_way = []
@@ -120,15 +120,15 @@ class _Lives:
     def _plan(self):
         """Which call after this start fails, and how."""
         self.disk.log.clear()
-        draw = self.dice.random()
+        draw = self.rng.random()
         if draw < 0.9:
-            self.disk.plan(self.dice.randint(1, CHANGES_MOST), "kill" if draw < 0.2 else "cut")
+            self.disk.plan(self.rng.randint(1, CHANGES_MOST), "kill" if draw < 0.2 else "cut")
         else:
-            self.disk.plan(self.dice.randint(1, CALLS_MOST), "error")
+            self.disk.plan(self.rng.randint(1, CALLS_MOST), "error")
 
     def _work(self, store):
         while not self.tally.violations:
-            batch = [self._record() for _ in range(self.dice.choice(BATCHES))]
+            batch = [self._record() for _ in range(self.rng.choice(BATCHES))]
             self.under_way = [record.body for record in batch]
             self.tally.appends += 1
             store.append(batch)
@@ -136,7 +136,7 @@ class _Lives:
             self.under_way = []
             self.tally.acknowledged += len(batch)
             self._check_witness(store)
-            end = self.dice.random()
+            end = self.rng.random()
             if end < 0.03:
                 store.close()
                 return
@@ -146,8 +146,8 @@ class _Lives:
 
     def _record(self):
         self.serial += 1
-        body = f"{self.serial}:".encode() + self.dice.randbytes(self.dice.choice(SIZES))
-        return StoredRecord(self.dice.choice(("safety", "log")), body)
+        body = f"{self.serial}:".encode() + self.rng.randbytes(self.rng.choice(SIZES))
+        return StoredRecord(self.rng.choice(("safety", "log")), body)
 
     # ---- what must hold --------------------------------------------------------------------------
 
@@ -186,7 +186,7 @@ class _Lives:
             return
         self.tally.cuts += 1
         self.tally.hit[self.disk.log[-1][0]] += 1
-        self.disk = self.disk.after_power_cut(self.dice)
+        self.disk = self.disk.after_power_cut(self.rng)
         said = statement(IDENTITY.genesis, self.disk.durable(WITNESS))
         if self.known and (said.newest is None or said.newest.place < len(self.known)):
             self._violated(f"spoke of {len(self.known)}, but after the cut the medium has {said.newest}")
