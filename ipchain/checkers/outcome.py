@@ -7,7 +7,7 @@ from ipchain.checkers.timeline import Timeline
 from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
 from ipchain.names import Micros
 from ipchain.scenario.expectations import Expectation, Outcome
-from ipchain.trace import Event, StepDecided
+from ipchain.trace import Event, Requested, StepDecided
 
 
 class OutcomeChecker:
@@ -28,6 +28,10 @@ class OutcomeChecker:
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the step's decision and the timeline."""
+        # Skip unrelated steps: with one checker per step, memory would grow with the square of their number.
+        step = event.step if type(event) is StepDecided else event.request if type(event) is Requested else None
+        if step is not None and step not in (self._check.step, self._when.during, self._when.after):
+            return
         if type(event) is StepDecided and event.step == self._check.step and self._decided is None:
             # Ask before updating the timeline: a step is still in progress at the moment of its decision.
             frame = self._when.during is not None or self._when.outside_faults

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
+from functools import partial
 from pathlib import Path
 from typing import Annotated, Final, Literal
 
@@ -13,6 +14,7 @@ import msgspec
 from cyclopts import Parameter
 
 from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_budget_us
+from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, AllowLarge, Output, RunsFolder, flag
@@ -260,7 +262,12 @@ def _batches(named: Sequence[str], choice: Choice, settings: RunSettings) -> Ite
     stored = {Path(name).resolve(): name for name in named if is_stored_run(Path(name))}
     others = [name for name in named if not is_stored_run(Path(name))]
     if others or not stored:
-        yield Batch(*plan(others, _selection(choice), strict=settings.strict), settings)
+        yield Batch(
+            *plan(
+                others, _selection(choice), strict=settings.strict, on_corrections=partial(print_problems, form="text")
+            ),
+            settings,
+        )
     for name in stored.values():
         from ipchain.cli.repeat import StoredRun  # noqa: PLC0415 - loads the code of comparisons
 

@@ -5,7 +5,7 @@ nothing is run.
 """
 
 import os
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
@@ -65,14 +65,20 @@ Plan = tuple[tuple[PlannedRun, Scenario], ...]
 
 
 def plan(
-    named: Sequence[str], selection: Selection, *, strict: bool = False
+    named: Sequence[str],
+    selection: Selection,
+    *,
+    strict: bool = False,
+    on_corrections: Callable[[Sequence[Problem]], None] | None = None,
 ) -> tuple[Plan, tuple[PlannedComparison, ...]]:
-    """Every run and every comparison asked for, in order.
+    """Every run and every comparison asked for, in order. `on_corrections` gets the advice on corrected spellings.
 
     Raises ScenarioError with the problems of all files (under `strict`, also when there is only advice),
     NothingToRun when nothing is left.
     """
-    scenarios = _loaded(found(named), selection, strict=strict)
+    scenarios, advice = _loaded(found(named), selection, strict=strict)
+    if on_corrections is not None:
+        on_corrections([problem for problem in advice if problem.code == "W607"])
     chosen = [(where, scenario) for where, scenario in scenarios if _is_chosen(scenario, selection)]
     if not chosen:
         raise NothingToRun(_nothing(named, selection))
@@ -175,7 +181,9 @@ _ANSWERED_BY_STRICT: Final = frozenset({"W601"})
 """Advice that guarantees are reported but not enforced. It does not apply under `strict`."""
 
 
-def _loaded(wanted: Iterable[str], selection: Selection, *, strict: bool) -> list[tuple[str, Scenario]]:
+def _loaded(
+    wanted: Iterable[str], selection: Selection, *, strict: bool
+) -> tuple[list[tuple[str, Scenario]], list[Problem]]:
     scenarios: list[tuple[str, Scenario]] = []
     problems: list[Problem] = []
     for where in wanted:
@@ -188,7 +196,7 @@ def _loaded(wanted: Iterable[str], selection: Selection, *, strict: bool) -> lis
             scenarios.append((where, scenario))
     if has_errors(problems) or (strict and any(problem.code not in _ANSWERED_BY_STRICT for problem in problems)):
         raise ScenarioError(problems)
-    return scenarios
+    return scenarios, problems
 
 
 def _is_chosen(scenario: Scenario, selection: Selection) -> bool:

@@ -222,7 +222,7 @@ def same_word(text: str, words: Iterable[str]) -> str:
 
 
 def _squeezed(text: str) -> str:
-    return re.sub(r"(?<=\w)[ _-]+", "", text.casefold())
+    return re.sub(r"(?<=\w)[ _-]+", "", normalize("NFKC", text).casefold())
 
 
 def _plain(text: str) -> str:

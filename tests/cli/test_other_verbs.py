@@ -298,3 +298,8 @@ def test_list_alone_says_what_can_be_listed(tmp_path):
     assert said.code == 0, said
     assert "ipchain list offices" in said.out.splitlines()
     assert "offices" in json.loads(ipchain("list", "--json", cwd=tmp_path).out)
+
+
+def test_a_run_says_how_it_understood_a_spelling(here):
+    said = ipchain("run", "healthy.ipchain.yaml", "--set", "network.bandwidth=10 Mb/s", "--dry-run", cwd=here)
+    assert (said.code, "W607" in said.err, "'10 Mbit/s'" in said.err) == (0, True, True)
