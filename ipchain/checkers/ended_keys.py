@@ -38,6 +38,8 @@ class _Copy:
     def turn(self, event: KeyChanged) -> None:
         """Change or revoke an office's consensus key after this height."""
         history = self.seats.setdefault(event.owner, [(0, event.old)])
+        if (event.height + 1, event.new) in history:
+            return  # an office that lost blocks executes them again
         if event.new or history[-1][1] == event.old:
             history.append((event.height + 1, event.new))
 

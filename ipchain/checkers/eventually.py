@@ -9,10 +9,15 @@ when the last fault ended, or with the run.
 - `evidence`: enough offices hold evidence of the offence against the accused office.
 - `leader`: one of the offices leads. An office that already leads at the start must continue until `within` or its turn
   ends, because a fault may just have cut off its followers. A target of the fault in `after ... starts` does not count.
+
+The condition must last until the next fault begins or the run ends. Blocks that an office loses in a restart count only
+from when it has them again. Under `same_ledger`, no office may by then lag by more than `within` (60 s without it). A
+new leader must stay until `within` is over or its turn ends.
 """
 
 from ipchain.checkers.guarantees import when_of
 from ipchain.checkers.ledgers import SameLedger
+from ipchain.checkers.liveness import BOUND_US
 from ipchain.checkers.timeline import Heights, Timeline
 from ipchain.checkers.title import TAKES_EFFECT
 from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
@@ -20,19 +25,32 @@ from ipchain.metrics.leadership import Leadership
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.expectations import Eventually, Expectation
 from ipchain.sentences.sentence import Sentence
-from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan
-from ipchain.trace.events import EvidenceHeld
+from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, FaultEnded, StoreOpened
+from ipchain.trace.events import NEW_STORE, EvidenceHeld
 
 Reached = tuple[Micros | None, tuple[OfficeId, ...]]
 """When it became true, None for never; and the offices that were last, or that still lack it."""
 
 
 class EventuallyChecker:
-    """Finds the first time at which the condition is true."""
+    """Finds the time from which the condition stays true."""
 
     __slots__ = (
-        "_check", "_entry", "_expectation", "_fork", "_heights", "_hit", "_holds_proof", "_leadership", "_refused",
-        "_timeline", "_when", "id", "watches",
+        "_check",
+        "_disturbed_at",
+        "_entry",
+        "_expectation",
+        "_fork",
+        "_healed_at",
+        "_heights",
+        "_hit",
+        "_holds_proof",
+        "_leadership",
+        "_refused",
+        "_timeline",
+        "_when",
+        "id",
+        "watches",
     )  # fmt: skip
 
     def __init__(self, expectation: Expectation) -> None:
@@ -49,16 +67,22 @@ class EventuallyChecker:
         self._entry: Record | None = None
         self._refused: Record | None = None
         self._hit: tuple[OfficeId, ...] = ()
+        self._disturbed_at: list[Micros] = []
+        self._healed_at: list[Micros] = []
         wanted: dict[str, tuple[type[Event], ...]] = {
             "same_ledger": Heights.watches,
             "entry": (*Heights.watches, EntryExecuted),
             "leader": Leadership.watches,
             "evidence": (EvidenceHeld,),
         }
-        self.watches = tuple(dict.fromkeys((*Timeline.watches, *wanted[self._check.what])))
+        self.watches = tuple(dict.fromkeys((*Timeline.watches, StoreOpened, *wanted[self._check.what])))
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the events that the condition depends on."""
+        if type(event) is FaultBegan or (type(event) is StoreOpened and event.row == NEW_STORE):
+            self._disturbed_at.append(now)
+        elif type(event) is FaultEnded:
+            self._healed_at.append(now)
         if type(event) in Timeline.watches:
             self._timeline.observe(now, event)
             if type(event) is FaultBegan and event.fault == self._when.after:
@@ -76,7 +100,7 @@ class EventuallyChecker:
             self._heights.observe(now, event)
             if type(event) is BlockCommitted and event.office in self._check.offices:
                 self._fork.observe(now, event)
-        else:
+        elif type(event) in Leadership.watches:
             self._leadership.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
@@ -98,11 +122,12 @@ class EventuallyChecker:
             return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, at, (refused.office,), (self._refused,))
         if self._check.what == "same_ledger" and not self._heights.greatest_at(end):
             return untested(say("never-committed"))
-        reached, offices = self._reached(since)
+        reached, offices = self._reached(since, end)
         within = self._expectation.within_us
         bound = None if within is None else since + within
         if reached is not None and (bound is None or reached <= bound):
-            return CheckResult(Finding.HOLDS, self._seen(reached, since), len(self._check.offices))
+            holds = CheckResult(Finding.HOLDS, self._seen(reached, since), len(self._check.offices))
+            return self._fell_behind(since, reached, end) or holds
         if bound is not None and end < bound:
             return untested(say("too-early", end=end))
         if bound is None and not self._timeline.completed:
@@ -127,10 +152,10 @@ class EventuallyChecker:
             return self._timeline.last_fault_end() or 0
         return 0
 
-    def _reached(self, since: Micros) -> Reached:
-        """The first moment from `since` on at which it was true."""
+    def _reached(self, since: Micros, end: Micros) -> Reached:
+        """The first moment from `since` on at which it was true and stayed so."""
         if self._check.what == "leader":
-            return self._leads(since)
+            return self._leads(since, end)
         if self._check.what == "evidence":
             return self._is_proven(since)
         if self._check.what == "same_ledger":
@@ -141,7 +166,32 @@ class EventuallyChecker:
             height = executed.height
         else:
             return None, self._check.offices
-        times = {office: self._heights.reached_at(office, height) for office in self._check.offices}
+        first, offices = self._all_hold(height, since, since)
+        return (None, offices) if first is None else self._all_hold(height, since, self._lasts_until(since, first, end))
+
+    def _lasts_until(self, since: Micros, reached: Micros, end: Micros) -> Micros:
+        """The last moment before the next fault. After the deadline its end counts too: that may restart an office."""
+        deadline = max(reached, since + (self._expectation.within_us or 0))
+        later = [at for at in self._disturbed_at if at > reached] + [at for at in self._healed_at if at > deadline]
+        return min(later, default=end + 1) - 1
+
+    def _fell_behind(self, since: Micros, reached: Micros, end: Micros) -> CheckResult | None:
+        """The failure of `same_ledger` if an office agreed at first, and then did not follow the others."""
+        until = self._lasts_until(since, reached, end)
+        then = until - (self._expectation.within_us or BOUND_US)
+        if self._check.what != "same_ledger" or then < reached:
+            return None
+        offices, heights = self._check.offices, self._heights
+        height = max(heights.of_office(office, then) for office in offices)
+        behind = tuple(sorted(office for office in offices if heights.of_office(office, until) < height))
+        if not behind:
+            return None
+        observed = say("observed:eventually.did-not-last", took=reached - since, offices=behind, height=height)
+        return CheckResult(Finding.DOES_NOT_HOLD, observed, len(offices), until, behind)
+
+    def _all_hold(self, height: int, since: Micros, until: Micros) -> Reached:
+        """When all offices got this height without losing it again by `until`."""
+        times = {office: self._heights.reached_at(office, height, until) for office in self._check.offices}
         lacking = tuple(sorted(office for office, at in times.items() if at is None))
         if lacking:
             return None, lacking
@@ -156,13 +206,17 @@ class EventuallyChecker:
         at, last = holders[self._check.least - 1]
         return max(at, since), (last,)
 
-    def _leads(self, since: Micros) -> Reached:
+    def _leads(self, since: Micros, end: Micros) -> Reached:
         bound = since + (self._expectation.within_us or 0)
         for reign in self._leadership.reigns:
             if reign.until is not None and reign.until <= since:
                 continue
             leads_on = reign.until is None or reign.until > bound or reign.is_over
-            counts = reign.since > since or (leads_on and reign.office not in self._hit)
+            if reign.since > since:
+                stays = reign.until is None or reign.until > self._lasts_until(since, reign.since, end)
+                counts = stays or reign.is_over or (leads_on and bound > since)
+            else:
+                counts = leads_on and reign.office not in self._hit
             if counts and reign.office in self._check.offices:
                 return max(reign.since, since), (reign.office,)
         return None, ()

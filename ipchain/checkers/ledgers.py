@@ -24,6 +24,7 @@ from ipchain.trace import (
     OfficeStarted,
     StoreOpened,
 )
+from ipchain.trace.events import NEW_STORE
 
 
 class SameLedger:
@@ -124,7 +125,7 @@ class NothingLost:
         self._owed: dict[OfficeId, tuple[Height, str]] = {}
         """What each office in quarantine had before: height and head."""
         self._fell_back: set[OfficeId] = set()
-        """Offices that are starting from a disk that lost blocks no peer had heard of."""
+        """Offices that are starting from a new store, or from a disk that lost blocks no peer had heard of."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """The ledger of one office grew, came back or was shown."""
@@ -136,7 +137,7 @@ class NothingLost:
             self._on_restart(now, event)
         elif type(event) is StoreOpened:
             self._quarantine.observe(event)
-            if event.row == LOST_UNHEARD:
+            if event.row in {LOST_UNHEARD, NEW_STORE}:
                 self._fell_back.add(event.office)
         elif type(event) is LedgerShown:
             self._on_final_ledger(now, event)

@@ -36,12 +36,13 @@ from ipchain.trace import (
     StepDecided,
     StoreOpened,
 )
+from ipchain.trace.events import NEW_STORE
 
 BOUND_US: Final = MINUTE
 """How long the offices may take. Source: docs/scenario-format.md, built-in guarantees."""
 
-ENTERS_NOTHING: Final = frozenset(("certify", "verify", "disclose", "query"))
-"""Verbs that an office answers from its own copy, without a ledger entry."""
+ENTERS_NOTHING: Final = frozenset(("certify", "verify", "disclose", "query", "new-store"))
+"""Verbs without a ledger entry."""
 
 Question = tuple[OfficeId, str]
 """A request: the office that received it, and its reference."""
@@ -122,6 +123,8 @@ class RegistersAgreeAfterFaults:
             self._quiet_since = now
         elif type(event) is StoreOpened:
             self._quarantine.observe(event)
+            if event.row == NEW_STORE:
+                self._quiet_since = now  # the loss of a store lasts until it is replaced
         elif type(event) is OfficeStarted:
             self._quarantine.observe(event)
             self._stopped.pop(event.office, None)
@@ -175,7 +178,7 @@ class RegistersAgreeAfterFaults:
             if self._is_late(question, until_us):
                 record = self._asked[question]
                 due = record[0]
-                key, moments = ("agree.undecided", {"since": since}) if due <= since else ("agree.stalled", {})
+                key, facts = self._why_undecided(due, since)
                 tally.break_(
                     until_us,
                     key,
@@ -184,9 +187,14 @@ class RegistersAgreeAfterFaults:
                     office=question[0],
                     request=question[1],
                     due=due,
-                    **moments,
+                    **facts,
                     bound=until_us - from_us,
                 )
+
+    def _why_undecided(self, due: Micros, since: Micros) -> tuple[str, dict[str, object]]:
+        if self._quarantine.offices:
+            return "agree.without-vote", {"since": max(due, since), "silent": self._quarantine.offices}
+        return ("agree.undecided", {"since": since}) if due <= since else ("agree.stalled", {})
 
     def _to_judge(self, since: Micros, end: Micros) -> list[tuple[Question, Micros, Micros]]:
         """The requests that were executed or whose deadline passed, each with its start time and deadline."""

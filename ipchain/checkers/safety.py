@@ -26,9 +26,11 @@ from ipchain.trace import (
     QuorumReached,
     RoundEntered,
     SteppedDown,
+    StoreOpened,
     VoteCast,
     VotersChanged,
 )
+from ipchain.trace.events import NEW_STORE
 
 QUORUM: Final[Mapping[str, Callable[[int], int]]] = {
     "raft": majority,
@@ -103,7 +105,7 @@ class OneLeader:
 
     __slots__ = ("_entered", "_leaders", "_leading", "_terms", "tally")
     name: Final = "one-leader"
-    watches: Final[tuple[type[Event], ...]] = (LeaderChosen, RoundEntered, SteppedDown, OfficeStarted)
+    watches: Final[tuple[type[Event], ...]] = (LeaderChosen, RoundEntered, SteppedDown, OfficeStarted, StoreOpened)
 
     def __init__(self, *, terms: bool = False) -> None:
         self.tally = CheckCount()
@@ -129,6 +131,8 @@ class OneLeader:
                 elif event.office in self._leading:
                     self._violation(now, event, "one-leader.still-leading", *self._leading[event.office])
                 self._entered[event.office] = (now, event)
+            case StoreOpened() if event.row == NEW_STORE:
+                self._entered.pop(event.office, None)
             case SteppedDown() | OfficeStarted():
                 self._leading.pop(event.office, None)
             case _:

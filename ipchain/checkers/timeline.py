@@ -3,12 +3,13 @@
 A step lasts from its due time to its decision. Windows are half-open: they include the start and exclude the end.
 """
 
-from bisect import bisect_left, bisect_right
+from bisect import bisect_right
 from dataclasses import dataclass
 from typing import Final, Literal
 
 from ipchain.checkers.verdict import CheckResult, say, untested
 from ipchain.names import Height, Micros, OfficeId
+from ipchain.recovery.diagnosis import RECOVERY, Action
 from ipchain.trace import (
     BlockCommitted,
     CalendarJumped,
@@ -23,9 +24,12 @@ from ipchain.trace import (
     StoreOpened,
 )
 
+ACTIONS: Final = {rule.case.value: rule.action for rule in RECOVERY}
+"""What an office does in each state that `StoreOpened` can report from its disk."""
+
 
 class Heights:
-    """Ledger heights over time, fed with its `watches`. What an office finds on its disk counts from its start."""
+    """Ledger heights over time, fed with its `watches`. A restart resets the height to that on the disk."""
 
     __slots__ = ("_first", "_reached")
     watches: Final[tuple[type[Event], ...]] = (BlockCommitted, OfficeStarted)
@@ -58,15 +62,21 @@ class Heights:
         place = bisect_right(times, at)
         return heights[place - 1] if place else 0
 
-    def reached_at(self, office: OfficeId, height: Height) -> Micros | None:
-        """When the office held this height (>= 1) for the first time; None when it never did."""
-        times, heights = self._reached.get(office, ((), ()))
-        place = bisect_left(heights, height)
-        return times[place] if place < len(times) else None
+    def reached_at(self, office: OfficeId, height: Height, since: Micros = 0) -> Micros | None:
+        """When the office got this height (>= 1), unless it lost it again by `since`; None if it never did."""
+        reached = None
+        for at, held in zip(*self._reached.get(office, ((), ())), strict=True):
+            if reached is not None and at > since:
+                break
+            if held < height:
+                reached = None
+            elif reached is None:
+                reached = at
+        return reached
 
     def _note(self, now: Micros, office: OfficeId, height: Height) -> None:
         times, heights = self._reached.setdefault(office, ([], []))
-        if not heights or height > heights[-1]:
+        if not heights or height != heights[-1]:
             times.append(now)
             heights.append(height)
 
@@ -88,10 +98,13 @@ class Quarantine:
     def observe(self, event: OfficeStarted | StoreOpened) -> None:
         """Record the state of the store that an office reports at its start."""
         office = event.office
-        if type(event) is StoreOpened:
-            self._told.add(office)
-            if not event.may_vote:
-                self._forgetful.add(office)
+        if type(event) is StoreOpened and not event.may_vote:
+            self._forgetful.add(office)
+            if ACTIONS.get(event.row) not in {Action.HALT, Action.REFUSE}:
+                self._told.add(office)  # the next `OfficeStarted` belongs to this start
+        elif type(event) is StoreOpened:
+            self._told.discard(office)
+            self._forgetful.discard(office)
         elif office in self._told:
             self._told.discard(office)
         else:
@@ -99,6 +112,11 @@ class Quarantine:
 
     def __contains__(self, office: OfficeId) -> bool:
         return office in self._forgetful
+
+    @property
+    def offices(self) -> tuple[OfficeId, ...]:
+        """All of them, sorted by code."""
+        return tuple(sorted(self._forgetful))
 
 
 Window = tuple[Micros, Micros]

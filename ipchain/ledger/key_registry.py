@@ -157,10 +157,12 @@ class KeyRegistry:
         since = self.consensus_key_changed_at.get(office)
         if since is None or height < since:
             return None
+        self._enter_renewals(self.height + 1)
         return self.history.key_at(office, KeyRole.CONSENSUS, height) or b""
 
     def all_consensus_keys(self, office: OfficeId) -> tuple[bytes, ...]:
         """Return every consensus key that this office ever had."""
+        self._enter_renewals(self.height + 1)
         return tuple(one.key for one in self.history.tenures.get((office, KeyRole.CONSENSUS), ()))
 
     def _named_by(self, content: Transaction, since: Height) -> Tenure | None:

@@ -19,7 +19,7 @@ from ipchain.trace import EntryExecuted, Event, OfficeStarted, Requested, RunSta
 IN_TIME_US: Final = 10 * SECOND
 """How soon a request must be decided to count as served. Source: docs/results.md, availability."""
 
-ENTERS_NOTHING: Final = frozenset(("certify", "verify", "disclose", "query"))
+ENTERS_NOTHING: Final = frozenset(("certify", "verify", "disclose", "query", "new-store"))
 TAKES_EFFECT: Final = frozenset(("final", "pending"))
 """Outcomes that make an entry final on the ledger; a pending right is an entry that is final."""
 

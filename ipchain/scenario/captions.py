@@ -48,6 +48,7 @@ from ipchain.scenario.steps import (
     Extend,
     Jump,
     License,
+    NewStore,
     Propose,
     Query,
     Register,
@@ -115,6 +116,8 @@ def _step(verb: str, act: Act, names: Names) -> Sentence:
             return _say("asked", office=office, right=act.right)
         case Jump():
             return _say("jumps", term=term_text(act.by))
+        case NewStore():
+            return _say("new-store", office=office)
         case RotateKey():
             return _say("rotates-key", office=office, which=act.role.value)
         case Propose():

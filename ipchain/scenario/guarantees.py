@@ -11,7 +11,7 @@ from ipchain.names import OfficeId
 from ipchain.scenario.expectations import BUILT_IN
 from ipchain.scenario.faults import Byzantine, KeyFault
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.steps import Propose, Query, RotateKey
+from ipchain.scenario.steps import NewStore, Propose, Query, RotateKey
 
 ON_DECISIONS: Final = "decisions-follow-from-ballots"
 
@@ -32,7 +32,7 @@ ON_KEYS: Final = "keys-end-in-time"
 
 def changes_keys(scenario: Scenario) -> bool:
     """True when a step or a fault changes a key of an office."""
-    return any(isinstance(step.act, RotateKey) for step in scenario.steps) or any(
+    return any(isinstance(step.act, RotateKey | NewStore) for step in scenario.steps) or any(
         isinstance(fault.what, KeyFault) for fault in scenario.faults
     )
 

@@ -208,6 +208,13 @@ class RotateKey:
     role: KeyRole = KeyRole.EVENT
 
 
+@dataclass(frozen=True, slots=True)
+class NewStore:
+    """An office that lost its store or its votes gets a new consensus key and an empty store."""
+
+    at_office: OfficeId
+
+
 Act = (
     Register
     | Extend
@@ -223,10 +230,11 @@ Act = (
     | Propose
     | Vote
     | RotateKey
+    | NewStore
 )
 Verb = Literal[
     "register", "extend", "assign", "record", "license", "renew", "surrender", "correct", "oppose",
-    "freeze", "decide", "certify", "verify", "disclose", "query", "jump", "propose", "vote", "rotate-key",
+    "freeze", "decide", "certify", "verify", "disclose", "query", "jump", "propose", "vote", "rotate-key", "new-store",
 ]  # fmt: skip
 Reaches = Literal["submitted", "accepted", "final"]
 
@@ -746,6 +754,15 @@ _TABLE: Final = (
         word("rotate-key", RotateKey, "an office gets a new key; the old one agrees", _AT_OFFICE, _CHANGED_ROLE),
         outcomes=("final", "refused"),
     ),
+    _Verb(
+        word(
+            "new-store",
+            NewStore,
+            "an office gets a new consensus key and an empty store; once their ledgers are equal, all offices restart",
+            Key("at_office", Scalar("office"), "the office that lost its store or its votes", required=True),
+        ),
+        outcomes=("restarted",),
+    ),
     _Verb(Key("upgrade", Group("upgrade", _MEMBER), "an office gets a new version", later=True)),
 )
 _VERBS: Final = {verb.word.key: verb for verb in _TABLE}
@@ -823,6 +840,7 @@ OUTCOME_WORDS: Final = OneOf(
         "valid": "the certificate, or the text that was shown, is in order",
         "invalid": "the certificate, or the text that was shown, is not in order",
         "answered": "the office answered",
+        "restarted": "the office has its new store",
         "jumped": "the legal calendar moved",
         **RESULTS.words,
     },

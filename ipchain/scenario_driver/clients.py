@@ -5,6 +5,7 @@ lost requests under the same reference, which an office accepts only once. A ste
 executes its entry; an extension when that office has executed the answers of all designated offices.
 """
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
@@ -27,6 +28,7 @@ from ipchain.scenario.steps import (
     Disclose,
     Extend,
     Jump,
+    NewStore,
     Propose,
     Query,
     RotateKey,
@@ -137,7 +139,8 @@ class Extension:
 class Clients:
     """All clients of one run. The driver calls `plan` and passes on the events named by `listeners`."""
 
-    def __init__(self, world: DriverHost, calendar: RunCalendar) -> None:
+    def __init__(self, world: DriverHost, calendar: RunCalendar, restart: Callable[[Micros, OfficeId], None]) -> None:
+        self._restart = restart
         self._world = world
         scenario = world.scenario
         self._steps = {step.id: step for step in scenario.steps}
@@ -228,6 +231,8 @@ class Clients:
             self._query(now, step)
         elif isinstance(act, Disclose):
             self._disclose(now, step, act)
+        elif isinstance(act, NewStore):
+            self._new_store(now, step, act.at_office)
         elif isinstance(act, RotateKey):
             assert self._keys is not None, step
             self.submit(now, act.at_office, step.id, self._keys.rotation(act.at_office, act.role))
@@ -237,6 +242,20 @@ class Clients:
             self._keys.forge(now, step, act.at_office, forged)
         else:
             self.submit(now, act.at_office, step.id, request_of(step, act))
+
+    def _new_store(self, now: Micros, step: Step, office: OfficeId) -> None:
+        """Follow the operator's manual: wait for equal ledgers, stop all, renew the key, replace the store, start."""
+        injector = self._world.fault_injector
+        assert injector is not None, "a live run refuses this step"
+        assert self._keys is not None, step
+        height = injector.common_height(office)
+        if height is None:
+            self._world.at(now + RETRY_AFTER_US // 10, lambda then: self._new_store(then, step, office))
+            return
+        injector.renew_and_replace_store(now, self._keys.renewal(office, height))
+        for one in self._world.scenario.offices:
+            self._restart(now, one.code)
+        self.decide(now, step, "restarted")
 
     def _right_of(self, step: Step) -> str:
         """The right, or the motion, that the step is about."""
@@ -249,7 +268,7 @@ class Clients:
             return step.id
         if isinstance(act, Vote):
             return act.proposal
-        return "" if isinstance(act, Jump | RotateKey) else act.right
+        return "" if isinstance(act, Jump | RotateKey | NewStore) else act.right
 
     def _query(self, now: Micros, step: Step) -> None:
         """Run a read-only step, which one office answers from its own copy."""

@@ -19,7 +19,7 @@ class ScenarioDriver:
     def __init__(self, world: DriverHost, topology: Topology, calendar: RunCalendar | None = None) -> None:
         self.calendar: Final = calendar or RunCalendar(world.scenario.calendar)
         self._world = world
-        self._clients = Clients(world, self.calendar)
+        self._clients = Clients(world, self.calendar, self.restart_if_free)
         self._faults = Faults(world, topology)
 
     @property

@@ -8,10 +8,11 @@ from datetime import date
 from typing import Protocol
 
 from ipchain.consensus.core import CoreStatus
+from ipchain.identity.key_history import Renewal
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Micros, OfficeId
+from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.queries import Answer, Question
 from ipchain.office.state import Request
@@ -35,6 +36,14 @@ class FaultInjector(Protocol):
 
     def disk_hits(self, office: OfficeId, how: DiskTrouble) -> int:
         """How often the disk fault has had an effect so far."""
+        ...
+
+    def common_height(self, office: OfficeId) -> Height | None:
+        """The height of all intact ledgers; None while they differ, or one of another office is unavailable."""
+        ...
+
+    def renew_and_replace_store(self, now: Micros, renewal: Renewal) -> None:
+        """Stop all offices, give them the new key, and give its owner an empty store. The caller starts them."""
         ...
 
     def set_crash_point(self, office: OfficeId, at: Boundary) -> None:

@@ -19,9 +19,10 @@ from ipchain.identity.key_changes import (
     RotateKey,
     SignedChange,
     act_of_change,
+    change_of_act,
     signature_of,
 )
-from ipchain.identity.key_history import KeyHistory, first_keys
+from ipchain.identity.key_history import KeyHistory, Renewal, first_keys
 from ipchain.identity.keys import Ed25519Signer, Signer, simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
@@ -116,6 +117,8 @@ class OfficeKeys:
         """The key that the ledger has for an office, once it is no longer the first."""
         self._recovery: dict[OfficeId, int] = {}
         """The number of the recovery key that the ledger has for an office, once it is no longer the first."""
+        self._consensus_keys: dict[OfficeId, dict[bytes, None]] = {}
+        """The new consensus keys of each office that took effect, in order."""
         self._thieves: dict[OfficeId, tuple[bytes | None, Signer]] = {}
         self._stolen_after: dict[str, Height] = {}
         self._forgeries: dict[str, Forgery] = {}
@@ -144,6 +147,8 @@ class OfficeKeys:
                     for number in count(1)
                     if public_half(self._scenario, event.owner, KeyRole.RECOVERY, number) == new
                 )
+            elif event.role == KeyRole.CONSENSUS.value and event.new:
+                self._consensus_keys.setdefault(event.owner, {})[bytes.fromhex(event.new)] = None
         elif isinstance(event, AdmissionRefused):
             self._refused(now, event)
         elif isinstance(event, EntryExecuted):
@@ -184,8 +189,14 @@ class OfficeKeys:
             entered_by = next(others, what.office)
         self._clients.submit(now, entered_by, reference, act)
 
-    def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False) -> KeyAct:
-        """Make a new key, add it to the office's key ring, and return the signed rotation."""
+    def renewal(self, office: OfficeId, after: Height) -> Renewal:
+        """A new consensus key for the consortium file. It replaces the key in force, even if a change still waits."""
+        first = public_half(self._scenario, office, KeyRole.CONSENSUS)
+        old = next(reversed(self._consensus_keys.get(office, {})), first)
+        return Renewal(after, change_of_act(self.rotation(office, KeyRole.CONSENSUS, by_recovery=True, replaces=old)))
+
+    def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False, replaces: bytes = b"") -> KeyAct:
+        """Make a new key, put it on the office's ring, and say that it takes the place of the old one."""
         number = self._made.get((office, role), 0)
         self._made[office, role] = number + 1
         new = public_half(self._scenario, office, role, number + 1)
@@ -194,7 +205,7 @@ class OfficeKeys:
         if role is not KeyRole.RECOVERY:
             # The recovery key is kept offline and signs only key changes.
             self._world.ring(office, role).put(new, Ed25519Signer(office, network, secret.expose()))
-        change = RotateKey(office, role, public_half(self._scenario, office, role, number), new)
+        change = RotateKey(office, role, replaces or public_half(self._scenario, office, role, number), new)
         by_new = signature_of(change, network, office, secret)
         if by_recovery:
             return act_of_change(SignedChange(change, by_new=by_new, by_recovery=self._by_recovery(change)))

@@ -2,7 +2,8 @@
 
 from collections.abc import Mapping
 
-from ipchain.names import Micros, OfficeId
+from ipchain.identity.key_history import Renewal
+from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.faults import Boundary, DiskTrouble
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.recovery import Recovery
@@ -30,6 +31,14 @@ class SimulatedFaultInjector:
     def disk_hits(self, office: OfficeId, how: DiskTrouble) -> int:
         """How often the disk fault has had an effect so far."""
         return self._disks().struck(office, how)
+
+    def common_height(self, office: OfficeId) -> Height | None:
+        """The height of all intact ledgers; None while they differ, or one of another office is unavailable."""
+        return self._disks().common_height(office)
+
+    def renew_and_replace_store(self, now: Micros, renewal: Renewal) -> None:
+        """Stop all offices, give them the new key, and give its owner an empty store. The caller starts them."""
+        self._disks().renew_and_replace_store(now, renewal)
 
     def set_crash_point(self, office: OfficeId, at: Boundary) -> None:
         """Crash the office when it next reaches this point."""

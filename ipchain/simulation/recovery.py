@@ -12,6 +12,8 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import NOTHING, Broadcast, Effect, Message, Persist, Record, Send
 from ipchain.errors import invariant
+from ipchain.identity.key_changes import RotateKey
+from ipchain.identity.key_history import Renewal
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.history import blocks_of
@@ -25,12 +27,15 @@ from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.replayed_events import replayed_events
 from ipchain.scenario.faults import Crash, DiskFault, DiskTrouble
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.steps import NewStore
 from ipchain.scenario_driver.network import Network
 from ipchain.simulation import faulty_disk
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.peer_queries import PeerQueries
+from ipchain.simulation.renewed_keys import with_renewal
 from ipchain.simulation.scheduler import Scheduler
-from ipchain.trace import LOST_UNHEARD, BlockCommitted, Event, OfficeStarted, StoreOpened, Trace
+from ipchain.trace import LOST_UNHEARD, BlockCommitted, Event, KeyChanged, OfficeStarted, StoreOpened, Trace
+from ipchain.trace.events import NEW_STORE
 
 
 class Learner(Office):
@@ -75,8 +80,8 @@ _NUMBERS_PER_START: Final = 1 << 32
 
 
 def is_needed(scenario: Scenario) -> bool:
-    """True if the scenario has a disk fault or a crash point. Otherwise plain disks suffice."""
-    return any(
+    """True if the scenario has a disk fault, a crash point or a new store. Otherwise plain disks suffice."""
+    return any(isinstance(step.act, NewStore) for step in scenario.steps) or any(
         isinstance(fault.what, DiskFault) or (isinstance(fault.what, Crash) and fault.what.at is not None)
         for fault in scenario.faults
     )
@@ -258,11 +263,34 @@ class Recovery:
 
     # ---- faults ----------------------------------------------------------------------------------
 
+    def common_height(self, office: OfficeId) -> Height | None:
+        """The height of all intact ledgers; None while they differ, or one of another office is unavailable."""
+        heights = {
+            host.office.height if host.office is not None and host.is_free else None
+            for one, host in self._hosts.items()
+            if self._found[one].may_promise and (one != office or host.office is not None)
+        }
+        return heights.pop() if len(heights) == 1 else None
+
+    def renew_and_replace_store(self, now: Micros, renewal: Renewal) -> None:
+        """Stop all offices, give them the new key, and give its owner an empty store. The caller starts them."""
+        change = renewal.signed.change
+        assert isinstance(change, RotateKey)
+        self.replace_store(now, change.office)
+        for office, host in self._hosts.items():
+            host.crash(now)
+            host.config = with_renewal(host.config, renewal)
+            keys = (change.role.value, change.old.hex(), change.new.hex())
+            self._trace.record(
+                now, KeyChanged(office, renewal.after, change.office, *keys, revoked=False, contested=())
+            )
+
     def replace_store(self, now: Micros, office: OfficeId) -> None:
         """Stop the office and give it an empty store, as after its key was replaced. The caller starts it."""
         host = self._hosts[office]
         host.crash(now)
         self._disks[office].erase()
+        self._trace.record(now, StoreOpened(office, NEW_STORE, may_vote=True, records=0))
         self._queries.heard.forget_sender(office)
         self._reported[office] = self._longest_sent[office] = 0
         self._store_heights[office] = max(self._reported.values())

@@ -422,6 +422,9 @@ class ContentsTried(Event, frozen=True, tag=True):
 # ---- fault hits and damaged stores --------------------------------------------------------------
 
 
+NEW_STORE: Final = "new-store"
+"""A row of `StoreOpened`: the office has an empty store and a new consensus key, so its old votes do not bind it."""
+
 LOST_UNHEARD: Final = "lost-unheard"
 """A row of `StoreOpened`: the disk lost blocks, but no peer received a message that depended on them."""
 

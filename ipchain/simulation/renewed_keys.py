@@ -1,0 +1,52 @@
+"""A consensus key that the consortium file replaces while the simulated offices are stopped."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from ipchain.identity.key_changes import RotateKey
+from ipchain.identity.key_history import Renewal
+from ipchain.identity.key_ring import KeyRing
+from ipchain.identity.keys import Verifier, forged_one_by_one, signed_with
+from ipchain.identity.purposes import KeyRole, role_of
+from ipchain.names import Height, OfficeId
+from ipchain.office.config import OfficeConfig
+
+
+def with_renewal(config: OfficeConfig, renewal: Renewal) -> OfficeConfig:
+    """An office's configuration under the new consortium file. The key's owner keeps only the new key."""
+    change, ring = renewal.signed.change, config.changing_ring(KeyRole.CONSENSUS)
+    assert isinstance(change, RotateKey)
+    assert config.keys is not None
+    signer = ring.signer_for(change.new)
+    if signer is not None:
+        ring = KeyRing(signer)
+        ring.put(change.new, signer)
+    verifier = _RenewedVerifier(config.verifier, config.keys.network, change, renewal.after)
+    return replace(config, verifier=verifier, consensus_ring=ring, renewals=(*config.renewals, renewal))
+
+
+@dataclass(frozen=True, slots=True)
+class _RenewedVerifier:
+    """Like `HistoricalVerifier`, but over ideal signatures too: the old key counts only up to block `after`."""
+
+    before: Verifier
+    network: str
+    change: RotateKey
+    after: Height
+    accepts_old: bool = False
+
+    def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
+        if office == self.change.office and role_of(purpose) is KeyRole.CONSENSUS:
+            if signed_with(self.change.new, self.network, office, purpose, statement, signature):
+                return True
+            if not self.accepts_old:
+                return False
+        return self.before.verify(office, purpose, statement, signature)
+
+    def forged(
+        self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
+    ) -> tuple[int, ...]:
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
+
+    def about(self, height: Height) -> Verifier:
+        return self if height > self.after else replace(self, before=self.before.about(height), accepts_old=True)
