@@ -14,9 +14,10 @@ from ipchain.errors import UsageError
 from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
-from ipchain.scenario.faults import Busy, Byzantine, Crash, DiskFault, Fault, Mishap
+from ipchain.scenario.faults import Busy, Byzantine, Crash, DiskFault, Mishap
 from ipchain.scenario.guarantees import changes_keys
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.steps import NewStore
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source
 from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.trace import Listeners, Trace
@@ -133,23 +134,28 @@ def is_simulated_only(what: Mishap) -> bool:
 
 
 def check_plays_live(scenario: Scenario, *, has_bytes: bool) -> None:
-    """Raises ScenarioError with every fault of the scenario that this live run cannot play.
+    """Raises ScenarioError with every fault and step of the scenario that this live run cannot play.
 
     `has_bytes`: messages travel as frames, so that some of them can be changed.
     """
     problems = [
-        _problem(scenario, fault)
+        _problem(scenario, "fault", fault.id, fault.kind, fault.line)
         for fault in scenario.faults
         if is_simulated_only(fault.what) or (fault.kind == "garble" and not has_bytes)
+    ]
+    problems += [
+        _problem(scenario, "step", step.id, step.verb, step.line)
+        for step in scenario.steps
+        if isinstance(step.act, NewStore)
     ]
     if problems:
         raise ScenarioError(problems)
 
 
-def _problem(scenario: Scenario, fault: Fault) -> Problem:
+def _problem(scenario: Scenario, what: str, name: str, kind: str, line: int) -> Problem:
     source = Source.of(scenario.path, scenario.source.decode("utf-8", "replace"))
-    text = source.lines[fault.line - 1] if 0 < fault.line <= len(source.lines) else ""
+    text = source.lines[line - 1] if 0 < line <= len(source.lines) else ""
     begins = len(text) - len(text.lstrip(" -"))
-    spot = Position(source, fault.line, begins + 1, max(1, len(text) - begins))
-    said = f"the fault '{fault.id}' ({fault.kind}) cannot be played by this live run"
-    return Problem("E607", spot, said, "leave out '--transport', or take the fault away")
+    spot = Position(source, line, begins + 1, max(1, len(text) - begins))
+    said = f"the {what} '{name}' ({kind}) cannot be played by this live run"
+    return Problem("E607", spot, said, f"leave out '--transport', or take the {what} away")

@@ -81,6 +81,9 @@ def how_many_hold(summary: Summary) -> str:
     broken = (
         "; " + terminal_text("broke", checks=", ".join(map(visible_text, summary.broken))) if summary.broken else ""
     )
+    failed = [check.id for check in summary.checks if check.built_in and check.verdict == "does-not-hold"]
+    if failed and not broken:
+        broken = "; " + terminal_text("built-in-broke", checks=", ".join(failed))
     return _count(summary) + broken
 
 
@@ -108,6 +111,7 @@ def _lines(summary: Summary, file: str) -> Iterator[str]:
     yield f"# {markdown(summary.title)}"
     yield ""
     yield f"**{VERDICTS[summary.verdict]}**: {how_many_hold(summary)}."
+    yield from summary.notices
     yield summary.note
     if summary.ended in ENDED:
         yield ENDED[summary.ended]

@@ -12,6 +12,7 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta, Struct
 
+from ipchain.checkers.lost_votes import LostVote, lost_vote_notices, lost_votes
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Result
@@ -203,6 +204,8 @@ class Summary(Struct, frozen=True, kw_only=True):
     differs: Differs | None = None
     faults: tuple[FaultStruck, ...] = ()
     live: Annotated[PlayedLive | None, Meta(description="null for a simulated run")] = None
+    lost_votes: tuple[LostVote, ...] = ()
+    notices: Annotated[tuple[str, ...], Meta(description="lost_votes and their consequences, as sentences")] = ()
 
     @property
     def broken(self) -> tuple[str, ...]:
@@ -250,6 +253,7 @@ def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summ
     scenario = result.scenario
     model = MODELS[scenario.consensus.model]
     written = [verdict.finding for verdict in result.verdicts if not verdict.built_in]
+    lost = lost_votes(result.trace.compact)
     return Summary(
         schema=FORMAT,
         note=SIMULATED if result.live is None else LIVE,
@@ -275,6 +279,8 @@ def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summ
         differs=differs,
         faults=tuple(_faults(result)),
         live=None if result.live is None else _live(result.live),
+        lost_votes=lost,
+        notices=tuple(map(str, lost_vote_notices(scenario, result.trace, lost))),
     )
 
 

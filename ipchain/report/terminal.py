@@ -112,6 +112,7 @@ def one_of_several(shown: Shown, *, verbose: int) -> Iterator[Line]:
     )
     wanted = [check for check in summary.checks if verbose or check.needs_attention]
     yield from _checks(wanted, verbose=verbose)
+    yield from _notices(summary)
     if wanted:
         yield ((f"  Reproduce: {visible_text(shown.reproduce)}", "faint"),)
 
@@ -177,8 +178,14 @@ def _guarantees(summary: Summary) -> Iterator[Line]:
         yield (("              " + terminal_text("idle-guarantees", count=idle), "faint"),)
 
 
+def _notices(summary: Summary) -> Iterator[Line]:
+    for notice in summary.notices:
+        yield ((f"  {notice}", "doubt"),)
+
+
 def _remarks(shown: Shown) -> Iterator[Line]:
     summary = shown.summary
+    yield from _notices(summary)
     for caution in (*summary.cautions, summary.note):
         yield ((f"  {caution}", "faint"),)
     if summary.live is not None:

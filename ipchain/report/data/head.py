@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.checkers.lost_votes import lost_vote_notices
 from ipchain.experiment.runner import Result
 from ipchain.report.data.localized import LocalizedText, localized, model_promise
 from ipchain.report.summary import BEYOND, PlayedLive, Summary
@@ -53,6 +54,7 @@ class Head(Struct, frozen=True, kw_only=True):
     duration_us: int
     trace_sha256: str
     live: PlayedLive | None = None
+    notices: tuple[LocalizedText, ...] = ()
 
 
 def gather_head(result: Result, summary: Summary) -> Head:
@@ -86,4 +88,5 @@ def gather_head(result: Result, summary: Summary) -> Head:
         duration_us=summary.duration_us,
         trace_sha256=summary.trace_sha256,
         live=summary.live,
+        notices=tuple(map(localized, lost_vote_notices(scenario, result.trace, summary.lost_votes))),
     )

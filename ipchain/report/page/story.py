@@ -26,6 +26,7 @@ OUTCOMES: Final[Mapping[str, tuple[str, str]]] = {
     "valid": ("story.valid", "good"),
     "invalid": ("story.invalid", "stop"),
     "answered": ("story.answered", "good"),
+    "restarted": ("story.restarted", "good"),
     "jumped": ("story.jumped", "good"),
     "adopted": ("story.adopted", "good"),
     "rejected": ("story.rejected", "stop"),

@@ -121,6 +121,7 @@ def _count(checks: Sequence[Shown], word: CheckWord | str) -> int:
 
 def _remarks(dossier: RunData, words: Words) -> Iterator[str]:
     head = dossier.head
+    yield from map(words.said, head.notices)
     if head.ended in _ENDED:
         times = {"time": words.time(head.ended_at_us), "planned": words.time(head.duration_us)}
         yield words.say(_ENDED[head.ended], **times)
