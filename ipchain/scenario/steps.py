@@ -758,7 +758,7 @@ _TABLE: Final = (
         word(
             "new-store",
             NewStore,
-            "an office gets a new consensus key and an empty store; once their ledgers are equal, all offices restart",
+            "an office restarts with a new consensus key and an empty store (simulation only)",
             Key("at_office", Scalar("office"), "the office that lost its store or its votes", required=True),
         ),
         outcomes=("restarted",),

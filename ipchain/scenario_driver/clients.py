@@ -41,6 +41,7 @@ from ipchain.scenario.steps import (
 from ipchain.scenario_driver.client_retries import ClientRetries
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load import plan_load
+from ipchain.scenario_driver.new_store import StoreReplacement
 from ipchain.scenario_driver.office_keys import OfficeKeys
 from ipchain.scenario_driver.queries import RETRY_AFTER_US, Disclosure, Verdicts, ask
 from ipchain.scenario_driver.run_calendar import RunCalendar
@@ -232,7 +233,8 @@ class Clients:
         elif isinstance(act, Disclose):
             self._disclose(now, step, act)
         elif isinstance(act, NewStore):
-            self._new_store(now, step, act.at_office)
+            assert self._keys is not None, step
+            StoreReplacement(self._world, self, self._keys, self._restart, step, act.at_office).advance(now)
         elif isinstance(act, RotateKey):
             assert self._keys is not None, step
             self.submit(now, act.at_office, step.id, self._keys.rotation(act.at_office, act.role))
@@ -242,20 +244,6 @@ class Clients:
             self._keys.forge(now, step, act.at_office, forged)
         else:
             self.submit(now, act.at_office, step.id, request_of(step, act))
-
-    def _new_store(self, now: Micros, step: Step, office: OfficeId) -> None:
-        """Follow the operator's manual: wait for equal ledgers, stop all, renew the key, replace the store, start."""
-        injector = self._world.fault_injector
-        assert injector is not None, "a live run refuses this step"
-        assert self._keys is not None, step
-        height = injector.common_height(office)
-        if height is None:
-            self._world.at(now + RETRY_AFTER_US // 10, lambda then: self._new_store(then, step, office))
-            return
-        injector.renew_and_replace_store(now, self._keys.renewal(office, height))
-        for one in self._world.scenario.offices:
-            self._restart(now, one.code)
-        self.decide(now, step, "restarted")
 
     def _right_of(self, step: Step) -> str:
         """The right, or the motion, that the step is about."""

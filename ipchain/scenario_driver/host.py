@@ -42,8 +42,12 @@ class FaultInjector(Protocol):
         """The height of all intact ledgers; None while they differ, or one of another office is unavailable."""
         ...
 
-    def renew_and_replace_store(self, now: Micros, renewal: Renewal) -> None:
-        """Stop all offices, give them the new key, and give its owner an empty store. The caller starts them."""
+    def replace_store(self, now: Micros, office: OfficeId) -> None:
+        """Stop the office and give it an empty store. The caller starts it."""
+        ...
+
+    def renew_key(self, now: Micros, renewal: Renewal) -> None:
+        """Stop all offices and add this change to their consortium file. The caller starts them."""
         ...
 
     def set_crash_point(self, office: OfficeId, at: Boundary) -> None:

@@ -19,10 +19,9 @@ from ipchain.identity.key_changes import (
     RotateKey,
     SignedChange,
     act_of_change,
-    change_of_act,
     signature_of,
 )
-from ipchain.identity.key_history import KeyHistory, Renewal, first_keys
+from ipchain.identity.key_history import KeyHistory, first_keys
 from ipchain.identity.keys import Ed25519Signer, Signer, simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
@@ -117,8 +116,8 @@ class OfficeKeys:
         """The key that the ledger has for an office, once it is no longer the first."""
         self._recovery: dict[OfficeId, int] = {}
         """The number of the recovery key that the ledger has for an office, once it is no longer the first."""
-        self._consensus_keys: dict[OfficeId, dict[bytes, None]] = {}
-        """The new consensus keys of each office that took effect, in order."""
+        self._consensus_keys: dict[OfficeId, dict[bytes, Height]] = {}
+        """The new consensus keys of each office in order, with the last block before each is valid."""
         self._thieves: dict[OfficeId, tuple[bytes | None, Signer]] = {}
         self._stolen_after: dict[str, Height] = {}
         self._forgeries: dict[str, Forgery] = {}
@@ -148,7 +147,7 @@ class OfficeKeys:
                     if public_half(self._scenario, event.owner, KeyRole.RECOVERY, number) == new
                 )
             elif event.role == KeyRole.CONSENSUS.value and event.new:
-                self._consensus_keys.setdefault(event.owner, {})[bytes.fromhex(event.new)] = None
+                self._consensus_keys.setdefault(event.owner, {})[bytes.fromhex(event.new)] = event.height
         elif isinstance(event, AdmissionRefused):
             self._refused(now, event)
         elif isinstance(event, EntryExecuted):
@@ -189,11 +188,19 @@ class OfficeKeys:
             entered_by = next(others, what.office)
         self._clients.submit(now, entered_by, reference, act)
 
-    def renewal(self, office: OfficeId, after: Height) -> Renewal:
-        """A new consensus key for the consortium file. It replaces the key in force, even if a change still waits."""
+    def consensus_key(self, office: OfficeId) -> bytes:
+        """The office's newest consensus key on the ledger or in the consortium file."""
         first = public_half(self._scenario, office, KeyRole.CONSENSUS)
-        old = next(reversed(self._consensus_keys.get(office, {})), first)
-        return Renewal(after, change_of_act(self.rotation(office, KeyRole.CONSENSUS, by_recovery=True, replaces=old)))
+        return next(reversed(self._consensus_keys.get(office, {})), first)
+
+    def blocks_until_valid(self, office: OfficeId, key: bytes) -> int:
+        """How many more blocks the ledger needs before this new consensus key is valid."""
+        return max(0, self._consensus_keys[office][key] - self._height)
+
+    def revocation_of(self, office: OfficeId, key: bytes) -> KeyAct:
+        """Revoke this consensus key with the recovery key."""
+        change = RevokeKey(office, KeyRole.CONSENSUS, key, None)
+        return act_of_change(SignedChange(change, by_recovery=self._by_recovery(change)))
 
     def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False, replaces: bytes = b"") -> KeyAct:
         """Make a new key, put it on the office's ring, and say that it takes the place of the old one."""

@@ -36,9 +36,13 @@ class SimulatedFaultInjector:
         """The height of all intact ledgers; None while they differ, or one of another office is unavailable."""
         return self._disks().common_height(office)
 
-    def renew_and_replace_store(self, now: Micros, renewal: Renewal) -> None:
-        """Stop all offices, give them the new key, and give its owner an empty store. The caller starts them."""
-        self._disks().renew_and_replace_store(now, renewal)
+    def replace_store(self, now: Micros, office: OfficeId) -> None:
+        """Stop the office and give it an empty store. The caller starts it."""
+        self._disks().replace_store(now, office)
+
+    def renew_key(self, now: Micros, renewal: Renewal) -> None:
+        """Stop all offices and add this change to their consortium file. The caller starts them."""
+        self._disks().renew_key(now, renewal)
 
     def set_crash_point(self, office: OfficeId, at: Boundary) -> None:
         """Crash the office when it next reaches this point."""

@@ -272,11 +272,10 @@ class Recovery:
         }
         return heights.pop() if len(heights) == 1 else None
 
-    def renew_and_replace_store(self, now: Micros, renewal: Renewal) -> None:
-        """Stop all offices, give them the new key, and give its owner an empty store. The caller starts them."""
+    def renew_key(self, now: Micros, renewal: Renewal) -> None:
+        """Stop all offices and add this change to their consortium file. The caller starts them."""
         change = renewal.signed.change
         assert isinstance(change, RotateKey)
-        self.replace_store(now, change.office)
         for office, host in self._hosts.items():
             host.crash(now)
             host.config = with_renewal(host.config, renewal)

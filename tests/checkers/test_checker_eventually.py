@@ -46,7 +46,7 @@ class TestSameLedger:
         assert judged(CUT, "same_ledger", after="cut", within_us=30 * SECOND, end=220).finding is UNTESTED
 
     def test_blocks_made_final_meanwhile_are_not_waited_for(self):
-        records = [*CUT, *blocks((210, "EM", 3), (220, "AU", 2))]
+        records = [*CUT, *blocks((210, "EM", 3), (220, "AU", 2), (235, "AU", 3), (235, "RU", 3))]
         assert judged(records, "same_ledger", after="cut", within_us=30 * SECOND).finding is HOLDS
 
     def test_different_blocks_are_flagged_however_high_they_are(self):
@@ -159,3 +159,31 @@ class TestLeader:
 
     def test_a_run_cut_short_before_a_leader_came_is_no_test(self):
         assert judged([], "leader", why="interrupted").finding is UNTESTED
+
+
+class TestItMustLast:
+    AGREED = (*CUT, *blocks((201, "AU", 2)))
+    LOST = (*AGREED, (202 * SECOND, started("AU", 1, again=True)))
+
+    def same_ledger(self, *records):
+        return judged(records, "same_ledger", after="cut", within_us=30 * SECOND)
+
+    def test_blocks_that_a_restart_loses_count_from_when_they_are_back(self):
+        assert (self.same_ledger(*self.LOST).finding, self.same_ledger(*self.LOST).offices) == (BROKEN, ("AU",))
+        assert self.same_ledger(*self.LOST, *blocks((220, "AU", 2))).observed.facts["took"] == 20 * SECOND
+        assert self.same_ledger(*self.LOST, *blocks((240, "AU", 2))).finding is BROKEN
+
+    def test_an_office_that_stops_following_is_flagged(self):
+        found = self.same_ledger(*self.AGREED, *blocks((300, "EM", 3), (300, "RU", 3)))
+        assert (found.finding, found.offices) == (BROKEN, ("AU",))
+        assert self.same_ledger(*self.AGREED, *blocks((599, "EM", 3))).finding is HOLDS
+
+    def test_what_a_later_fault_does_is_not_held_against_it(self):
+        later = (*fault("disk", 300, 310), (310 * SECOND, started("AU", 1, again=True)), *blocks((320, "EM", 3)))
+        assert self.same_ledger(*self.AGREED, *later).finding is HOLDS
+
+    def test_a_leader_that_steps_down_at_once_does_not_count(self):
+        brief = [(5 * SECOND, LeaderChosen("AU", 1)), (6 * SECOND, SteppedDown("AU", 1, "no-quorum"))]
+        assert judged(brief, "leader", within_us=30 * SECOND).finding is BROKEN
+        assert judged(brief, "leader").finding is BROKEN
+        assert judged([*brief, (9 * SECOND, LeaderChosen("EM", 2))], "leader", within_us=30 * SECOND).finding is HOLDS

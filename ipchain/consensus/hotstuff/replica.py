@@ -8,7 +8,7 @@ Source: HotStuff paper, algorithm 4: `vheight`, `block_lock`, `block_exec`, `qc_
 from ipchain.consensus.core import Effect, Message, Observe, Seat
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of, quorum_certificate_holds
 from ipchain.consensus.hotstuff.committee import Committee
-from ipchain.consensus.hotstuff.messages import QuorumCertificate, TimeoutCertificate
+from ipchain.consensus.hotstuff.messages import CommitProof, QuorumCertificate, TimeoutCertificate
 from ipchain.consensus.hotstuff.rules import RULES, Rules
 from ipchain.consensus.hotstuff.safety import SafetyRecord
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
@@ -97,7 +97,18 @@ class Replica:
             return certificate == self.beginning
         return quorum_certificate_holds(
             certificate, committee.membership, committee.name, self.verifier.about(self.executed + 1)
-        )
+        ) or quorum_certificate_holds(certificate, committee.membership, committee.name, self.keys_of(certificate.node))
+
+    def keys_of(self, node: Digest) -> Verifier:
+        """The keys that may have signed this node.
+
+        The consortium file can replace a key after the last block. The uncommitted nodes in that block's proof were
+        signed before, and an office with a new store needs them.
+        """
+        history = self.seat.history
+        proof = history.decision(history.height)[1] if history.height else None
+        is_proven = isinstance(proof, CommitProof) and any(one.name == node for one in proof.nodes)
+        return self.verifier.about(history.height if is_proven else self.executed + 1)
 
     def enter(self, now: Micros, view: int, entry_certificate: TimeoutCertificate | None, out: list[Effect]) -> None:
         """Enter this view after a QC or TC for the previous one."""

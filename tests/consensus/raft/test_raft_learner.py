@@ -13,6 +13,8 @@ from ipchain.consensus.raft.messages import (
     LedgerWanted,
     RequestVote,
 )
+from ipchain.names import SECOND
+from ipchain.trace import CopyConfirmed
 
 
 def learner(*held: str) -> RaftLearner:
@@ -76,3 +78,18 @@ def test_an_office_that_forgot_is_not_counted_as_hearing_the_leader():
         leader.receive(network.now, AC, LedgerWanted(leader.status.round, 0))
         network.carry_out(AA, leader.timeout(network.now, "quorum"))
     assert leader.status.role != "leader"
+
+
+def test_a_learner_that_votes_again_catches_up_and_reads_in_an_idle_network():
+    network = led_by_aa("a")
+    network.crash(AC)
+    network.submit(transaction("b"), (AA, AB))
+    network.run(SECOND)
+    network.give(AA, AC, LedgerWanted(network.places[AA].core.status.round, 3))
+
+    network.start(AC)
+    network.read(AC, "look")
+    network.run(3 * SECOND)
+
+    assert network.places[AC].ledger.height == 3
+    assert [event.reference for event in network.seen(CopyConfirmed, AC)] == ["look"]
