@@ -75,7 +75,9 @@ class EventuallyChecker:
             "leader": Leadership.watches,
             "evidence": (EvidenceHeld,),
         }
-        self.watches = tuple(dict.fromkeys((*Timeline.watches, StoreOpened, *wanted[self._check.what])))
+        self.watches: tuple[type[Event], ...] = tuple(
+            dict.fromkeys((*Timeline.watches, StoreOpened, *wanted[self._check.what]))
+        )
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the events that the condition depends on."""

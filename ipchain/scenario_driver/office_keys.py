@@ -203,7 +203,7 @@ class OfficeKeys:
         return act_of_change(SignedChange(change, by_recovery=self._by_recovery(change)))
 
     def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False, replaces: bytes = b"") -> KeyAct:
-        """Make a new key, put it on the office's ring, and say that it takes the place of the old one."""
+        """Make a new key, add it to the office's key ring, and return the signed rotation."""
         number = self._made.get((office, role), 0)
         self._made[office, role] = number + 1
         new = public_half(self._scenario, office, role, number + 1)
