@@ -39,7 +39,6 @@ from ipchain.node.wire.reasons import WireError
 from ipchain.recovery.record_chain import StoreIdentity
 
 _FORKS = multiprocessing.get_context("forkserver")
-_FORKS.set_forkserver_preload(["ipchain.cli.node_run", "ipchain.live.in_process.event_loop", "unittest.mock"])
 
 
 class RealProcess:
@@ -47,6 +46,7 @@ class RealProcess:
 
     def __init__(self, broker, _consortium, office, home, *, new):
         options = {"broker": str(broker.address), "credentials": broker.tls_for(office).folder, "new": new}
+        _FORKS.set_forkserver_preload(["unittest.mock", *(name for name in sys.modules if name.startswith("ipchain."))])
         self._process = _FORKS.Process(target=_run_command, args=(office, home, options), daemon=True)
         self._process.start()
 

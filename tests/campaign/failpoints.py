@@ -23,7 +23,7 @@ from tempfile import TemporaryDirectory
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "node"))
 
-from nodes_room import PATIENCE_S, mark, room
+from node_network import PATIENCE_S, mark, open_network
 
 from ipchain.node.control_client import OfficeGone, connect
 from ipchain.node.failpoints import Failpoint, places_of
@@ -63,7 +63,7 @@ class Village:
         self.network = network
         self.pid = os.getpid()
         self.patience_s = patience_s
-        self.living = {}
+        self.run_in_process = {}
         self.taken_in = 0
         self.asked = 0
         self.open = set()
@@ -85,33 +85,33 @@ class Village:
                 os.write(2, traceback.format_exc().encode())
             finally:
                 os._exit(code)
-        self.living[office] = pid
+        self.run_in_process[office] = pid
 
     async def _live(self, office, failpoint, *, is_new):
         config = {"failpoint": None if failpoint is None else Failpoint(failpoint)}
-        async with self.network.living(office, is_new=is_new, **config):
+        async with self.network.run_in_process(office, is_new=is_new, **config):
             # The child exits when the campaign ends or the office fails.
-            life = self.network.lives[office]
+            life = self.network.tasks[office]
             while os.getppid() == self.pid and not life.done():
                 await asyncio.wait([life], timeout=1)
 
     def reap(self, office):
         """How it died: the negative number of a signal, or an exit code."""
-        _, status = os.waitpid(self.living.pop(office), 0)
+        _, status = os.waitpid(self.run_in_process.pop(office), 0)
         return os.waitstatus_to_exitcode(status)
 
     def is_dead(self, office):
         """Check without reaping the process."""
-        return os.waitid(os.P_PID, self.living[office], os.WEXITED | os.WNOHANG | os.WNOWAIT) is not None
+        return os.waitid(os.P_PID, self.run_in_process[office], os.WEXITED | os.WNOHANG | os.WNOWAIT) is not None
 
     def end(self):
-        for office in tuple(self.living):
-            os.kill(self.living[office], signal.SIGKILL)
+        for office in tuple(self.run_in_process):
+            os.kill(self.run_in_process[office], signal.SIGKILL)
             self.reap(office)
 
     async def all_are_there(self):
         """Wait for every control socket: an office killed earlier would have no store to restart from."""
-        for office in self.living:
+        for office in self.run_in_process:
             async with connect(self.network.data(office), patience_s=STARTS_WITHIN_S):
                 pass
 
@@ -127,15 +127,15 @@ class Village:
             if time.monotonic() - stopped_at > STANDS_STILL_S:
                 await self._let_another_lead(victim)
                 stopped_at = time.monotonic()
-            await asyncio.gather(*(self._hand_in(office) for office in self.living))
+            await asyncio.gather(*(self._hand_in(office) for office in self.run_in_process))
         return True
 
     async def _hand_in(self, office):
         self.asked += 1
         number = self.asked
         try:
-            async with asyncio.timeout(ANSWERS_WITHIN_S), connect(self.network.data(office)) as window:
-                if (await window.hand_in(DAY, f"mark-{number}", mark(number))).is_in:
+            async with asyncio.timeout(ANSWERS_WITHIN_S), connect(self.network.data(office)) as client:
+                if (await client.hand_in(DAY, f"mark-{number}", mark(number))).is_in:
                     self.taken_in += 1
                     self.open.add(number)
         except (OfficeGone, TimeoutError):
@@ -144,14 +144,14 @@ class Village:
     async def _let_another_lead(self, victim):
         leader = None
         try:
-            async with asyncio.timeout(ANSWERS_WITHIN_S), connect(self.network.data(victim)) as window:
-                leader = (await window.standing()).leader
+            async with asyncio.timeout(ANSWERS_WITHIN_S), connect(self.network.data(victim)) as client:
+                leader = (await client.standing()).leader
         except (OfficeGone, TimeoutError):
             return
-        if leader in self.living and leader != victim:
-            os.kill(self.living[leader], signal.SIGSTOP)
+        if leader in self.run_in_process and leader != victim:
+            os.kill(self.run_in_process[leader], signal.SIGSTOP)
             await asyncio.sleep(STANDS_STILL_S)
-            os.kill(self.living[leader], signal.SIGCONT)
+            os.kill(self.run_in_process[leader], signal.SIGCONT)
 
     # ---- afterwards ------------------------------------------------------------------------------
 
@@ -161,23 +161,23 @@ class Village:
         async with AsyncExitStack() as calls:
             windows = [
                 await calls.enter_async_context(connect(self.network.data(office), patience_s=STARTS_WITHIN_S))
-                for office in self.living
+                for office in self.run_in_process
             ]
             while time.monotonic() < latest:
-                standings = [await window.standing() for window in windows]
+                standings = [await client.standing() for client in windows]
                 if not all(one.may_vote for one in standings):
                     return ["a kill put an office into quarantine", *standings]
                 if not any(one.waiting for one in standings) and len({one.head for one in standings}) == 1:
                     missing = [
-                        number for number in self.open for window in windows if not await self._has(window, number)
+                        number for number in self.open for client in windows if not await self._has(client, number)
                     ]
                     self.open.clear()
                     return missing
                 await asyncio.sleep(0.05)
         return ["the ledgers never became alike", *standings]
 
-    async def _has(self, window, number):
-        return not (await window.ask(RightQuery(f"mark-{number}", DAY))).reason
+    async def _has(self, client, number):
+        return not (await client.ask(RightQuery(f"mark-{number}", DAY))).reason
 
 
 def main(words=None):
@@ -190,7 +190,10 @@ def main(words=None):
     asked = parser.parse_args(words)
     places = asked.places or places_of(asked.model)
     died, lost = [], {}
-    with TemporaryDirectory() as folder, room(Path(folder), OFFICES[asked.model], SETTINGS[asked.model]) as network:
+    with (
+        TemporaryDirectory() as folder,
+        open_network(Path(folder), OFFICES[asked.model], SETTINGS[asked.model]) as network,
+    ):
         village = Village(network, asked.patience)
         try:
             for office in network.offices:
@@ -198,7 +201,7 @@ def main(words=None):
             asyncio.run(village.all_are_there())
             for number, place in enumerate(places):
                 victim = network.offices[number % len(network.offices)]
-                os.kill(village.living[victim], signal.SIGKILL)
+                os.kill(village.run_in_process[victim], signal.SIGKILL)
                 village.reap(victim)
                 village.start(victim, place)
                 if asyncio.run(village.feed_until_dead(victim)):
@@ -209,7 +212,7 @@ def main(words=None):
                     died.append(place)
                 else:
                     # It must not come to the place later, while the ledgers are compared.
-                    os.kill(village.living[victim], signal.SIGKILL)
+                    os.kill(village.run_in_process[victim], signal.SIGKILL)
                     village.reap(victim)
                 village.start(victim)
                 try:
@@ -220,7 +223,7 @@ def main(words=None):
                             str(error),
                             *(
                                 f"\n{one}: {'dead' if village.is_dead(one) else 'alive'} {network.log(one)[-2000:]}"
-                                for one in village.living
+                                for one in village.run_in_process
                             ),
                         ]
                     )

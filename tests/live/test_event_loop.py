@@ -5,7 +5,7 @@ import selectors
 import time
 
 import pytest
-from live_rooms import no_time, played
+from host_harness import no_time, played
 
 from ipchain.errors import InvariantViolation
 from ipchain.live.in_process.event_loop import RunTimeLoop

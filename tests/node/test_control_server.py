@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 from msgspec import msgpack, structs
-from nodes_room import mark, room, until
+from node_network import mark, open_network, until
 
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import OfficeGone, RequestRefused, connect
@@ -39,12 +39,12 @@ DAY = date(2026, 3, 2)
 @pytest.fixture
 def alone(tmp_path):
     """A network of one office: it decides at once."""
-    with room(tmp_path, ("EM",)) as network:
+    with open_network(tmp_path, ("EM",)) as network:
         yield network
 
 
-async def is_there(window, right):
-    return not (await window.ask(RightQuery(right, DAY))).reason
+async def is_there(client, right):
+    return not (await client.ask(RightQuery(right, DAY))).reason
 
 
 async def spoken(path, raw):
@@ -61,7 +61,7 @@ def test_an_office_that_waits_begins_when_told_and_tells_everything_from_its_fir
     seen = []
 
     async def play():
-        async with alone.living("EM", waits=True), alone.window("EM", seen.append) as em:
+        async with alone.run_in_process("EM", waits=True), alone.client("EM", seen.append) as em:
             await em.follow(messages=True)
             assert (await em.standing()).role == ""
             with pytest.raises(RequestRefused, match="waits to begin"):
@@ -90,7 +90,7 @@ def test_an_office_that_waits_begins_when_told_and_tells_everything_from_its_fir
 
 def test_questions_are_answered_from_the_copy_of_the_office(alone):
     async def play():
-        async with alone.living("EM"), alone.window("EM") as em:
+        async with alone.run_in_process("EM"), alone.client("EM") as em:
             with pytest.raises(RequestRefused, match="its own computer"):
                 await em.misread([ClockError(0, 1_000_000, 0)])
             assert (await em.ask(RightQuery("mark-1", DAY))).reason == UNKNOWN_RIGHT
@@ -108,7 +108,7 @@ def test_the_socket_is_for_the_owner_alone_and_goes_with_the_office(alone):
     path = alone.data("EM") / NAME
 
     async def play():
-        async with alone.living("EM"):
+        async with alone.run_in_process("EM"):
             assert stat.S_IMODE(path.stat().st_mode) == 0o600
         assert not path.exists()
         with pytest.raises(OfficeGone, match="no office runs"):
@@ -123,7 +123,7 @@ def test_who_cannot_be_understood_is_told_so_and_shown_out(alone):
     said = {(MOST_ASKED_BYTES + 1).to_bytes(4, "big"): "too-long"} | dict.fromkeys(unreadable, "unreadable")
 
     async def play():
-        async with alone.living("EM"), alone.window("EM") as em:
+        async with alone.run_in_process("EM"), alone.client("EM") as em:
             for raw, reason in said.items():
                 refused = msgpack.decode((await spoken(alone.data("EM") / NAME, raw))[LENGTH_BYTES:], type=Told)
                 assert isinstance(refused, Refused)
@@ -142,9 +142,9 @@ def test_what_is_no_request_is_refused_with_its_reason(alone):
     )
 
     async def play():
-        async with alone.living("EM"):
+        async with alone.run_in_process("EM"):
             for asked, found in mistakes:
-                async with alone.window("EM") as em:
+                async with alone.client("EM") as em:
                     with pytest.raises(RequestRefused, match=found) as refused:
                         await em._ask(lambda call, asked=asked: structs.replace(asked, call=call), RequestAccepted)
                     assert refused.value.reason == "request"
@@ -155,7 +155,7 @@ def test_what_is_no_request_is_refused_with_its_reason(alone):
 @pytest.mark.parametrize("day", [-(10**9), 10**9])
 def test_a_day_that_no_calendar_has_ends_nobody(alone, day):
     async def play():
-        async with alone.living("EM"), alone.window("EM") as em:
+        async with alone.run_in_process("EM"), alone.client("EM") as em:
             for ask in (ShowEnd, lambda call, day: WantRight(call, "mark", day)):
                 said = await em._ask(lambda call, ask=ask: ask(call, day), EndShown | Answered)
                 assert said.call

@@ -8,7 +8,7 @@ from datetime import date
 import pytest
 from key_fixtures import consortium_in
 from msgspec.structs import replace as changed
-from nodes_room import mark, room, until
+from node_network import mark, open_network, until
 
 from ipchain.cli.app import main
 from ipchain.encoding import encode
@@ -81,14 +81,14 @@ def test_offices_read_and_check_a_text_at_their_windows(tmp_path, capsys, monkey
         printed = capsys.readouterr()
         return code, printed.out + printed.err
 
-    with room(tmp_path, ("EM", "GB")) as network:
+    with open_network(tmp_path, ("EM", "GB")) as network:
         for office in network.offices:
             (tmp_path / office).mkdir()
             network.start(office)
             (tmp_path / office / "data").symlink_to(network.data(office))
 
         async def file():
-            async with network.window("EM") as em, network.window("GB") as gb:
+            async with network.client("EM") as em, network.client("GB") as gb:
                 request = confidential_request(mark(1), ("GB",), TEXT)
                 assert (await em.hand_in(DAY, "terms", request)).is_in
                 for one in (em, gb):

@@ -3,7 +3,7 @@
 import asyncio
 
 import pytest
-from live_rooms import Puppet, Room, kept_then_said, played, wait_us
+from host_harness import HostHarness, ScriptedOffice, kept_then_said, played, wait_us
 
 from ipchain.consensus.core import Broadcast, CancelTimer, Observe, Persist, Send, SetTimer
 from ipchain.node.host import Submitted
@@ -11,28 +11,28 @@ from ipchain.node.host import Submitted
 
 def test_a_word_leaves_when_the_records_above_it_are_durable_and_in_its_order():
     async def scene():
-        office = Puppet(start=(Broadcast("before"), *kept_then_said("one", "two"), Send("YY", "after")))
-        room = Room(office)
-        room.host.start()
+        office = ScriptedOffice(start=(Broadcast("before"), *kept_then_said("one", "two"), Send("YY", "after")))
+        harness = HostHarness(office)
+        harness.host.start()
         await wait_us(999)
-        assert room.outside == [(0, "before")]
+        assert harness.outside == [(0, "before")]
         await wait_us(10)
-        return room.outside
+        return harness.outside
 
     assert played(scene) == [(0, "before"), (1000, "one"), (1000, "two"), (1000, "after")]
 
 
 def test_an_office_goes_on_while_its_disk_works_and_the_next_records_share_a_sync():
     async def scene():
-        room = Room(Puppet(a=kept_then_said("a"), b=kept_then_said("b"), c=kept_then_said("c")))
-        room.hear("a")
+        harness = HostHarness(ScriptedOffice(a=kept_then_said("a"), b=kept_then_said("b"), c=kept_then_said("c")))
+        harness.hear("a")
         await wait_us(100)
-        room.hear("b")
+        harness.hear("b")
         await wait_us(100)
-        room.hear("c")
+        harness.hear("c")
         await wait_us(5000)
-        assert room.writer.durable == ["record-a", "record-b", "record-c"]
-        return room.office.took, room.outside
+        assert harness.writer.durable == ["record-a", "record-b", "record-c"]
+        return harness.office.took, harness.outside
 
     took, outside = played(scene)
     assert took == [(0, "a"), (100, "b"), (200, "c")]
@@ -43,20 +43,20 @@ def test_what_needs_no_record_of_its_own_still_waits_for_those_before_it():
     """Otherwise peers could see a reaction to something that the office may forget."""
 
     async def scene():
-        room = Room(Puppet(a=kept_then_said("a"), b=(Broadcast("b"),)))
-        room.hear("a", "b")
+        harness = HostHarness(ScriptedOffice(a=kept_then_said("a"), b=(Broadcast("b"),)))
+        harness.hear("a", "b")
         await wait_us(500)
-        assert room.outside == []
+        assert harness.outside == []
         await wait_us(1000)
-        return room.said
+        return harness.said
 
     assert played(scene) == ["a", "b"]
 
 
 def test_who_files_is_told_once_his_request_is_durable():
     async def scene():
-        room, told = Room(Puppet(mark=(Persist("submission"),))), []
-        room.host.submit(Submitted(738_000, "mark", None), told.append)
+        harness, told = HostHarness(ScriptedOffice(mark=(Persist("submission"),))), []
+        harness.host.submit(Submitted(738_000, "mark", None), told.append)
         await wait_us(5000)
         return told
 
@@ -65,58 +65,60 @@ def test_who_files_is_told_once_his_request_is_durable():
 
 def test_a_timer_that_is_set_again_or_cancelled_never_rings_for_its_earlier_setting():
     async def scene():
-        room = Room(Puppet(
+        harness = HostHarness(ScriptedOffice(
             start=(SetTimer("set-again", 1000), SetTimer("cancelled", 1000), SetTimer("plain", 1000)),
             change=(SetTimer("set-again", 1000), CancelTimer("cancelled")),
         ))  # fmt: skip
-        room.host.start()
+        harness.host.start()
         await wait_us(500)
-        room.hear("change")
+        harness.hear("change")
         await wait_us(5000)
-        return room.office.took
+        return harness.office.took
 
     assert played(scene) == [(0, "start"), (500, "change"), (1000, "plain"), (1500, "set-again")]
 
 
 def test_a_timer_that_is_set_for_later_again_and_again_rings_once_and_not_too_early():
     async def scene():
-        room = Room(Puppet(start=(SetTimer("patience", 1000),), heard=(SetTimer("patience", 1000),),
+        harness = HostHarness(ScriptedOffice(start=(SetTimer("patience", 1000),), heard=(SetTimer("patience", 1000),),
                            sooner=(SetTimer("patience", 100),)))  # fmt: skip
-        room.host.start()
+        harness.host.start()
         for _ in range(3):
             await wait_us(600)
-            room.hear("heard")
+            harness.hear("heard")
         await wait_us(200)
-        room.hear("sooner")
+        harness.hear("sooner")
         await wait_us(5000)
-        return room.office.took[-2:]
+        return harness.office.took[-2:]
 
     assert played(scene) == [(2000, "sooner"), (2100, "patience")]
 
 
 def test_a_timer_that_waits_for_nothing_rings_behind_what_waits_already_and_shares_its_sync():
     async def scene():
-        office = Puppet(
+        office = ScriptedOffice(
             one=(Persist("one"), SetTimer("gathered", 0)), two=(Persist("two"),), gathered=kept_then_said("all")
         )
-        room = Room(office)
+        harness = HostHarness(office)
         for reference in ("one", "two"):
-            room.host.submit(Submitted(738_000, reference, None), lambda _: None)
+            harness.host.submit(Submitted(738_000, reference, None), lambda _: None)
         await wait_us(5000)
-        return office.took, room.outside
+        return office.took, harness.outside
 
     assert played(scene) == ([(0, "one"), (0, "two"), (0, "gathered")], [(1000, "all")])
 
 
 def test_a_timer_that_rang_while_the_office_was_frozen_can_still_be_cancelled_by_an_input_before_it():
     async def scene():
-        office = Puppet(start=(SetTimer("first", 1000), SetTimer("second", 2000)), first=(CancelTimer("second"),))
-        room = Room(office)
-        room.host.start()
+        office = ScriptedOffice(
+            start=(SetTimer("first", 1000), SetTimer("second", 2000)), first=(CancelTimer("second"),)
+        )
+        harness = HostHarness(office)
+        harness.host.start()
         await wait_us(500)
-        room.host.pause()
+        harness.host.pause()
         await wait_us(5000)
-        room.host.resume()
+        harness.host.resume()
         await wait_us(5000)
         return office.took
 
@@ -125,19 +127,19 @@ def test_a_timer_that_rang_while_the_office_was_frozen_can_still_be_cancelled_by
 
 def test_a_frozen_office_hears_and_says_nothing_and_goes_on_with_what_waited():
     async def scene():
-        room = Room(Puppet(a=kept_then_said("a"), b=(Broadcast("b"),)))
-        room.hear("a")
+        harness = HostHarness(ScriptedOffice(a=kept_then_said("a"), b=(Broadcast("b"),)))
+        harness.hear("a")
         await wait_us(500)
-        room.host.pause()
-        room.writer.pause()
-        room.hear("b")
+        harness.host.pause()
+        harness.writer.pause()
+        harness.hear("b")
         await wait_us(5000)
-        assert room.outside == []
-        assert room.writer.durable == [], "a crash now loses it, and nobody has heard of it"
-        room.host.resume()
-        room.writer.resume()
+        assert harness.outside == []
+        assert harness.writer.durable == [], "a crash now loses it, and nobody has heard of it"
+        harness.host.resume()
+        harness.writer.resume()
         await wait_us(5000)
-        return room.outside
+        return harness.outside
 
     assert played(scene) == [(5500, "a"), (5500, "b")]
 
@@ -150,48 +152,48 @@ def test_a_failed_sync_silences_an_office_for_good():
             asyncio.get_running_loop().call_later(0.001, kept, OSError("no"))
 
     async def scene():
-        office = Puppet(start=(SetTimer("later", 5000), *kept_then_said("a")), b=(Broadcast("b"),))
-        room = Room(office, writer=BadDisk())
-        room.host.start()
+        office = ScriptedOffice(start=(SetTimer("later", 5000), *kept_then_said("a")), b=(Broadcast("b"),))
+        harness = HostHarness(office, writer=BadDisk())
+        harness.host.start()
         await wait_us(3000)
-        room.hear("b")
+        harness.hear("b")
         await wait_us(9000)
-        return room
+        return harness
 
-    room = played(scene)
-    assert room.outside == []
-    assert [str(error) for error in room.failures] == ["no"]
-    assert room.host.is_over
-    assert room.office.took == [(0, "start")]
+    harness = played(scene)
+    assert harness.outside == []
+    assert [str(error) for error in harness.failures] == ["no"]
+    assert harness.host.is_over
+    assert harness.office.took == [(0, "start")]
 
 
 def test_a_bug_of_ours_ends_the_life_and_is_told_once():
     async def scene():
-        room = Room(Puppet(a=kept_then_said("a"), bug=ZeroDivisionError(), b=(Broadcast("b"),)))
-        room.hear("a", "bug", "b")
+        harness = HostHarness(ScriptedOffice(a=kept_then_said("a"), bug=ZeroDivisionError(), b=(Broadcast("b"),)))
+        harness.hear("a", "bug", "b")
         await wait_us(5000)
-        return room
+        return harness
 
-    room = played(scene)
-    assert [type(error) for error in room.failures] == [ZeroDivisionError]
-    assert room.outside == []
+    harness = played(scene)
+    assert [type(error) for error in harness.failures] == [ZeroDivisionError]
+    assert harness.outside == []
 
 
 @pytest.mark.parametrize("at_us", range(0, 3600, 100))
 def test_a_crash_at_any_moment_takes_no_word_back_and_leaves_no_durable_record_unsaid(at_us):
     async def scene():
-        room = Room(Puppet(a=kept_then_said("a", "b"), c=kept_then_said("c"), d=kept_then_said("d")))
+        harness = HostHarness(ScriptedOffice(a=kept_then_said("a", "b"), c=kept_then_said("c"), d=kept_then_said("d")))
         loop = asyncio.get_running_loop()
         for moment, message in ((100, "a"), (600, "c"), (1500, "d")):
-            loop.call_later(moment / 1_000_000, room.hear, message)
+            loop.call_later(moment / 1_000_000, harness.hear, message)
         await wait_us(at_us)
-        wanted = room.host.unsynced
-        room.host.stop()
-        room.writer.crash()
-        durable, said = list(room.writer.durable), list(room.said)
+        wanted = harness.host.unsynced
+        harness.host.stop()
+        harness.writer.crash()
+        durable, said = list(harness.writer.durable), list(harness.said)
         await wait_us(9000)
-        assert (room.writer.durable, room.said) == (durable, said), "a dead office neither writes nor speaks"
-        return durable, said, wanted, len(room.office.took)
+        assert (harness.writer.durable, harness.said) == (durable, said), "a dead office neither writes nor speaks"
+        return durable, said, wanted, len(harness.office.took)
 
     durable, said, unsynced, took = played(scene)
     assert durable == [f"record-{word}" for word in said]
@@ -200,20 +202,22 @@ def test_a_crash_at_any_moment_takes_no_word_back_and_leaves_no_durable_record_u
 
 def test_events_leave_in_the_order_of_the_office_and_never_before_their_records():
     async def scene():
-        room = Room(Puppet(start=(Observe("first"), Persist("record"), Observe("second"), Broadcast("third"))))
-        room.host.start()
+        harness = HostHarness(
+            ScriptedOffice(start=(Observe("first"), Persist("record"), Observe("second"), Broadcast("third")))
+        )
+        harness.host.start()
         await wait_us(5000)
-        return room.outside
+        return harness.outside
 
     assert played(scene) == [(0, "first"), (1000, "second"), (1000, "third")]
 
 
 def test_a_flood_of_messages_leaves_the_loop_its_turns():
     async def scene():
-        room = Room(Puppet(), sync_us=0)
-        room.hear(*range(1000))
+        harness = HostHarness(ScriptedOffice(), sync_us=0)
+        harness.hear(*range(1000))
         turns = 0
-        while len(room.office.took) < 1000:
+        while len(harness.office.took) < 1000:
             turns += 1
             await asyncio.sleep(0)
         return turns
@@ -224,9 +228,9 @@ def test_a_flood_of_messages_leaves_the_loop_its_turns():
 @pytest.mark.parametrize(("busy_until_s", "fires_at_s"), [(0, 1), (4.9, 5), (1000, 31)])
 def test_a_busy_line_holds_long_timers_back_for_a_limited_time(busy_until_s, fires_at_s):
     async def scene():
-        office = Puppet(start=(SetTimer("short", 1000), SetTimer("long", 1_000_000)))
-        room = Room(office, holds_timers=lambda: room.clock.now() < busy_until_s * 1_000_000)
-        room.host.start()
+        office = ScriptedOffice(start=(SetTimer("short", 1000), SetTimer("long", 1_000_000)))
+        harness = HostHarness(office, holds_timers=lambda: harness.clock.now() < busy_until_s * 1_000_000)
+        harness.host.start()
         await wait_us(60_000_000)
         return [(round(at / 1000), name) for at, name in office.took[1:]]
 

@@ -4,7 +4,7 @@ import asyncio
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
-from nodes_room import mark, room, until
+from node_network import mark, open_network, until
 
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.control_messages import Happened, unpacked
@@ -27,7 +27,7 @@ def test_a_megabyte_that_comes_at_once_is_final_soon(model, tmp_path):
         return len(done) == 40
 
     async def play(network):
-        async with network.window("EM", told) as em:
+        async with network.client("EM", told) as em:
             await em.follow()
             long = [em.hand_in(DAY, f"long-{number}", mark(number, "x" * 30_000)) for number in range(40)]
             taken = await asyncio.gather(em.hand_in(DAY, "endless", mark(99, "x" * 200_000)), *long)
@@ -35,7 +35,7 @@ def test_a_megabyte_that_comes_at_once_is_final_soon(model, tmp_path):
             again = await em.hand_in(DAY, "long-0", mark(0))
         return taken, again
 
-    with room(tmp_path, OFFICES[model], model) as network:
+    with open_network(tmp_path, OFFICES[model], model) as network:
         for office in OFFICES[model]:
             network.start(office)
         taken, again = asyncio.run(play(network))
@@ -49,13 +49,13 @@ def test_a_real_office_enters_nothing_from_the_future(tmp_path):
     """The registers' date never goes back: one wrong year would end every term at every office."""
 
     async def play(network):
-        async with network.window("EM") as em:
+        async with network.client("EM") as em:
             today = datetime.now(UTC).date()
             assert (await em.hand_in(today, "today", mark(1))).is_in
             with pytest.raises(RequestRefused, match="has not begun yet"):
                 await em.hand_in(today + timedelta(days=2), "later", mark(2))
 
-    with room(tmp_path, OFFICES["raft"]) as network:
+    with open_network(tmp_path, OFFICES["raft"]) as network:
         for office in OFFICES["raft"]:
             network.start(office)
         asyncio.run(play(network))

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager, suppress
 
 import pytest
 from aiomqtt import MqttError
-from nodes_room import PATIENCE_S, until
+from node_network import PATIENCE_S, until
 
 from ipchain.consensus.raft.messages import AppendEntries, Entry, Heartbeat, HeartbeatReply
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier

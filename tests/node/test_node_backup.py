@@ -4,8 +4,8 @@ import asyncio
 import shutil
 
 import pytest
-from nodes_room import PATIENCE_S, room, until
-from turning_room import files, typed
+from key_commands import files, typed
+from node_network import PATIENCE_S, open_network, until
 
 from ipchain.node.control_client import connect
 
@@ -16,7 +16,7 @@ OFFICES = ("AU", "EM", "RU")
 
 @pytest.fixture
 def trio(tmp_path):
-    with room(tmp_path, OFFICES) as network:
+    with open_network(tmp_path, OFFICES) as network:
         for office in OFFICES:
             network.start(office)
         yield network

@@ -3,8 +3,8 @@
 import json
 
 import pytest
-from nodes_room import room
-from turning_room import files, rotate, typed
+from key_commands import files, rotate, typed
+from node_network import open_network
 
 pytestmark = pytest.mark.slow
 
@@ -13,7 +13,7 @@ OFFICES = ("AU", "EM", "KR", "RU")
 
 @pytest.fixture(params=["tendermint", "hotstuff"])
 def four(tmp_path, request):
-    with room(tmp_path, OFFICES, request.param) as network:
+    with open_network(tmp_path, OFFICES, request.param) as network:
         for office in OFFICES:
             network.start(office, "--record", tmp_path / "lives")
         yield network

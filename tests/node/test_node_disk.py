@@ -4,7 +4,7 @@ import asyncio
 from datetime import date
 
 import pytest
-from nodes_room import mark, room, until
+from node_network import mark, open_network, until
 
 from ipchain.cli import node_run as command
 from ipchain.node.control_client import OfficeGone, RequestRefused
@@ -20,14 +20,14 @@ def test_a_failed_sync_ends_the_office_before_it_answers(failure, code, tmp_path
         raise failure
 
     async def play(network):
-        async with network.living("EM"), network.window("EM") as em:
+        async with network.run_in_process("EM"), network.client("EM") as em:
             await em.hand_in(DAY, "before", mark(1))
             monkeypatch.setattr(Store, "append", fail)
             with pytest.raises(OfficeGone):
                 await em.hand_in(DAY, "lost", mark(2))
             await em.gone.wait()
 
-    with room(tmp_path, ("EM",)) as network, pytest.raises(StorageStopped) as ended:
+    with open_network(tmp_path, ("EM",)) as network, pytest.raises(StorageStopped) as ended:
         asyncio.run(play(network))
     assert ended.value.exit_code == code
 
@@ -43,7 +43,7 @@ def test_the_command_leaves_at_once_with_the_code_of_the_store(tmp_path, monkeyp
         raise SystemExit(code)
 
     monkeypatch.setattr(command.os, "_exit", leave)
-    with room(tmp_path, ("EM",)) as network, pytest.raises(SystemExit) as left:
+    with open_network(tmp_path, ("EM",)) as network, pytest.raises(SystemExit) as left:
         command.run(
             "EM",
             consortium=tmp_path / "consortium.yaml",
@@ -57,7 +57,7 @@ def test_the_command_leaves_at_once_with_the_code_of_the_store(tmp_path, monkeyp
 
 def test_an_office_with_little_room_finishes_and_takes_in_nothing_new(tmp_path, monkeypatch):
     async def play(network):
-        async with network.living("EM"), network.window("EM") as em:
+        async with network.run_in_process("EM"), network.client("EM") as em:
             await em.hand_in(DAY, "before", mark(1))
             monkeypatch.setattr(Store, "takes_work", property(lambda _: False))
             await until(lambda: noticed(network))
@@ -68,8 +68,8 @@ def test_an_office_with_little_room_finishes_and_takes_in_nothing_new(tmp_path, 
     async def noticed(network):
         return any("little-room" in line for line in network.lines["EM"])
 
-    async def none_waits(window):
-        return (await window.standing()).waiting == 0
+    async def none_waits(client):
+        return (await client.standing()).waiting == 0
 
-    with room(tmp_path, ("EM",)) as network:
+    with open_network(tmp_path, ("EM",)) as network:
         asyncio.run(play(network))

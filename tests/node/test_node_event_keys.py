@@ -5,8 +5,8 @@ import json
 from datetime import date
 
 import pytest
-from nodes_room import NETWORK, PATIENCE_S, mark, room, until
-from turning_room import files, rotate, typed
+from key_commands import files, rotate, typed
+from node_network import NETWORK, PATIENCE_S, mark, open_network, until
 
 from ipchain.identity.key_changes import RotateKey, SignedChange, act_of_change, signature_of
 from ipchain.identity.purposes import KeyRole
@@ -28,7 +28,7 @@ TEST = "--test-keys"
 
 @pytest.fixture
 def trio(tmp_path):
-    with room(tmp_path, OFFICES) as network:
+    with open_network(tmp_path, OFFICES) as network:
         for office in OFFICES:
             network.start(office, "--record", tmp_path / "lives")
         yield network

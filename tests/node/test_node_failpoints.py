@@ -4,7 +4,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from nodes_room import PATIENCE_S
+from node_network import PATIENCE_S
 
 CAMPAIGN = Path(__file__).parents[1] / "campaign" / "failpoints.py"
 PLACES = ("before-keep-SubmissionRecord", "after-keep-LogRecord", "after-answer")

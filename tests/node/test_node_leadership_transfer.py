@@ -4,7 +4,7 @@ import asyncio
 import signal
 
 import pytest
-from nodes_room import room, until
+from node_network import open_network, until
 
 from ipchain.consensus.core import CoreStatus
 from ipchain.consensus.raft.messages import StandNow
@@ -33,7 +33,7 @@ def test_the_next_office_stands_when_the_one_that_led_is_gone_and_nobody_else_ev
 @pytest.mark.parametrize("ending", [signal.SIGKILL, signal.SIGTERM])
 def test_a_leader_that_ends_is_followed_long_before_anybody_misses_it(ending, tmp_path):
     async def play(network):
-        async with network.window("EM") as em, network.window("RU") as ru:
+        async with network.client("EM") as em, network.client("RU") as ru:
 
             async def both_speak():
                 return all([(await one.standing()).role == "follower" for one in (em, ru)])
@@ -49,7 +49,7 @@ def test_a_leader_that_ends_is_followed_long_before_anybody_misses_it(ending, tm
             network.processes["AU"].send_signal(ending)
             await until(lambda: both_follow("EM"))
 
-    with room(tmp_path, OFFICES, LONGER_THAN_THIS_TEST) as network:
+    with open_network(tmp_path, OFFICES, LONGER_THAN_THIS_TEST) as network:
         for office in ("EM", "RU"):
             network.start(office)
         asyncio.run(play(network))

@@ -6,7 +6,7 @@ from contextlib import AsyncExitStack
 from datetime import date
 
 import pytest
-from nodes_room import mark, room, until
+from node_network import mark, open_network, until
 
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused
@@ -22,16 +22,16 @@ def test_an_office_that_lost_its_witness_follows_the_others_and_never_votes(mode
     said = []
 
     async def play(network):
-        async with AsyncExitStack() as lives:
+        async with AsyncExitStack() as tasks:
             for office in network.offices[:-1]:
-                await lives.enter_async_context(network.living(office))
-            em = await lives.enter_async_context(network.window("EM"))
-            async with network.living("RU"):
+                await tasks.enter_async_context(network.run_in_process(office))
+            em = await tasks.enter_async_context(network.client("EM"))
+            async with network.run_in_process("RU"):
                 await em.hand_in(DAY, "before", mark(1))
                 await until(lambda: all_stand_alike(network, *network.offices))
             (network.data("RU") / "safety.w").unlink()
             await em.hand_in(DAY, "while it was away", mark(2))
-            async with network.living("RU", waits=True) as office, network.window("RU", said.append) as ru:
+            async with network.run_in_process("RU", waits=True) as office, network.client("RU", said.append) as ru:
                 await ru.follow(messages=True)
                 assert office.begin(RunClock.since_1970())
                 assert not (await ru.standing()).may_vote
@@ -43,13 +43,13 @@ def test_an_office_that_lost_its_witness_follows_the_others_and_never_votes(mode
     async def all_stand_alike(network, *offices):
         heads = set()
         for office in offices:
-            async with network.window(office) as window:
-                standing = await window.standing()
+            async with network.client(office) as client:
+                standing = await client.standing()
                 heads.add((standing.head, standing.waiting))
         return len(heads) == 1 and heads.pop()[1] == 0
 
     offices = ("AU", "EM", "JP", "RU") if model == "pbft" else ("AU", "EM", "RU")
-    with room(tmp_path, offices, model) as network:
+    with open_network(tmp_path, offices, model) as network:
         asyncio.run(play(network))
 
     assert any("quarantine" in line for line in network.lines["RU"])
@@ -60,22 +60,22 @@ def test_an_office_that_lost_its_witness_follows_the_others_and_never_votes(mode
 
 def test_an_office_with_a_damaged_witness_votes_again_when_all_others_remember_what_it_said(tmp_path):
     async def play(network):
-        async with AsyncExitStack() as lives:
+        async with AsyncExitStack() as tasks:
             for office in ("AU", "EM"):
-                await lives.enter_async_context(network.living(office))
-            em = await lives.enter_async_context(network.window("EM"))
-            async with network.living("RU"):
+                await tasks.enter_async_context(network.run_in_process(office))
+            em = await tasks.enter_async_context(network.client("EM"))
+            async with network.run_in_process("RU"):
                 await em.hand_in(DAY, "before", mark(1))
                 await until(votes)
             damage_the_witness(network.data("RU"))
-            async with network.living("RU"):
+            async with network.run_in_process("RU"):
                 await until(votes)
 
     async def votes():
         standing = network.running["RU"].standing(0)
         return standing.may_vote and standing.height > 0
 
-    with room(tmp_path, ("AU", "EM", "RU")) as network:
+    with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
         assert found_by(network, "RU") == ["normal", "witness-damaged", "normal"]
 
@@ -84,13 +84,13 @@ def test_an_office_with_a_damaged_witness_stays_out_where_a_colleague_has_forgot
     """EM was away when RU spoke last, and remembers only what RU says since its witness is damaged."""
 
     async def play(network):
-        async with network.living("AU"):
-            async with network.living("RU"):
+        async with network.run_in_process("AU"):
+            async with network.run_in_process("RU"):
                 await until(lambda: knows_a_leader("RU"))
             damage_the_witness(network.data("RU"))
-            async with network.living("EM"):
+            async with network.run_in_process("EM"):
                 for _ in range(2):
-                    async with network.living("RU") as office:
+                    async with network.run_in_process("RU") as office:
                         await until(lambda: is_unconfirmed(network))
                         assert office.refuses_work()[0] == "quarantine"
                         assert "Offices that restarted meanwhile cannot" in office.refuses_work()[1]
@@ -103,7 +103,7 @@ def test_an_office_with_a_damaged_witness_stays_out_where_a_colleague_has_forgot
         said = [json.loads(line) for line in network.lines["RU"]]
         return [line["peer"] for line in said if line["reason"] == "unconfirmed"] == ["EM"]
 
-    with room(tmp_path, ("AU", "EM", "RU")) as network:
+    with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
         assert found_by(network, "RU") == ["normal", "witness-damaged", "witness-damaged"]
 

@@ -4,7 +4,7 @@ import shutil
 from types import SimpleNamespace
 
 import pytest
-from nodes_room import NETWORK, Room, room, scenario_of
+from node_network import NETWORK, NodeNetwork, open_network, scenario_of
 
 from ipchain.cli.app import main
 from ipchain.cli.node_run import FAILPOINT
@@ -17,7 +17,7 @@ from ipchain.recovery.record_chain import StoreIdentity
 
 @pytest.fixture(scope="module")
 def network(tmp_path_factory):
-    with room(tmp_path_factory.mktemp("network"), ("EM",)) as made:
+    with open_network(tmp_path_factory.mktemp("network"), ("EM",)) as made:
         yield made
 
 
@@ -42,7 +42,7 @@ def network_of(folder, name):
     """Keys and a consortium, and no broker."""
     (folder / name).mkdir()
     broker = SimpleNamespace(address="mqtt://127.0.0.1:1")
-    return Room(folder / name, broker, scenario_of(("EM",)))
+    return NodeNetwork(folder / name, broker, scenario_of(("EM",)))
 
 
 def refusal(capfd, words):

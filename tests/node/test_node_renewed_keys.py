@@ -6,7 +6,7 @@ import json
 from datetime import date
 
 import pytest
-from nodes_room import NETWORK, mark, room, until
+from node_network import NETWORK, mark, open_network, until
 
 from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
 from ipchain.identity.purposes import KeyRole
@@ -20,28 +20,28 @@ DAY = date(2026, 3, 2)
 
 @pytest.fixture
 def pair(tmp_path):
-    with room(tmp_path, ("AU", "EM")) as network:
+    with open_network(tmp_path, ("AU", "EM")) as network:
         yield network
 
 
-async def one_life(network, number, *known):
+async def one_start(network, number, *known):
     """Both offices start, know what was entered before, and enter one mark more. Returns their last block."""
 
-    async def is_there(window, wanted):
-        return not (await window.ask(RightQuery(f"mark-{wanted}", DAY))).reason
+    async def is_there(client, wanted):
+        return not (await client.ask(RightQuery(f"mark-{wanted}", DAY))).reason
 
     async with (
-        network.living("AU"),
-        network.living("EM"),
-        network.window("AU") as au,
-        network.window("EM") as em,
+        network.run_in_process("AU"),
+        network.run_in_process("EM"),
+        network.client("AU") as au,
+        network.client("EM") as em,
     ):
         for before in known:
             await until(lambda before=before: is_there(au, before))
         await em.hand_in(DAY, f"request-{number}", mark(number))
-        for window in (au, em):
-            await until(lambda window=window: is_there(window, number))
-        return max([(await window.standing()).height for window in (au, em)])
+        for client in (au, em):
+            await until(lambda client=client: is_there(client, number))
+        return max([(await client.standing()).height for client in (au, em)])
 
 
 def both_keys_replaced(network, office):
@@ -67,10 +67,10 @@ def every_way_to_write(secret):
 
 def test_keys_change_between_two_lives_and_are_in_nothing_that_is_left(pair):
     seeds = [json.loads(path.read_bytes())["seed"] for path in pair.folder.glob("keys/*/*.key.json")]
-    last = asyncio.run(one_life(pair, 1))
+    last = asyncio.run(one_start(pair, 1))
     pair.consortium = renewed(pair.consortium, both_keys_replaced(pair, "EM"), after=last)
     seeds += [json.loads(path.read_bytes())["seed"] for path in pair.folder.glob("keys/*/*.next.json")]
-    asyncio.run(one_life(pair, 2, 1))
+    asyncio.run(one_start(pair, 2, 1))
 
     assert pair.consortium.wire().epoch == 2
     assert not list(pair.folder.glob("keys/*/*.next.json")), "the new keys are in their places"

@@ -7,7 +7,7 @@ from contextlib import AsyncExitStack, closing
 from datetime import date
 
 import pytest
-from nodes_room import mark, room, until
+from node_network import mark, open_network, until
 
 from ipchain.node.control_client import OfficeGone
 from ipchain.office import history as catchup
@@ -19,28 +19,28 @@ DAY = date(2026, 3, 2)
 
 def test_a_damaged_block_comes_back_by_its_hash_and_the_office_votes_again(tmp_path):
     async def play(network):
-        async with AsyncExitStack() as lives:
+        async with AsyncExitStack() as tasks:
             for office in ("AU", "EM"):
-                await lives.enter_async_context(network.living(office))
-            em = await lives.enter_async_context(network.window("EM"))
-            async with network.living("RU"), network.window("RU") as ru:
+                await tasks.enter_async_context(network.run_in_process(office))
+            em = await tasks.enter_async_context(network.client("EM"))
+            async with network.run_in_process("RU"), network.client("RU") as ru:
                 for number in (1, 2):
                     await em.hand_in(DAY, f"before-{number}", mark(number))
                     await until(lambda number=number: has_mark(ru, number))
             damage_a_block(network.data("RU"))
-            async with network.living("RU"):
+            async with network.run_in_process("RU"):
                 await until(votes_again)
-                async with network.window("RU") as ru:
+                async with network.client("RU") as ru:
                     await ru.hand_in(DAY, "after", mark(3))
                     await until(lambda: has_mark(em, 3))
 
-    async def has_mark(window, number):
-        return not (await window.ask(RightQuery(f"mark-{number}", DAY))).reason
+    async def has_mark(client, number):
+        return not (await client.ask(RightQuery(f"mark-{number}", DAY))).reason
 
     async def votes_again():
         return network.running["RU"].standing(0).may_vote and network.running["RU"].host is not None
 
-    with room(tmp_path, ("AU", "EM", "RU")) as network:
+    with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
         found = [json.loads(line) for line in network.lines["RU"]]
 
@@ -56,10 +56,10 @@ def test_a_block_that_rots_while_its_office_runs_is_served_to_nobody_and_comes_b
     monkeypatch.setattr(catchup, "HELD_BLOCKS", 1)
 
     async def play(network):
-        async with AsyncExitStack() as lives:
+        async with AsyncExitStack() as tasks:
             for office in ("AU", "EM", "RU"):
-                await lives.enter_async_context(network.living(office))
-            async with network.window("RU") as ru:
+                await tasks.enter_async_context(network.run_in_process(office))
+            async with network.client("RU") as ru:
                 for number in range(1, 6):
                     await ru.hand_in(DAY, f"before-{number}", mark(number))
                     await until(lambda number=number: has_mark(ru, number))
@@ -68,17 +68,17 @@ def test_a_block_that_rots_while_its_office_runs_is_served_to_nobody_and_comes_b
                 with pytest.raises(OfficeGone):
                     await ru.ask(CertificateQuery("mark-1", DAY))
             await until(lambda: votes_again(first))
-            async with network.window("RU") as ru:
+            async with network.client("RU") as ru:
                 assert not (await ru.ask(CertificateQuery("mark-1", DAY))).reason
 
-    async def has_mark(window, number):
-        return not (await window.ask(RightQuery(f"mark-{number}", DAY))).reason
+    async def has_mark(client, number):
+        return not (await client.ask(RightQuery(f"mark-{number}", DAY))).reason
 
     async def votes_again(first):
         running = network.running["RU"]
         return running is not first and running.standing(0).may_vote and running.host is not None
 
-    with room(tmp_path, ("AU", "EM", "RU")) as network:
+    with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
         lines = [json.loads(line) for line in network.lines["RU"]]
 

@@ -7,7 +7,7 @@ from contextlib import AsyncExitStack
 from datetime import date
 
 import pytest
-from nodes_room import PATIENCE_S, mark, room, until
+from node_network import PATIENCE_S, mark, open_network, until
 
 from ipchain.node import instances
 from ipchain.node.wire.sealing import next_instance
@@ -18,7 +18,7 @@ DAY = date(2026, 3, 2)
 
 
 @pytest.fixture(autouse=True)
-def nobody_is_given_up_early(monkeypatch):
+def wait_for_all_peers(monkeypatch):
     """On a slow machine a peer may take long to answer."""
     monkeypatch.setattr(restart, "GRACE_TICKS", PATIENCE_S)
 
@@ -29,20 +29,20 @@ def reasons(network, office):
 
 async def has(network, number, *offices):
     for office in offices:
-        async with network.window(office) as window:
-            if (await window.ask(RightQuery(f"mark-{number}", DAY))).reason:
+        async with network.client(office) as client:
+            if (await client.ask(RightQuery(f"mark-{number}", DAY))).reason:
                 return False
     return True
 
 
 async def enter(network, number, office):
-    async with network.window(office) as window:
-        await window.hand_in(DAY, f"request-{number}", mark(number))
+    async with network.client(office) as client:
+        await client.hand_in(DAY, f"request-{number}", mark(number))
 
 
 async def standing(network, office):
-    async with network.window(office) as window:
-        return await window.standing()
+    async with network.client(office) as client:
+        return await client.standing()
 
 
 @pytest.mark.parametrize("is_remembered", [True, False], ids=["asked", "planted: not asked"])
@@ -50,22 +50,22 @@ def test_an_office_that_was_set_back_does_not_help_to_forget_what_it_had_acknowl
     """Mark 2 rests on EM and RU. RU is set back, EM stands still: AU and RU are a majority that knows nothing of it."""
 
     async def play(network):
-        async with AsyncExitStack() as lives:
-            em = await lives.enter_async_context(network.living("EM"))
-            async with network.living("AU"):
-                async with network.living("RU"):
+        async with AsyncExitStack() as tasks:
+            em = await tasks.enter_async_context(network.run_in_process("EM"))
+            async with network.run_in_process("AU"):
+                async with network.run_in_process("RU"):
                     await enter(network, 1, "EM")
                     await until(lambda: has(network, 1, "AU", "EM", "RU"))
                 shutil.copytree(network.data("RU"), tmp_path / "backup")
-            async with network.living("RU", is_remembered=False):
+            async with network.run_in_process("RU", is_remembered=False):
                 await enter(network, 2, "EM")
                 await until(lambda: has(network, 2, "EM", "RU"))
                 em.host.pause()
             shutil.rmtree(network.data("RU"))
             shutil.copytree(tmp_path / "backup", network.data("RU"))
 
-            await lives.enter_async_context(network.living("AU", is_remembered=False))
-            await lives.enter_async_context(network.living("RU", is_remembered=is_remembered))
+            await tasks.enter_async_context(network.run_in_process("AU", is_remembered=False))
+            await tasks.enter_async_context(network.run_in_process("RU", is_remembered=is_remembered))
             if not is_remembered:
                 await enter(network, 3, "AU")
                 await until(lambda: has(network, 3, "AU", "RU"))
@@ -79,7 +79,7 @@ def test_an_office_that_was_set_back_does_not_help_to_forget_what_it_had_acknowl
     async def is_quarantined(network):
         return "quarantine" in reasons(network, "RU") and not (await standing(network, "RU")).may_vote
 
-    with room(tmp_path, ("AU", "EM", "RU")) as network:
+    with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         assert asyncio.run(play(network)) is is_remembered
         assert ("set-back" in reasons(network, "RU")) is is_remembered
         assert (network.data("RU") / "quarantine.set-back").exists() is is_remembered
@@ -97,21 +97,21 @@ def test_a_clock_that_was_ahead_once_hides_no_folder_that_was_set_back(lost, res
         monkeypatch.setattr(restart, "GRACE_TICKS", 1)
 
     async def play(network):
-        async with AsyncExitStack() as lives:
-            async with network.living("AU"):
-                await lives.enter_async_context(network.living("RU"))
+        async with AsyncExitStack() as tasks:
+            async with network.run_in_process("AU"):
+                await tasks.enter_async_context(network.run_in_process("RU"))
                 steps.ahead_us = DAY_US
-                async with network.living("EM"):
+                async with network.run_in_process("EM"):
                     await enter(network, 1, "EM")
                     await until(lambda: has(network, 1, "AU", "EM", "RU"))
                 steps.ahead_us = 0
                 shutil.copytree(network.data("EM"), tmp_path / "backup")
-            async with network.living("EM", is_remembered=False):
+            async with network.run_in_process("EM", is_remembered=False):
                 await enter(network, 2, "RU")
                 await until(lambda: has(network, 2, "EM", "RU"))
             shutil.rmtree(network.data("EM"))
             shutil.copytree(tmp_path / "backup", network.data("EM"))
-            await lives.enter_async_context(network.living("EM"))
+            await tasks.enter_async_context(network.run_in_process("EM"))
             await until(lambda: is_settled(network))
             return (await standing(network, "EM")).may_vote
 
@@ -119,7 +119,7 @@ def test_a_clock_that_was_ahead_once_hides_no_folder_that_was_set_back(lost, res
         said = await standing(network, "EM")
         return said.role != restart.State.ASKING
 
-    with room(tmp_path, ("AU", "EM", "RU")) as network:
+    with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         assert asyncio.run(play(network)) is not is_found
         assert ("set-back" in reasons(network, "EM")) is is_found
 
@@ -129,15 +129,15 @@ def test_an_office_whose_number_is_too_low_begins_again_above_it(tmp_path, monke
     steps = clock_ahead(monkeypatch)
 
     async def play(network):
-        async with network.living("AU"), network.living("RU"):
+        async with network.run_in_process("AU"), network.run_in_process("RU"):
             steps.ahead_us = DAY_US
-            async with network.living("EM"):
+            async with network.run_in_process("EM"):
                 await enter(network, 1, "EM")
                 await until(lambda: has(network, 1, "AU", "EM", "RU"))
             steps.ahead_us = 0
             (network.data("EM") / "life").unlink()
             (network.data("EM") / "instances").unlink()
-            async with network.living("EM"):
+            async with network.run_in_process("EM"):
                 await until(lambda: speaks(network))
                 await enter(network, 2, "EM")
                 await until(lambda: has(network, 2, "AU", "EM", "RU"))
@@ -146,7 +146,7 @@ def test_an_office_whose_number_is_too_low_begins_again_above_it(tmp_path, monke
         said = await standing(network, "EM")
         return said.may_vote and said.role != restart.State.ASKING
 
-    with room(tmp_path, ("AU", "EM", "RU")) as network:
+    with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
         assert reasons(network, "EM").count("surpassed") == 1
 
@@ -177,12 +177,12 @@ def clock_ahead(monkeypatch, *steps):
 def test_a_whole_network_starts_and_starts_again_and_everybody_votes(model, tmp_path):
     async def play(network):
         for number in (1, 2):
-            async with AsyncExitStack() as lives:
+            async with AsyncExitStack() as tasks:
                 first, *others = network.offices
-                await lives.enter_async_context(network.living(first))
+                await tasks.enter_async_context(network.run_in_process(first))
                 await until(lambda first=first: is_asking(network, first))
                 for office in others:
-                    await lives.enter_async_context(network.living(office))
+                    await tasks.enter_async_context(network.run_in_process(office))
                 await enter(network, number, first)
                 await until(lambda number=number: has(network, number, *network.offices))
                 for office in network.offices:
@@ -193,5 +193,5 @@ def test_a_whole_network_starts_and_starts_again_and_everybody_votes(model, tmp_
         return (await standing(network, office)).role == restart.State.ASKING
 
     offices = ("AU", "EM", "JP", "RU") if model == "pbft" else ("AU", "EM", "RU")
-    with room(tmp_path, offices, model) as network:
+    with open_network(tmp_path, offices, model) as network:
         asyncio.run(play(network))

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from msgspec.structs import replace as changed
-from nodes_room import PATIENCE_S, mark, room, until
+from node_network import PATIENCE_S, mark, open_network, until
 
 from ipchain.cli.law import law
 from ipchain.consensus.catalogue import MODELS
@@ -43,11 +43,11 @@ async def start(stack, network, offices, edition="2026-11"):
     scenario = load_text(replace(text_of(network.consortium.scenario), overrides=(f"law={edition}",)))
     network.consortium = replace(network.consortium, scenario=scenario)
     for office in offices:
-        await stack.enter_async_context(network.living(office))
+        await stack.enter_async_context(network.run_in_process(office))
 
 
 async def submit(network, office, request, on=TODAY):
-    async with network.window(office) as client:
+    async with network.client(office) as client:
         await client.hand_in(on, repr(request), request)
 
 
@@ -70,7 +70,7 @@ def logged(network, office, reason):
 async def test_an_office_with_a_wrong_clock_dates_nothing_until_it_is_corrected(tmp_path, ahead_us, model, days):
     """AU is the first leader, and the hub."""
     ahead_us.update(AU=days * DAY, PL=SECOND // 10)
-    with room(tmp_path, OFFICES, model) as network:
+    with open_network(tmp_path, OFFICES, model) as network:
         async with AsyncExitStack() as stack:
             await start(stack, network, OFFICES)
             with pytest.raises(RequestRefused, match=r"its clock is \d+ days.* " + ("ahead" if days > 0 else "behind")):
@@ -93,11 +93,11 @@ async def test_an_office_with_a_wrong_clock_dates_nothing_until_it_is_corrected(
 
 
 async def test_a_clock_that_jumps_while_the_office_runs_is_noticed_before_the_next_entry(tmp_path, ahead_us):
-    with room(tmp_path, OFFICES[:3]) as network:
+    with open_network(tmp_path, OFFICES[:3]) as network:
         async with AsyncExitStack() as stack:
             await start(stack, network, OFFICES[:3])
             await submit(network, "EM", mark(1))
-            async with network.window("EM") as client:
+            async with network.client("EM") as client:
                 ahead_us["EM"] = 800 * DAY
                 with pytest.raises(RequestRefused, match="clock"):
                     await client.hand_in(TODAY + timedelta(800), "early", mark(2))
@@ -107,7 +107,7 @@ async def test_a_clock_that_jumps_while_the_office_runs_is_noticed_before_the_ne
 @pytest.mark.usefixtures("ahead_us")
 @pytest.mark.parametrize(("edition", "is_bounded"), [("2026-11", False), ("2026-12", True)])
 async def test_under_raft_only_new_law_bounds_a_signed_date(tmp_path, edition, is_bounded):
-    with room(tmp_path, ["EM"]) as network:
+    with open_network(tmp_path, ["EM"]) as network:
         async with AsyncExitStack() as stack:
             await start(stack, network, ["EM"], edition)
             await submit(network, "EM", mark(1), TODAY + timedelta(800))
@@ -117,13 +117,13 @@ async def test_under_raft_only_new_law_bounds_a_signed_date(tmp_path, edition, i
 
 @pytest.mark.parametrize(("others", "stopping"), [(["AU", "EM"], ["PL"]), (["EM"], ["EM", "PL"])])
 async def test_offices_whose_states_differ_stop_unless_they_are_the_majority(tmp_path, others, stopping):
-    with room(tmp_path, [*others, "PL"]) as network:
+    with open_network(tmp_path, [*others, "PL"]) as network:
         with suppress(StatesDiffer):
             async with AsyncExitStack() as stack:
                 await start(stack, network, others)
                 await start(stack, network, ["PL"], "2026-12")
                 await submit(network, "PL", changed(mark(1), kind="design"))
-                await asyncio.wait([network.lives[office] for office in stopping], timeout=PATIENCE_S)
+                await asyncio.wait([network.tasks[office] for office in stopping], timeout=PATIENCE_S)
                 if "EM" not in stopping:
                     await submit(network, "EM", mark(2))
                     await everywhere(network, others, has("mark-2"))
@@ -140,7 +140,7 @@ async def test_a_vote_on_the_law_needs_every_office_and_can_be_lost(tmp_path, ca
         await asyncio.to_thread(law, office, data=network.data(office), **flags)
         return capsys.readouterr().out
 
-    with room(tmp_path, OFFICES) as network:
+    with open_network(tmp_path, OFFICES) as network:
         async with AsyncExitStack() as stack:
             await start(stack, network, OFFICES[:3])
             await submit(network, "EM", mark(1))
@@ -159,13 +159,13 @@ async def test_a_vote_on_the_law_needs_every_office_and_can_be_lost(tmp_path, ca
 
 
 async def test_invalid_law_has_no_effect_and_an_unknown_edition_stops_the_office(tmp_path):
-    with room(tmp_path, ["EM"]) as network:
+    with open_network(tmp_path, ["EM"]) as network:
         with suppress(UnknownEdition):
             async with AsyncExitStack() as stack:
                 await start(stack, network, ["EM"])
                 for name, text in (("invalid", '2026-12 {"EM": {"licence.effect": []}}'), ("future", "2099-01")):
                     await submit(network, "EM", Motion(name, Upgrade(f"law {text}")))
                     await submit(network, "EM", Ballot(name, "yes"))
-                await asyncio.wait([network.lives["EM"]], timeout=PATIENCE_S)
+                await asyncio.wait([network.tasks["EM"]], timeout=PATIENCE_S)
         assert "no law edition '2099-01'" in logged(network, "EM", "failed")[0]["why"]
         assert network.running["EM"].office.state.adopted_law is None

@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from nodes_room import mark, room, until
+from node_network import mark, open_network, until
 
 from ipchain.cli.app import main
 from ipchain.live.in_process.event_loop import RunTimeLoop
@@ -27,12 +27,12 @@ def recorded(folder, model):
     """Recordings by name, of several offices, one of which was restarted."""
 
     async def play(network):
-        async with AsyncExitStack() as lives:
+        async with AsyncExitStack() as tasks:
             for office in network.offices[1:]:
-                await lives.enter_async_context(network.living(office, recordings=folder / "lives"))
-            em = await lives.enter_async_context(network.window("EM"))
+                await tasks.enter_async_context(network.run_in_process(office, recordings=folder / "lives"))
+            em = await tasks.enter_async_context(network.client("EM"))
             for life in range(2):
-                async with network.living("AU", recordings=folder / "lives"):
+                async with network.run_in_process("AU", recordings=folder / "lives"):
                     for number in range(5):
                         await em.hand_in(DAY, f"{life}-{number}", mark(10 * life + number))
                     await until(lambda: all_stand_alike(network))
@@ -40,23 +40,23 @@ def recorded(folder, model):
     async def all_stand_alike(network):
         heads = set()
         for office in network.offices:
-            async with network.window(office) as window:
-                standing = await window.standing()
+            async with network.client(office) as client:
+                standing = await client.standing()
                 heads.add((standing.head, standing.waiting))
         return len(heads) == 1 and heads.pop()[1] == 0
 
-    with room(folder, OFFICES[model], model) as network:
+    with open_network(folder, OFFICES[model], model) as network:
         asyncio.run(play(network))
     return sorted((folder / "lives").glob(f"*{SUFFIX}"))
 
 
 @pytest.mark.parametrize("model", OFFICES)
 def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, monkeypatch, capfd):
-    lives = recorded(tmp_path, model)
-    assert len(lives) == len(OFFICES[model]) + 1
+    tasks = recorded(tmp_path, model)
+    assert len(tasks) == len(OFFICES[model]) + 1
 
-    again = [replay(life) for life in lives]
-    assert [played.difference for played in again] == [None] * len(lives)
+    again = [replay(life) for life in tasks]
+    assert [played.difference for played in again] == [None] * len(tasks)
     assert sum(played.inputs for played in again) > 10
     assert all(played.effects for played in again)
     assert main(["replay", str(tmp_path / "lives")]) == 0
@@ -72,8 +72,8 @@ def test_a_life_in_which_the_key_was_stolen_and_replaced_is_lived_again(tmp_path
     loop = partial(RunTimeLoop, skipping=True)
     InProcessWorld(load("stolen-key", overrides=("consensus.model=raft",)), recordings=tmp_path, new_loop=loop).run()
 
-    lives = sorted(tmp_path.glob(f"*{SUFFIX}"))
-    assert [replay(life).difference for life in lives] == [None] * 4
+    tasks = sorted(tmp_path.glob(f"*{SUFFIX}"))
+    assert [replay(life).difference for life in tasks] == [None] * 4
 
 
 def test_a_recording_that_was_changed_is_refused_with_its_place(tmp_path, capfd):
@@ -98,13 +98,13 @@ def test_an_office_outlives_its_recording(tmp_path, monkeypatch):
         return write(file, raw)
 
     async def play(network):
-        async with network.living("EM", recordings=tmp_path / "lives"), network.window("EM") as em:
+        async with network.run_in_process("EM", recordings=tmp_path / "lives"), network.client("EM") as em:
             await em.hand_in(DAY, "before", mark(1))
             monkeypatch.setattr("ipchain.node.recording.os.write", full)
             assert (await em.hand_in(DAY, "after", mark(2))).is_in
             monkeypatch.undo()
 
-    with room(tmp_path, ("EM",)) as network:
+    with open_network(tmp_path, ("EM",)) as network:
         asyncio.run(play(network))
         assert sum("recording-ended" in line for line in network.lines["EM"]) == 1
     (life,) = (tmp_path / "lives").glob(f"*{SUFFIX}")

@@ -7,7 +7,7 @@ import urllib.request
 from pathlib import Path
 
 import pytest
-from nodes_room import room, until
+from node_network import open_network, until
 
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.node import log as log_module
@@ -52,7 +52,7 @@ def test_a_running_office_shows_its_figures_and_whether_it_is_well(tmp_path):
                 return error.code, error.read().decode()
 
     async def play(network):
-        async with network.living("EM", status_port=0, waits=True) as office, network.window("EM") as em:
+        async with network.run_in_process("EM", status_port=0, waits=True) as office, network.client("EM") as em:
             await until(page_is_open)
             (noted,) = (json.loads(line) for line in network.lines["EM"] if "status-page" in line)
             assert await asyncio.to_thread(get, noted["port"], "/health") == (
@@ -67,11 +67,11 @@ def test_a_running_office_shows_its_figures_and_whether_it_is_well(tmp_path):
     async def page_is_open():
         return any("status-page" in line for line in network.lines["EM"])
 
-    async def leads(window):
-        standing = await window.standing()
+    async def leads(client):
+        standing = await client.standing()
         return standing.leader == "EM" and standing.hears and standing.height
 
-    with room(tmp_path, ("EM",)) as network:
+    with open_network(tmp_path, ("EM",)) as network:
         figures = asyncio.run(play(network))
 
     assert "\nipchain_height 1\n" in figures

@@ -5,7 +5,7 @@ import json
 from contextlib import AsyncExitStack
 from datetime import date
 
-from nodes_room import mark, room, until
+from node_network import mark, open_network, until
 
 from ipchain.names import SECOND
 from ipchain.node import node as inside
@@ -33,10 +33,10 @@ def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, m
     monkeypatch.setattr(inside, "LOOKS_AT_BACKLOG_EVERY_S", 0.02)
 
     async def play(network):
-        async with AsyncExitStack() as lives:
+        async with AsyncExitStack() as tasks:
             for office in network.offices:
-                await lives.enter_async_context(network.living(office))
-            em, ru = [await lives.enter_async_context(network.window(office)) for office in ("EM", "RU")]
+                await tasks.enter_async_context(network.run_in_process(office))
+            em, ru = [await tasks.enter_async_context(network.client(office)) for office in ("EM", "RU")]
             slow = network.running["RU"]
             await em.hand_in(DAY, "first", mark(0))
             await until(lambda: has(ru, 0))
@@ -52,8 +52,8 @@ def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, m
             slow.port._overload.relief = Relief.LESS_WORK
             assert slow.refuses_work()[0] == "overloaded"
 
-    async def has(window, number):
-        return not (await window.ask(RightQuery(f"mark-{number}", DAY))).reason
+    async def has(client, number):
+        return not (await client.ask(RightQuery(f"mark-{number}", DAY))).reason
 
     async def takes_work():
         return network.running["RU"].refuses_work() is None
@@ -61,7 +61,7 @@ def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, m
     def reasons(network):
         return [json.loads(line)["reason"] for line in network.lines["RU"]]
 
-    with room(tmp_path, ("AU", "EM", "RU")) as network:
+    with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
         said = reasons(network)
         assert said.index("overloaded") < said.index("let-go")

@@ -5,7 +5,7 @@ import subprocess
 import sys
 from datetime import date
 
-from nodes_room import PATIENCE_S, mark, until
+from node_network import PATIENCE_S, mark, until
 
 from ipchain.node.control_client import connect
 from ipchain.office.queries import RightQuery

@@ -51,7 +51,7 @@ def mark(number, owner="aurora"):
     )  # fmt: skip
 
 
-class Room:
+class NodeNetwork:
     """The folder of one network and its processes."""
 
     def __init__(self, folder, broker, scenario):
@@ -60,7 +60,7 @@ class Room:
         self.offices = sorted(office.code for office in scenario.offices)
         self.processes = {}
         self.lines = {}
-        self.lives = {}
+        self.tasks = {}
         self.running = {}
         cards = {one: make_keys(folder / "keys" / one, NETWORK, one, None).keys for one in self.offices}
         self.consortium = consortium_of(NETWORK, scenario, cards)
@@ -94,7 +94,7 @@ class Room:
         self.processes[office].wait(PATIENCE_S)
 
     @asynccontextmanager
-    async def living(self, office, *, is_new=None, **config):
+    async def run_in_process(self, office, *, is_new=None, **config):
         """The office as a task of this process; the log as a list of lines."""
         hand = open_signer(self.folder / "keys" / office, self.consortium, office, None, test_keys=True)
         made = NodeConfig(
@@ -114,7 +114,7 @@ class Room:
 
         is_new = not self.data(office).exists() if is_new is None else is_new
         life = asyncio.create_task(run_node(made, identity, Log(office, lines.append), met, is_new=is_new))
-        self.lives[office] = life
+        self.tasks[office] = life
         await asyncio.wait((life, ready), return_when=asyncio.FIRST_COMPLETED)
         try:
             yield ready.result() if ready.done() else await life
@@ -130,7 +130,7 @@ class Room:
                 raise
 
     @asynccontextmanager
-    async def window(self, office, told=None):
+    async def client(self, office, told=None):
         async with connect(self.data(office), told, patience_s=PATIENCE_S) as caller:
             yield caller
 
@@ -143,10 +143,10 @@ class Room:
 
 
 @contextmanager
-def room(folder, offices, model="raft"):
+def open_network(folder, offices, model="raft"):
     """A network with a running broker and no running office. All processes are killed at the end."""
     with running_broker(folder / "network", NETWORK, offices) as broker:
-        made = Room(folder, broker, scenario_of(offices, model))
+        made = NodeNetwork(folder, broker, scenario_of(offices, model))
         try:
             yield made
         finally:

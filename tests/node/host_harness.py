@@ -19,7 +19,7 @@ def played(scene):
         return runner.run(scene())
 
 
-class Puppet:
+class ScriptedOffice:
     """An office with scripted effects, selected by the name of the input or by the message."""
 
     def __init__(self, **answers):
@@ -46,7 +46,7 @@ class Puppet:
         return self._take(now, reference)
 
 
-class Room:
+class HostHarness:
     """One host with its port, its disk, and what was seen of it outside. Use it inside `played`."""
 
     def __init__(self, office, *, sync_us=1000, writer=None, **host):
