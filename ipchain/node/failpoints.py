@@ -20,7 +20,7 @@ from ipchain.names import OfficeId
 from ipchain.node.host import Port
 from ipchain.node.record_writer import OnWritten, RecordWriter
 from ipchain.node.wire.kinds import KINDS as MESSAGES
-from ipchain.node.wire.node_messages import ASIDES
+from ipchain.node.wire.node_messages import NODE_MESSAGES
 from ipchain.recovery.record_kinds import KINDS as RECORDS
 
 STEPS: Final = ("open-store", "count-life", "begin", "answer")
@@ -31,7 +31,9 @@ def places_of(*protocols: str) -> tuple[str, ...]:
     """The failpoints of these protocols."""
     others = tuple(f"ipchain.consensus.{model}." for model in MODELS if model not in protocols)
     records = (kind for kind in RECORDS if not kind.__module__.startswith(others))
-    messages = (kind.message for kind in MESSAGES if kind.protocol in {None, *protocols} and kind.message not in ASIDES)
+    messages = (
+        kind.message for kind in MESSAGES if kind.protocol in {None, *protocols} and kind.message not in NODE_MESSAGES
+    )
     deeds = (
         *STEPS,
         *(f"keep-{kind.__name__}" for kind in records),

@@ -52,7 +52,7 @@ from ipchain.node.wire.frame import Header
 from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.last_heard import counted, header_in
-from ipchain.node.wire.node_messages import Aside, Gone, PeerReport
+from ipchain.node.wire.node_messages import Gone, NodeMessage, PeerReport
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
 from ipchain.recovery.restart import State
@@ -74,15 +74,15 @@ def leadership_transfer(
 
     Safety does not depend on this: a premature `Gone` causes an election, as a silent broker could anyway.
     """
-    succession = MODELS[protocol].leadership_transfer
-    if succession is None or gone != status.leader or gone not in members:
+    transfer_message = MODELS[protocol].leadership_transfer
+    if transfer_message is None or gone != status.leader or gone not in members:
         return None
     successor = members[(members.index(gone) + 1) % len(members)]
-    return succession(status.round) if successor == me else None
+    return transfer_message(status.round) if successor == me else None
 
 
-LOOKS_AT_ROOM_EVERY_S: Final = 1
-LOOKS_AT_BACKLOG_EVERY_S: Final = 0.5
+DISK_CHECK_EVERY_S: Final = 1
+BACKLOG_CHECK_EVERY_S: Final = 0.5
 
 _SIGNING_ROLES: Final = (KeyRole.CONSENSUS, KeyRole.EVENT)
 """The keys without which peers reject an office's votes or entries."""
@@ -99,8 +99,8 @@ class Node:
         self._found = opened.found
         self._log = log
         self.me = config.me
-        life = instances.current
-        start = life if config.start is None else config.start
+        instance = instances.current
+        start = instance if config.start is None else config.start
         self._recorder = recorder_of(config, opened, start, lambda why: self.note("recording-ended", why=why))
         office_config = office_config_of(config, self._recorder, start, votes=opened.found.may_promise)
         self._ledger = StoredLedger(opened.store, thread)
@@ -111,13 +111,15 @@ class Node:
         )
         self._is_restart = opened.sound > 0
         registry = self.office.consensus_keys.keys
-        voice = (
+        frame_signer = (
             config.signer
             if config.keys is None
             else FrameSigner(config.signer, config.keys.consensus_ring, registry, config.keys.entered)
         )
         status = None if config.waits else lambda: encode(self.standing(0))
-        self.port = MqttPort(config.broker, with_current_keys(config.consortium, registry), voice, life, self, status)
+        self.port = MqttPort(
+            config.broker, with_current_keys(config.consortium, registry), frame_signer, instance, self, status
+        )
         self._restart = restart_of(config, opened, instances, self.office)
         past = with_past_keys(config.consortium, registry, b"" if config.keys is None else config.keys.entered)
         self._recovery = PeerRecovery(
@@ -172,7 +174,7 @@ class Node:
             had_room, self._has_room = self._has_room, self._store.takes_work
             if had_room and not self._has_room:
                 self.note("little-room")
-            await asyncio.sleep(LOOKS_AT_ROOM_EVERY_S)
+            await asyncio.sleep(DISK_CHECK_EVERY_S)
 
     async def _watch_peers(self) -> None:
         """Raise ClockWasSet or StatesDiffer when necessary."""
@@ -196,7 +198,7 @@ class Node:
         while True:
             if self.host is not None and not self._is_asking:
                 self.port.look_at_backlog()
-            await asyncio.sleep(LOOKS_AT_BACKLOG_EVERY_S)
+            await asyncio.sleep(BACKLOG_CHECK_EVERY_S)
 
     # ---- ControlledNode --------------------------------------------------------------------------
 
@@ -388,7 +390,7 @@ class Node:
         """The port has connected."""
         self._recovery.connected()
 
-    def aside(self, peer: OfficeId, message: Aside) -> None:
+    def node_message(self, peer: OfficeId, message: NodeMessage) -> None:
         """Handle a message that is for the node, not for the core."""
         if isinstance(message, Gone):
             members = self._config.consortium.current.membership.offices

@@ -21,12 +21,12 @@ from ipchain.consensus.core import Message, Record
 from ipchain.names import OfficeId
 from ipchain.node.host import Port
 from ipchain.node.record_writer import OnWritten
-from ipchain.node.wire.node_messages import ASIDES
+from ipchain.node.wire.node_messages import NODE_MESSAGES
 from ipchain.office.messages import Relay
 
 HARMLESS: Final[tuple[type[Message], ...]] = (
     *(said for model in MODELS.values() for said in model.learner_messages),
-    *ASIDES,
+    *NODE_MESSAGES,
 )
 """The messages that a quarantined office may send."""
 

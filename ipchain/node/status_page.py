@@ -39,7 +39,7 @@ _NONE: Final[Labels] = {}
 _ESCAPES: Final = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})
 
 
-def figures_of(standing: NodeStatus, port: MqttPort, events: Counter[str], *, has_room: bool) -> tuple[Figure, ...]:
+def figures_of(status: NodeStatus, port: MqttPort, events: Counter[str], *, has_room: bool) -> tuple[Figure, ...]:
     """All metrics of a node."""
 
     def one(value: int) -> tuple[tuple[Labels, int]]:
@@ -50,13 +50,13 @@ def figures_of(standing: NodeStatus, port: MqttPort, events: Counter[str], *, ha
     happened = [({"event": kind}, count) for kind, count in events.items()]
     unsendable = [({"kind": kind}, count) for kind, count in port.unsendable.items()]
     return (
-        Figure("height", "gauge", "Blocks on the ledger of this office.", one(standing.height)),
-        Figure("round", "gauge", "Term or view of its core.", one(standing.round)),
-        Figure("waiting_entries", "gauge", "Entries that are not on the ledger.", one(standing.waiting)),
-        Figure("may_vote", "gauge", "0 in quarantine.", one(standing.may_vote)),
+        Figure("height", "gauge", "Blocks on the ledger of this office.", one(status.height)),
+        Figure("round", "gauge", "Term or view of its core.", one(status.round)),
+        Figure("waiting_entries", "gauge", "Entries that are not on the ledger.", one(status.waiting)),
+        Figure("may_vote", "gauge", "0 in quarantine.", one(status.may_vote)),
         Figure("connected", "gauge", "1 while connected to the broker.", one(port.is_connected)),
-        Figure("heard", "gauge", "1 while enough peers accept its messages.", one(standing.is_heard)),
-        Figure("certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", one(standing.certificate_expires_s)),
+        Figure("heard", "gauge", "1 while enough peers accept its messages.", one(status.is_heard)),
+        Figure("certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", one(status.certificate_expires_s)),
         Figure("has_room", "gauge", "0 when the disk has little room left.", one(has_room)),
         Figure("keeps_up", "gauge", "0 while overloaded.", one(port.keeps_up)),
         Figure("echo_us", "gauge", "Round trip to the broker in microseconds.", one(port.round_us)),
@@ -75,31 +75,31 @@ def exposition(figures: Iterable[Figure]) -> str:
     return "".join(f"{line}\n" for figure in figures for line in _lines(figure))
 
 
-def ailment(standing: NodeStatus) -> str:
+def ailment(status: NodeStatus) -> str:
     """Why the office is unhealthy; empty if it is healthy."""
-    if standing.certificate_expires_s and (expiry := Expiry.at_second(standing.certificate_expires_s)).has_passed:
+    if status.certificate_expires_s and (expiry := Expiry.at_second(status.certificate_expires_s)).has_passed:
         return f"its TLS certificate {expiry}; {RENEW}, and copy the new one to the office"
-    if standing.disagreement:
-        return standing.disagreement
-    if not standing.has_room:
+    if status.disagreement:
+        return status.disagreement
+    if not status.has_room:
         return "its disk is nearly full, so it refuses requests; free some space"
-    if not standing.role:
+    if not status.role:
         return "it waits to begin"
-    if standing.hears and not standing.is_heard and not standing.keyless:
-        peers = ", ".join(standing.unheard_by)
+    if status.hears and not status.is_heard and not status.keyless:
+        peers = ", ".join(status.unheard_by)
         return f"it is connected, but not heard by {peers}: they are down or cut off, or reject its messages"
-    if standing.role == State.ASKING:
+    if status.role == State.ASKING:
         return "it waits for its peers to confirm that its store is up to date"
-    if not standing.may_vote:
-        return f"it is in quarantine: its store was found {standing.found}"
-    if not standing.hears:
+    if not status.may_vote:
+        return f"it is in quarantine: its store was found {status.found}"
+    if not status.hears:
         return "it is not connected to its broker"
-    if standing.height < standing.needed_height:
-        return f"it is catching up, and requests wait until it has block {standing.needed_height}"
-    if standing.leader is None:
+    if status.height < status.needed_height:
+        return f"it is catching up, and requests wait until it has block {status.needed_height}"
+    if status.leader is None:
         return "it knows of no leader"
-    if standing.keyless:
-        return _KEYLESS[standing.keyless]
+    if status.keyless:
+        return _KEYLESS[status.keyless]
     return ""
 
 

@@ -9,6 +9,8 @@ import pytest
 import recoveries
 from recoveries import Schedule, mosquitto, play_for_real, simulate
 
+from ipchain.cli.filing import action_of
+from ipchain.node.control_client import connect
 from ipchain.node.status_page import ailment
 from ipchain.node.wire.last_heard import Recalled
 from ipchain.node.wire.opener import Opener
@@ -144,3 +146,18 @@ def test_a_lost_disk_that_turns_up_again_does_not_silence_its_successor():
         schedule.file("EM")
 
     simulate(0, incidents, "raft")
+
+
+@pytest.mark.parametrize("model", ["raft", "pbft"])
+def test_a_new_store_does_not_answer_an_old_extension_again(model):
+    async def incidents(schedule):
+        mark = next(name for name, office in schedule.acknowledged.items() if office == "AU")
+        async with connect(schedule.data("AU")) as client:
+            await client.hand_in(recoveries.DAY, "extension", action_of("extend", (f"right={mark}", "to=EM")))
+        await asyncio.sleep(5)
+        await schedule.lose_disk("EM")
+        await asyncio.sleep(5)
+        await schedule.kill("JP")
+        assert [entry.office for entry in schedule.entries("JP") if entry.kind == "answer"] == ["EM"]
+
+    simulate(0, incidents, model)

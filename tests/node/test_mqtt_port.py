@@ -56,7 +56,7 @@ class Notes:
     def connected(self):
         pass
 
-    def aside(self, peer, message):
+    def node_message(self, peer, message):
         self.notes["aside"] += 1
 
     def spoke(self, kind, header, receivers):

@@ -21,7 +21,7 @@ from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.node.mqtt.connection import Topics
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.node_messages import Aside
+from ipchain.node.wire.node_messages import NodeMessage
 from ipchain.node.wire.sealing import Sealer
 
 
@@ -56,7 +56,7 @@ class PortOwner(Protocol):
         """A message was received and verified."""
         ...
 
-    def aside(self, peer: OfficeId, message: Aside) -> None:
+    def node_message(self, peer: OfficeId, message: NodeMessage) -> None:
         """Handle a peer's message that is for the node, not the core. The port has already answered a `Recall`."""
         ...
 

@@ -46,7 +46,7 @@ from ipchain.node.wire.kinds import Kind, Traffic, newest
 from ipchain.node.wire.last_heard import Recall, Recalled
 from ipchain.node.wire.limits import MOST_ENTRIES
 from ipchain.node.wire.members import Consortium
-from ipchain.node.wire.node_messages import ASIDES, Aside, Gone, StartHints
+from ipchain.node.wire.node_messages import NODE_MESSAGES, Gone, NodeMessage, StartHints
 from ipchain.node.wire.opener import Opener
 from ipchain.node.wire.reasons import Reason, WireError
 from ipchain.node.wire.sealing import Sealer, Unsendable
@@ -438,7 +438,7 @@ class MqttPort:
                 elif opened.reason is Reason.OLD_SESSION and sender != self._me:
                     self._answer_stale_instance(sender, unpack(frame))
                 continue
-            if isinstance(opened.message, ASIDES):
+            if isinstance(opened.message, NODE_MESSAGES):
                 self._owner.heard(opened)
                 self._handle_node_message(opened.sender, unpack(frame), opened.message)
                 continue
@@ -460,7 +460,7 @@ class MqttPort:
             if proof:
                 self._send(Recalled(header.instance, proof), peer)
 
-    def _handle_node_message(self, peer: OfficeId, header: Header, message: Aside) -> None:
+    def _handle_node_message(self, peer: OfficeId, header: Header, message: NodeMessage) -> None:
         """The port answers `Recall` itself, so that waiting and quarantined offices answer too."""
         if isinstance(message, Gone):
             self._pacer.drop_queued(peer)
@@ -468,4 +468,4 @@ class MqttPort:
             if not header.records:
                 self._send(StartHints(self._owner.height(), self._opener.voter_of(peer)), peer)
             self._send(Recalled(header.instance, self._opener.latest_of(peer)), peer)
-        self._owner.aside(peer, message)
+        self._owner.node_message(peer, message)

@@ -52,6 +52,6 @@ class PeerReport(Struct, frozen=True, array_like=True, tag=249):
     editions: int
 
 
-Aside = PeerReport | StartHints | Recall | Recalled | RecordWanted | RecordGiven | Gone
-ASIDES: Final = (PeerReport, StartHints, Recall, Recalled, RecordWanted, RecordGiven, Gone)
+NodeMessage = PeerReport | StartHints | Recall | Recalled | RecordWanted | RecordGiven | Gone
+NODE_MESSAGES: Final = (PeerReport, StartHints, Recall, Recalled, RecordWanted, RecordGiven, Gone)
 """All of them."""
