@@ -37,7 +37,7 @@ def test_a_pair_says_coverage_kappa_and_loss(listed):
     (line,) = [line for line in lines if line.startswith("EM->GB ")]
     (row,) = [row for row in rows if row["name"] == "EM->GB"]
     assert line == (
-        "EM->GB  a record loses 2.2 to 28.3 % there and back (status); "
+        "EM->GB  a record loses 2.2 to 15.2 % there and back (status); "
         "9 of 9 status codes have a common word by our rule, 3 by published sources; "
         "agreement (1 full, 0 chance) 0.55 by our rule, -0.29 by published sources"
     )

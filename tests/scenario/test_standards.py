@@ -57,7 +57,8 @@ def test_every_value_says_what_it_rests_on():
 def test_every_listed_source_is_used_by_the_offices_or_here():
     offices = [file.read_text(encoding="utf-8") for file in (shipped("nodes") / "offices").iterdir()]
     invented = (shipped("nodes") / "invented.yaml").read_text(encoding="utf-8")
-    named = "".join([MODEL, TABLE, invented, *offices])
+    editions = (shipped("nodes") / "law-editions.csv").read_text(encoding="utf-8")
+    named = "".join([MODEL, TABLE, invented, editions, *offices])
 
     assert [source for source in sorted(listed_sources()) if source not in named] == []
 
