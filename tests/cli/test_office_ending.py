@@ -4,7 +4,7 @@ import asyncio
 import os
 import signal
 
-from ipchain.cli.node_run import _Ending
+from ipchain.cli.node_run import _StopOnSignal
 
 
 class Office:
@@ -20,7 +20,7 @@ def test_a_word_to_end_that_comes_between_two_offices_reaches_the_second():
     first, second = Office(), Office()
 
     async def play():
-        ending = _Ending()
+        ending = _StopOnSignal()
         ending(first)
         os.kill(os.getpid(), signal.SIGTERM)
         await asyncio.sleep(0.01)

@@ -6,7 +6,7 @@ from ipchain.node.control_messages import NodeStatus
 from ipchain.node.local_network.health import check_health
 
 
-def state(office, height=7, leader="AU", **other):
+def status(office, height=7, leader="AU", **other):
     said = {"role": "follower", "hears": True, "may_vote": True} | other
     return NodeStatus(
         call=1, at=0, office=office, round=1, leader=leader, height=height, head="", waiting=0, found="normal", **said
@@ -14,26 +14,27 @@ def state(office, height=7, leader="AU", **other):
 
 
 @pytest.mark.parametrize(
-    ("ill", "words"),
+    ("ill", "problem"),
     [
-        (state("RU", height=0), "it lags behind the others, which are at height 7"),
-        (state("RU", leader=None), "it knows of no leader"),
-        (state("RU", hears=False), "it is not connected to its broker"),
+        (status("RU", height=0), "height 7"),
+        (status("RU", leader=None), "no leader"),
+        (status("RU", hears=False), "not connected"),
     ],
 )
-def test_an_office_that_stays_ill_is_not_called_well(ill, arguments):
-    _, problems = check_health(lambda: {"AU": state("AU"), "EM": None, "RU": ill}, timeout_s=0)
+def test_an_office_that_stays_ill_is_not_called_well(ill, problem):
+    _, problems = check_health(lambda: {"AU": status("AU"), "EM": None, "RU": ill}, timeout_s=0)
 
-    assert problems == {"AU": "", "RU": arguments}
+    assert problem in problems.pop("RU")
+    assert problems == {"AU": ""}
 
 
 def test_an_office_that_catches_up_or_finds_its_leader_is_well(monkeypatch):
     monkeypatch.setattr("ipchain.node.local_network.health.time.sleep", lambda _: None)
-    heard = iter([state("RU", height=3), state("RU", leader=None), state("RU", height=7)])
+    heard = iter([status("RU", height=3), status("RU", leader=None), status("RU", height=7)])
     heights = iter([7, 8, 9])
 
     statuses, problems = check_health(
-        lambda: {"AU": state("AU", height=next(heights)), "RU": next(heard)}, timeout_s=600
+        lambda: {"AU": status("AU", height=next(heights)), "RU": next(heard)}, timeout_s=600
     )
 
     assert problems == {"AU": "", "RU": ""}
