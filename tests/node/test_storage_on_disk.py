@@ -419,11 +419,11 @@ WRITER = """
     import sys
     from pathlib import Path
     from ipchain.node.storage.opening import open_store
-    from ipchain.node.storage.reserve import Limits
+    from ipchain.node.storage.reserve import ReserveLimits
     from ipchain.recovery.record_chain import StoreIdentity
     from ipchain.recovery.record_kinds import StoredRecord
 
-    limits = Limits(reserve_bytes=1 << 16, low_bytes=0, checkpoint_pages=50)
+    limits = ReserveLimits(reserve_bytes=1 << 16, low_bytes=0, checkpoint_pages=50)
     one = open_store(Path(sys.argv[1]), StoreIdentity("test", "EM", b"k" * 32), limits=limits)
     print(one.found.case, len(one.records), flush=True)
     number = len(one.records)
