@@ -26,10 +26,10 @@ _HASH_CHUNK: Final = 64
 _LINES_PER_CHUNK: Final = 256
 
 NEVER_PACKED: Final = 40_000
-"""The first records stay as they are, so that short runs do not pay for packing."""
+"""The first messages stay as they are, so that short runs do not pay for packing."""
 
 PACKED_TOGETHER: Final = 2_048
-"""Records per `PackedMessages`."""
+"""Messages per `PackedMessages`."""
 
 
 class Trace:
@@ -40,18 +40,8 @@ class Trace:
     """
 
     __slots__ = (
-        "_callbacks",
-        "_digest",
-        "_encode",
-        "_keep_messages",
-        "_pack_from",
-        "_packed_away",
-        "_pending",
-        "_unpacked",
-        "_watchers",
-        "compact",
-        "counts",
-        "store",
+        "_callbacks", "_digest", "_encode", "_first_packed", "_keep_messages", "_pack_from", "_packed_away", "_pending",
+        "_unpacked", "_until_pack", "_watchers", "compact", "counts", "store",
     )  # fmt: skip
 
     def __init__(
@@ -65,7 +55,8 @@ class Trace:
         """The records, with most messages of a long run as `PackedMessages`. Read this unless you need each message."""
         self.store: Store = in_memory
         """Where packed messages go."""
-        self._pack_from = NEVER_PACKED
+        self._until_pack = NEVER_PACKED
+        self._first_packed = self._pack_from = 0
         self._packed_away = 0
         self._unpacked: list[tuple[Micros, Event]] = []
         self.counts: dict[str, int] = {}
@@ -102,6 +93,9 @@ class Trace:
         record = (now, event)
         if self._keep_messages:
             self.compact.append(record)
+            self._until_pack -= 1
+            if self._until_pack <= 0:
+                self._pack()
         if type(event) is Sent:
             kind = event.kind
             self.counts[kind] = self.counts.get(kind, 0) + len(event.receivers)
@@ -109,8 +103,6 @@ class Trace:
         pending.append(record)
         if len(pending) >= _HASH_CHUNK:
             self._flush()
-            if self._keep_messages and len(self.compact) >= self._pack_from + PACKED_TOGETHER:
-                self._pack()
 
     def digest(self) -> str:
         """SHA-256 over all events so far, in hexadecimal."""
@@ -120,7 +112,7 @@ class Trace:
     @property
     def records(self) -> list[tuple[Micros, Event]]:
         """All records as a list. For a long run this takes much memory: iterate over the trace, or read `compact`."""
-        if self._pack_from == NEVER_PACKED:
+        if not self._packed_away:
             return self.compact
         if len(self._unpacked) != len(self):
             self._unpacked = list(self)
@@ -130,7 +122,7 @@ class Trace:
         return len(self.compact) + self._packed_away
 
     def __iter__(self) -> Iterator[tuple[Micros, Event]]:
-        return iter(self.compact) if self._pack_from == NEVER_PACKED else self._unpack()
+        return self._unpack() if self._packed_away else iter(self.compact)
 
     def journal_lines(self) -> Iterator[bytes]:
         """The events as JSON lines: `{"at": microseconds, "event": ..., ...}`; bytes are base64."""
@@ -141,16 +133,20 @@ class Trace:
         """The bytes of `journal_lines`, many lines at a time."""
         for packed, records in self._parts():
             lines = json_lines(records) if packed is None else packed.lines()
+            if packed is not None and records:
+                lines = b"\n".join(packed.interleave(lines.splitlines(), json_lines(records).splitlines())) + b"\n"
             # Turn each `[5,{"event":...}]` into `{"at":5,"event":...}`. No string can contain either pattern,
             # because JSON escapes quotes and line feeds.
             inner = lines[1:-2].replace(b"]\n[", b'\n{"at":').replace(b',{"event":', b',"event":')
             yield b'{"at":%b\n' % inner
 
     def _pack(self) -> None:
-        before = len(self.compact)
-        self.compact[self._pack_from :] = pack(self.compact[self._pack_from :], self.store)
-        self._pack_from = len(self.compact)
-        self._packed_away += before - len(self.compact)
+        if self._pack_from:
+            self.compact[self._pack_from :] = pack(self.compact[self._pack_from :], self.store)
+            self._packed_away += PACKED_TOGETHER - 1
+        else:
+            self._first_packed = len(self.compact)
+        self._pack_from, self._until_pack = len(self.compact), PACKED_TOGETHER
 
     def _parts(self) -> Iterator[tuple[PackedMessages | None, list[tuple[Micros, Event]]]]:
         """`compact` in order: packed messages with the other records of their part, or None with unpacked records."""
@@ -162,20 +158,14 @@ class Trace:
                 yield event, compact[start + 1 : end]
             else:
                 end = start + _LINES_PER_CHUNK
-                if start < NEVER_PACKED:
-                    end = min(end, NEVER_PACKED)
+                if start < self._first_packed:
+                    end = min(end, self._first_packed)
                 yield None, compact[start:end]
             start = end
 
     def _unpack(self) -> Iterator[tuple[Micros, Event]]:
         for packed, records in self._parts():
-            if packed is None:
-                yield from records
-                continue
-            part: list[tuple[Micros, Event]] = [*packed.unpack()]
-            for position, record in zip(packed.positions, records, strict=True):
-                part.insert(position, record)
-            yield from part
+            yield from records if packed is None else packed.interleave(packed.unpack(), records)
 
     def _callbacks_for(self, kind: type[Event]) -> tuple[Watcher, ...]:
         """The callbacks for this kind of event, in order."""

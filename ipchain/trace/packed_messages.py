@@ -4,8 +4,9 @@ Metrics and reports use the totals, and unpack only the messages that they look 
 """
 
 import zlib
-from collections.abc import Callable, Sequence
-from typing import Final
+from collections.abc import Callable, Iterable, Sequence
+from itertools import islice
+from typing import Final, TypeVar
 
 from msgspec import json
 
@@ -14,6 +15,8 @@ from ipchain.trace.events import NEVER, Event, Lost, Sent
 
 Store = Callable[[bytes], Callable[[], bytes]]
 """Keeps bytes and returns a function that reads them back."""
+
+Item = TypeVar("Item")
 
 _DECODER: Final = json.Decoder(tuple[Micros, Sent | Lost])
 
@@ -36,11 +39,19 @@ class PackedMessages(Event, frozen=True):
 
     def unpack(self) -> list[tuple[Micros, Sent | Lost]]:
         """The messages, in order."""
-        others = set(self.positions)
-        return [_DECODER.decode(line) for place, line in enumerate(self.lines().splitlines()) if place not in others]
+        return _DECODER.decode_lines(self.lines())
+
+    def interleave(self, messages: Iterable[Item], others: Iterable[Item]) -> list[Item]:
+        """The messages and the other events of this part, in their original order."""
+        merged: list[Item] = []
+        remaining = iter(messages)
+        for position, other in zip(self.positions, others, strict=True):
+            merged += islice(remaining, position - len(merged))
+            merged.append(other)
+        return [*merged, *remaining]
 
     def lines(self) -> bytes:
-        """All records of the part as `json_lines`, from which the journal is written without decoding them."""
+        """The messages as `json_lines`, from which the journal is written without decoding them."""
         return zlib.decompress(self.read())
 
 
@@ -67,6 +78,7 @@ def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Mi
             lost += 1
         else:
             positions.append(position)
+    messages = [record for record in records if type(record[1]) in {Sent, Lost}] if positions else records
     packed = PackedMessages(
         first_us=records[0][0],
         last_us=records[-1][0],
@@ -75,6 +87,6 @@ def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Mi
         size_bytes=size_bytes,
         lost=lost + arrivals.count(NEVER),
         positions=tuple(positions),
-        read=store(zlib.compress(json_lines(records), 1)),
+        read=store(zlib.compress(json_lines(messages), 1)),
     )
     return [(packed.first_us, packed), *(records[position] for position in positions)]

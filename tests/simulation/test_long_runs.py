@@ -100,9 +100,9 @@ def test_messages_stay_in_memory_when_there_is_no_room_for_the_temporary_file(fi
 
 
 def test_packed_messages_take_less_than_two_bytes_of_memory_each(monkeypatch):
-    monkeypatch.setattr(journal, "NEVER_PACKED", 0)
+    monkeypatch.setattr(journal, "NEVER_PACKED", 1)
     monkeypatch.setattr(spill_file, "IN_MEMORY_BYTES", 0)
-    trace, count = Trace(), 10 * journal.PACKED_TOGETHER
+    trace, count = Trace(), 1 + 10 * journal.PACKED_TOGETHER
     trace.store = spill_file.SpillFile().store
     tracemalloc.start()
     for now in range(count):

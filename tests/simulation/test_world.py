@@ -47,7 +47,7 @@ def test_same_scenario_and_seed_give_the_same_trace_under_any_hash_seed():
         "from worlds import world, fault\n"
         "from ipchain.scenario.faults import *\n"
         "for model in ('raft', 'pbft'):\n"
-        "    w = world(model, faults=(fault('crash', Crash(Role('leader')), 10, 8),"
+        "    w = world(model, faults=(fault('crash', Crash(TargetRole('leader')), 10, 8),"
         " fault('partition', Partition((('X00','X01'),('X02','X03','X04'))), 20, 5, 'cut')))\n"
         "    w.run(); print(w.trace.digest(), len(w.trace))"
     )

@@ -13,7 +13,7 @@ from ipchain.recovery.diagnosis import RECOVERY, Diagnosis, StoreState
 from ipchain.recovery.restart import Restart
 from ipchain.scenario.faults import Crash, DiskFault, Partition
 from ipchain.scenario.loader import parse
-from ipchain.simulation import faulty_disk as sick_disk
+from ipchain.simulation import faulty_disk
 from ipchain.trace import LOST_UNHEARD, LedgerShown, StoreOpened
 
 WHO = "X02"
@@ -122,7 +122,7 @@ def test_one_peer_alone_cannot_allow_an_office_to_vote(model):
 def believes_its_disk(monkeypatch):
     """Whatever is found, it starts as if nothing had happened."""
     normal = next(row for row in RECOVERY if row.case is StoreState.NORMAL)
-    monkeypatch.setattr(sick_disk, "diagnose", lambda facts: Diagnosis(normal, facts))
+    monkeypatch.setattr(faulty_disk, "diagnose", lambda facts: Diagnosis(normal, facts))
 
 
 def asks_nobody(monkeypatch):
@@ -144,7 +144,7 @@ def test_an_office_that_ignores_the_damage_is_caught(planted, how, model, monkey
 def test_the_simulated_disk_and_the_real_store_are_judged_by_one_table():
     from ipchain.node.storage import examination
 
-    assert sick_disk.diagnose is recovery.diagnose is examination.diagnose
+    assert faulty_disk.diagnose is recovery.diagnose is examination.diagnose
 
 
 READER = """ipchain: 1
