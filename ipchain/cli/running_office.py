@@ -60,10 +60,10 @@ async def connect_when_ready(data: Path, listener: Listener | None = None) -> As
     check_access(data)
     deadline = time.monotonic() + TIMEOUT_S
     async with AsyncExitStack() as stack:
-        while True:
+        client = None
+        while client is None:
             try:
                 client = await stack.enter_async_context(connect(data, listener, patience_s=_GRACE_S))
-                break
             except OfficeGone:
                 if not is_present(data):
                     raise

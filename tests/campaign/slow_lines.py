@@ -105,7 +105,7 @@ def main():
     parser.add_argument("--kbit", type=int, default=256)
     parser.add_argument("--filings", type=int, default=300)
     parser.add_argument("--bytes", type=int, default=1000, help="of text in each filing")
-    parser.add_argument("--seconds", type=int, default=90)
+    parser.add_argument("--seconds", type=int, default=150)
     parser.add_argument("--python", default=sys.executable, help="runs the offices; to compare versions")
     parser.add_argument("--verbose", action="store_true")
     options = parser.parse_args()

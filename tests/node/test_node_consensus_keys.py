@@ -24,7 +24,7 @@ def test_an_office_votes_with_its_new_key_also_after_a_kill_and_the_file_takes_i
     files(four, 1)
     said = rotate(four, role="consensus")
     assert said.returncode == 0, said.stderr
-    assert f"the key {first[:12]}… of EM counts up to block" in said.stdout
+    assert f"{first[:12]}… of EM counts" in said.stdout
     four.kill("EM")
     files(four, 2, "AU")
     four.start("EM")

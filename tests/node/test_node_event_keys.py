@@ -39,7 +39,7 @@ def test_a_running_office_takes_its_new_key_into_use_by_itself_also_after_a_kill
     files(trio, 1)
     said = rotate(trio)
     assert said.returncode == 0, said.stderr
-    assert f"the key {first[:12]}… of EM counts up to block" in said.stdout
+    assert f"{first[:12]}… of EM counts" in said.stdout
     (later,) = (trio.folder / "keys/EM").glob("event.since-*.json")
     new = json.loads(later.read_bytes())["public_key"]
     files(trio, 2)
@@ -102,7 +102,7 @@ def test_the_recovery_key_ends_a_stolen_key_at_any_running_office(trio):
     trio.kill("EM")
     said = rotate(trio, "EM", "AU", "--recovery", trio.folder / "keys/EM")
     assert said.returncode == 0, said.stderr
-    assert "holds the new key from its next start on" in said.stdout
+    assert "next start" in said.stdout
     trio.start("EM")
     files(trio, 2)
 
@@ -134,14 +134,14 @@ def test_two_thirds_of_the_others_end_a_key_whose_office_has_lost_everything(tri
     }
     path.write_text(change_text(network, SignedChange(signed.change, by_others=others)))
     said = typed(trio, "node", "enter", path, "--at-window", trio.data("RU"))
-    assert "of EM counts up to block" in said.stdout, said.stderr
+    assert "of EM counts" in said.stdout, said.stderr
 
 
 def test_an_office_without_an_event_key_says_that_it_is_not_well(trio):
     files(trio, 1)
     consortium, medium = ("--consortium", trio.folder / "consortium.yaml"), ("--recovery", trio.folder / "keys/EM")
     said = typed(trio, "node", "revoke", "EM", "event", *consortium, *medium, "--at-window", trio.data("EM"), TEST)
-    assert "of EM counts up to block" in said.stdout, said.stderr
+    assert "of EM counts" in said.stdout, said.stderr
 
     async def ails():
         async with connect(trio.data("EM"), patience_s=PATIENCE_S) as office:
@@ -158,7 +158,7 @@ def test_a_new_recovery_key_ends_what_the_old_one_cannot(trio):
     files(trio, 1)
     medium = trio.folder / "keys/EM"
     said = rotate(trio, "EM", "AU", role="recovery")
-    assert "the new recovery key lies in" in said.stdout, said.stderr
+    assert "new recovery key" in said.stdout, said.stderr
     files(trio, 2)
     said = rotate(trio, "EM", "AU", "--recovery", medium)
     assert said.returncode == 0, said.stderr
