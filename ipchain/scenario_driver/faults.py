@@ -44,7 +44,7 @@ class Targets:
     def __init__(self, world: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
         self._world = world
         self._offices = offices
-        self._random = RandomStream(world.scenario.seed, "faults")
+        self._stream = RandomStream(world.scenario.seed, "faults")
 
     def resolve(self, target: Target) -> tuple[OfficeId, ...]:
         """The offices that the target names at this moment."""
@@ -58,11 +58,11 @@ class Targets:
                 consensus = self._world.scenario.consensus
                 members = tuple(office for office in offices if office in consensus.members)
                 tolerated = MODELS[consensus.model].tolerated(len(members))
-                return tuple(sorted(self._random.sample(members, tolerated)))
+                return tuple(sorted(self._stream.sample(members, tolerated)))
             case "all":
                 return offices
             case "random":
-                return tuple(sorted(self._random.sample(offices, min(target.count, len(offices)))))
+                return tuple(sorted(self._stream.sample(offices, min(target.count, len(offices)))))
             case _:
                 assert_never(target.role)
 

@@ -100,10 +100,10 @@ class LinkFaults:
 
     def _stagger(self, now: Micros, one: ActiveFault) -> None:
         """Clog each office at a random time in the first half of the fault, and release it in the second."""
-        random = RandomStream(self._world.scenario.seed, f"clog:{one.fault.id}")
+        stream = RandomStream(self._world.scenario.seed, f"clog:{one.fault.id}")
         half = max(1, one.fault.for_us // 2)
         for office in one.targets:
-            begins, ends = now + random.below(half), now + half + random.below(half)
+            begins, ends = now + stream.below(half), now + half + stream.below(half)
             one.stops[office] = (begins, ends)
             self._world.at(begins, self._rebuild_links)
 

@@ -25,8 +25,8 @@ def plan_load(world: DriverHost, load: Load, submit: Submit) -> None:
     rate = load.rate / len(load.at_offices) if load.shared else load.rate
     mean_us = int(SECOND / rate)
     for office in load.at_offices:
-        random = RandomStream(world.scenario.seed, f"load:{load.id}:{office}")
-        _plan_arrival(world, load, submit, office, mean_us, random, 1, load.from_us)
+        stream = RandomStream(world.scenario.seed, f"load:{load.id}:{office}")
+        _plan_arrival(world, load, submit, office, mean_us, stream, 1, load.from_us)
 
 
 def _plan_arrival(
@@ -35,11 +35,11 @@ def _plan_arrival(
     submit: Submit,
     office: OfficeId,
     mean_us: Micros,
-    random: RandomStream,
+    stream: RandomStream,
     count: int,
     since: Micros,
 ) -> None:
-    due = since + mean_us * exponential()[random.take16(1)[0]] // UNIT
+    due = since + mean_us * exponential()[stream.take16(1)[0]] // UNIT
     if due >= load.until_us:
         return
 
@@ -48,7 +48,7 @@ def _plan_arrival(
         right = f"{load.id}-{office}-{count}"
         world.record(now, Requested(reference, False, office, "register", right, due))
         submit(now, office, reference, _filing(load, right, office))
-        _plan_arrival(world, load, submit, office, mean_us, random, count + 1, due)
+        _plan_arrival(world, load, submit, office, mean_us, stream, count + 1, due)
 
     world.at(due, arrive)
 

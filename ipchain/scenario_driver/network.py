@@ -100,11 +100,11 @@ class Network:
         "_links",
         "_offices",
         "_plain",
-        "_random",
         "_rows",
         "_sent_at",
         "_shape",
         "_single",
+        "_stream",
         "_table",
         "_until_tables",
         "_uplink_bps",
@@ -115,12 +115,12 @@ class Network:
         offices: Sequence[OfficeId],
         links: Iterable[DirectedLink],
         shape: Shape,
-        random: RandomStream,
+        stream: RandomStream,
         uplink_bps: int | None = None,
     ) -> None:
         self._offices = tuple(offices)
         self._links = {(link.sender, link.receiver): link for link in links}
-        self._random = random
+        self._stream = stream
         self._uplink_bps = uplink_bps
         self._sent_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
         """When each office's uplink becomes free."""
@@ -187,14 +187,14 @@ class Network:
             return None
         single = self._single.get(sender)
         rows = self._rows[sender]
-        random = self._random.take16(len(rows))
+        numbers = self._stream.take16(len(rows))
         if single is not None:
-            return [now + single[number] for number in random]
+            return [now + single[number] for number in numbers]
         self._until_tables -= 1
         if not self._until_tables:
             self._make_tables()
         table = self._table
-        return [now + base + (spread * table[random[place]] >> 16) for place, base, spread in rows]
+        return [now + base + (spread * table[numbers[place]] >> 16) for place, base, spread in rows]
 
     def send(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> Micros | None:
         """The arrival of one message by the fast path; None if the sender has no fast path."""
@@ -203,7 +203,7 @@ class Network:
         link = self._links[sender, receiver]
         if not link.spread_us:
             return now + link.mean_us
-        return now + link.mean_us + (link.spread_us * self._table[self._random.one16()] >> 16)
+        return now + link.mean_us + (link.spread_us * self._table[self._stream.one16()] >> 16)
 
     def copies(
         self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], size_bytes: int
@@ -223,7 +223,7 @@ class Network:
             # The uplink sends one message at a time, including those that are lost later.
             now = max(now, self._sent_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
             self._sent_at[link.sender] = now
-        random = self._random
+        stream = self._stream
         if not link.is_open or (link.loss and self._is_lost(now, link)):
             return (NEVER,)
         start = now
@@ -232,7 +232,7 @@ class Network:
             link.free_at = start = max(now, link.free_at) + -(-size_bytes * 8_000_000 // link.bandwidth_bps)
         mean = link.mean_us
         if link.spread_us:
-            drawn = mean + (link.spread_us * self._table[random.one16()] >> 16)
+            drawn = mean + (link.spread_us * self._table[stream.one16()] >> 16)
             arrival = start + max(mean // 10, drawn)
         else:
             arrival = start + mean
@@ -241,28 +241,28 @@ class Network:
         if now < link.held_until:
             link.held += 1
             arrival = max(arrival, link.held_until)
-        if link.reorder and random.one32() < link.reorder:
-            arrival += random.below(link.disorder_us + 1)
-        if link.duplicate and random.one32() < link.duplicate:
-            return (arrival, arrival + 1 + random.below(link.disorder_us + 1))
+        if link.reorder and stream.one32() < link.reorder:
+            arrival += stream.below(link.disorder_us + 1)
+        if link.duplicate and stream.one32() < link.duplicate:
+            return (arrival, arrival + 1 + stream.below(link.disorder_us + 1))
         return (arrival,)
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
         """Draw whether this copy of a message is corrupted. Call it once per copy that arrives."""
         link = self._links[sender, receiver]
-        if not link.garble or self._random.one32() >= link.garble:
+        if not link.garble or self._stream.one32() >= link.garble:
             return False
         link.garbled += 1
         return True
 
     def _is_lost(self, now: Micros, link: DirectedLink) -> bool:
         if not link.burst_us:
-            return self._random.one32() < link.loss
+            return self._stream.one32() < link.loss
         if now >= link.burst_ends:
             link.burst_ends = now + link.burst_us
-            link.is_in_burst = self._random.one32() < link.loss
+            link.is_in_burst = self._stream.one32() < link.loss
         return link.is_in_burst
 
     def _long_wait(self, mean_us: Micros) -> Micros:
         """A Pareto distribution with exponent 2: half the mean at least, cut off at a hundred times the mean."""
-        return min(100 * mean_us, mean_us * (1 << 15) // isqrt(self._random.one32() + 1))
+        return min(100 * mean_us, mean_us * (1 << 15) // isqrt(self._stream.one32() + 1))

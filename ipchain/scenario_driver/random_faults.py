@@ -49,15 +49,15 @@ def with_chaos(scenario: Scenario) -> Scenario:
 
 
 def _drawn(scenario: Scenario, chaos: Chaos) -> list[Fault]:
-    random = RandomStream(scenario.seed, f"chaos:{chaos.id}")
+    stream = RandomStream(scenario.seed, f"chaos:{chaos.id}")
     offices = tuple(sorted(office.code for office in scenario.offices))
     tolerated = MODELS[scenario.consensus.model].tolerated(len(scenario.consensus.members))
     faults: list[Fault] = []
     for number in range(1, chaos.count + 1):
-        kind = random.choose(chaos.kinds)
-        begins = chaos.from_us + random.below(max(1, chaos.until_us - chaos.from_us))
-        lasts = 1 + random.below(chaos.until_us - begins) if begins < chaos.until_us else 1
-        what = DRAWN[kind](random, offices, tolerated)
+        kind = stream.choose(chaos.kinds)
+        begins = chaos.from_us + stream.below(max(1, chaos.until_us - chaos.from_us))
+        lasts = 1 + stream.below(chaos.until_us - begins) if begins < chaos.until_us else 1
+        what = DRAWN[kind](stream, offices, tolerated)
         faults.append(Fault(f"{chaos.id}-{number}", kind, what, begins, None, lasts, "", chaos.line))
     return faults
 
@@ -65,90 +65,90 @@ def _drawn(scenario: Scenario, chaos: Chaos) -> list[Fault]:
 # ---- one kind each ------------------------------------------------------------------------------
 
 
-def _some(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Target:
+def _some(stream: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Target:
     """The leader, or up to as many offices as the model tolerates."""
-    if random.happens(1, 2):
+    if stream.happens(1, 2):
         return TargetRole("leader")
-    return tuple(sorted(random.sample(offices, random.between(1, max(1, min(tolerated, len(offices)))))))
+    return tuple(sorted(stream.sample(offices, stream.between(1, max(1, min(tolerated, len(offices)))))))
 
 
-def _one(random: RandomStream, offices: tuple[OfficeId, ...]) -> Target:
-    return (random.choose(offices),)
+def _one(stream: RandomStream, offices: tuple[OfficeId, ...]) -> Target:
+    return (stream.choose(offices),)
 
 
-def _partition(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    every_us = random.choose((0, 0, 0, 500 * MILLISECOND, 3 * SECOND))
-    shape = random.below(6)
+def _partition(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    every_us = stream.choose((0, 0, 0, 500 * MILLISECOND, 3 * SECOND))
+    shape = stream.below(6)
     if shape == 0:
         return Partition(isolate=TargetRole("leader"), every_us=every_us)
     if shape == 1:
         return Partition(
-            unheard=TargetRole("leader") if random.happens(1, 2) else _one(random, offices), every_us=every_us
+            unheard=TargetRole("leader") if stream.happens(1, 2) else _one(stream, offices), every_us=every_us
         )
     if shape == 2:
-        return Partition(bridge=_one(random, offices), every_us=every_us)
+        return Partition(bridge=_one(stream, offices), every_us=every_us)
     if shape == 3:
         return Partition(is_ring=True, every_us=every_us)
-    order = random.sample(offices, len(offices))
-    cut = random.between(1, max(1, len(order) - 1))
+    order = stream.sample(offices, len(offices))
+    cut = stream.between(1, max(1, len(order) - 1))
     return Partition(groups=(tuple(sorted(order[:cut])), tuple(sorted(order[cut:]))), every_us=every_us)
 
 
-def _slow(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    plus_us = random.between(50, 1_500) * MILLISECOND
-    return Slow(_one(random, offices), None, plus_us=plus_us, is_uneven=random.happens(1, 3))
+def _slow(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    plus_us = stream.between(50, 1_500) * MILLISECOND
+    return Slow(_one(stream, offices), None, plus_us=plus_us, is_uneven=stream.happens(1, 3))
 
 
-def _disturbance(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    target = _one(random, offices) if random.happens(1, 2) else None
-    spread_us = random.choose((50, 500, 5_000)) * MILLISECOND
-    return MessageFault(Fraction(random.between(1, 40), 100), target, spread_us=spread_us)
+def _disturbance(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    target = _one(stream, offices) if stream.happens(1, 2) else None
+    spread_us = stream.choose((50, 500, 5_000)) * MILLISECOND
+    return MessageFault(Fraction(stream.between(1, 40), 100), target, spread_us=spread_us)
 
 
-def _loss(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
-    plain = _disturbance(random, offices, tolerated)
+def _loss(stream: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
+    plain = _disturbance(stream, offices, tolerated)
     assert isinstance(plain, MessageFault)
     # A lost message has no delay, and the scenario format has no spread for it.
-    return MessageFault(plain.share, plain.target, burst_us=random.choose((0, 0, 100, 1_000)) * MILLISECOND)
+    return MessageFault(plain.share, plain.target, burst_us=stream.choose((0, 0, 100, 1_000)) * MILLISECOND)
 
 
-def _clog(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    count = random.between(1, len(offices))
-    return Clog(tuple(sorted(random.sample(offices, count))), in_turns=random.happens(1, 2))
+def _clog(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    count = stream.between(1, len(offices))
+    return Clog(tuple(sorted(stream.sample(offices, count))), in_turns=stream.happens(1, 2))
 
 
-def _skew(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
-    target = _one(random, offices)
-    shape = random.below(4)
+def _skew(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+    target = _one(stream, offices)
+    shape = stream.below(4)
     if shape == 0:
         return Skew(target, is_frozen=True)
     if shape == 1:
         return Skew(target, coarse_us=SECOND)
     if shape == 2:
-        return Skew(target, drift_ppm=random.choose((-100_000, -500, 500, 100_000)))
-    return Skew(target, by_us=random.choose((-3_600, -5, 5, 3_600)) * SECOND)
+        return Skew(target, drift_ppm=stream.choose((-100_000, -500, 500, 100_000)))
+    return Skew(target, by_us=stream.choose((-3_600, -5, 5, 3_600)) * SECOND)
 
 
-def _crash(random: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
-    return Crash(_some(random, offices, tolerated))
+def _crash(stream: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Mishap:
+    return Crash(_some(stream, offices, tolerated))
 
 
-def _disk_fault(random: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
+def _disk_fault(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> Mishap:
     ways: tuple[DiskTrouble, ...] = get_args(DiskTrouble)
-    return DiskFault(_one(random, offices), random.choose(ways))
+    return DiskFault(_one(stream, offices), stream.choose(ways))
 
 
 DRAWN: Final[Mapping[FaultKind, Draw]] = MappingProxyType(
     {
         "partition": _partition,
         "crash": _crash,
-        "pause": lambda random, offices, tolerated: Pause(_some(random, offices, tolerated)),
+        "pause": lambda stream, offices, tolerated: Pause(_some(stream, offices, tolerated)),
         "slow": _slow,
         "lose": _loss,
         "duplicate": _disturbance,
         "reorder": _disturbance,
         "clog": _clog,
-        "busy": lambda random, offices, _tolerated: Busy(_one(random, offices), random.between(5, 100) * MILLISECOND),
+        "busy": lambda stream, offices, _tolerated: Busy(_one(stream, offices), stream.between(5, 100) * MILLISECOND),
         "skew": _skew,
         "disk": _disk_fault,
     }

@@ -53,8 +53,8 @@ class Topology:
     def make_network(self, seed: int) -> model.Network:
         """The network for a run with this seed."""
         settings = self.settings
-        random = RandomStream(seed, "network")
-        return model.Network(self.offices, self.links(), settings.shape, random, settings.uplink_bps)
+        stream = RandomStream(seed, "network")
+        return model.Network(self.offices, self.links(), settings.shape, stream, settings.uplink_bps)
 
     def groups_left(self, severed: frozenset[Pair]) -> Groups | None:
         """The groups that are still connected; None in a mesh, where they are the groups of the fault."""

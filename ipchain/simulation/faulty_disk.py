@@ -47,20 +47,20 @@ class FaultyDisk(Disk):
         "_is_lost",
         "_known",
         "_marks",
-        "_random",
         "_sectors",
         "_snapshots",
+        "_stream",
         "_usual_sync_us",
         "has_fallen_back",
     )  # fmt: skip
 
-    def __init__(self, identity: StoreIdentity, random: RandomStream, sync_us: Micros) -> None:
+    def __init__(self, identity: StoreIdentity, stream: RandomStream, sync_us: Micros) -> None:
         # The host skips `sync` on a disk that takes no time, but `sync` is what hashes the records.
         super().__init__(max(1, sync_us))
         self._usual_sync_us = self.sync_us
         self._genesis = identity.genesis
         self._head = self._genesis
-        self._random = random
+        self._stream = stream
         self._sectors = Sectors()
         self._sectors.witness = (0, self._genesis)
         self._known: dict[bytes, Record] = {}
@@ -192,7 +192,7 @@ class FaultyDisk(Disk):
             case "lying" | "lose-last-writes" | "rolled-back":
                 self._snapshots.setdefault(how, self._sectors.copy())
             case "corrupt" | "zeroed" | "stale" | "misdirected" | "unwitnessed":
-                self._hits[how] += self._sectors.damage(how, self._random)
+                self._hits[how] += self._sectors.damage(how, self._stream)
             case "unreadable":
                 pass
             case _:
@@ -242,7 +242,7 @@ class FaultyDisk(Disk):
         lost, whole = 0, len(self._sectors)
         for record in unsynced:
             one, body = self._seal(record)
-            fate = self._random.below(10)
+            fate = self._stream.below(10)
             if fate < 4:
                 self._sectors.put(one, body)
                 whole = one.place
@@ -251,7 +251,7 @@ class FaultyDisk(Disk):
             if fate < 8:
                 self._sectors.put_nothing(one)
             else:
-                self._sectors.put_torn(one, body, self._random)
+                self._sectors.put_torn(one, body, self._stream)
                 whole = one.place
         self._sectors.cut(whole)
         return lost

@@ -64,12 +64,12 @@ class Sectors:
             self._records[at] = sectors
         self._enter(at, bytes([one.kind]) + one.digest + one.chain)
 
-    def put_torn(self, one: RecordLink, body: bytes, random: RandomStream) -> None:
+    def put_torn(self, one: RecordLink, body: bytes, stream: RandomStream) -> None:
         """Append a record during a power cut: each of its sectors may be lost."""
-        arrive = [sector if random.happens(1, 2) else BLANK for sector in _sectors_of(one, body)]
+        arrive = [sector if stream.happens(1, 2) else BLANK for sector in _sectors_of(one, body)]
         self._records.append(tuple(arrive))
         hashes = bytes([one.kind]) + one.digest + one.chain
-        self._enter(one.place - 1, hashes if random.happens(1, 2) else bytes(_HASHES_BYTES))
+        self._enter(one.place - 1, hashes if stream.happens(1, 2) else bytes(_HASHES_BYTES))
 
     def put_nothing(self, one: RecordLink) -> None:
         """Append a record whose space was allocated but never written."""
@@ -107,56 +107,56 @@ class Sectors:
 
     # ---- damage ----------------------------------------------------------------------------------
 
-    def damage(self, how: Damage, random: RandomStream) -> int:
+    def damage(self, how: Damage, stream: RandomStream) -> int:
         """Damage one or two sectors and return how many; 0 on an empty disk."""
         if not self._records:
             return 0
         match how:
             case "corrupt":
-                return self._rot(random)
+                return self._rot(stream)
             case "zeroed":
-                self._replace(self._somewhere(random), BLANK)
+                self._replace(self._somewhere(stream), BLANK)
                 return 1
             case "stale":
-                return self._stay_old(random)
+                return self._stay_old(stream)
             case "misdirected":
-                return self._misdirect(random)
+                return self._misdirect(stream)
             case "unwitnessed":
                 self.witness = None
                 return 1
             case _:
                 assert_never(how)
 
-    def _somewhere(self, random: RandomStream) -> Address:
-        at = random.below(len(self._records))
-        return at, random.below(len(self._records[at]))
+    def _somewhere(self, stream: RandomStream) -> Address:
+        at = stream.below(len(self._records))
+        return at, stream.below(len(self._records[at]))
 
     def _replace(self, address: Address, content: bytes) -> None:
         at, which = address
         sectors = self._records[at]
         self._records[at] = (*sectors[:which], content, *sectors[which + 1 :])
 
-    def _rot(self, random: RandomStream) -> int:
+    def _rot(self, stream: RandomStream) -> int:
         """One to eight bits of a sector are flipped."""
-        address = self._somewhere(random)
+        address = self._somewhere(stream)
         content = bytearray(self._records[address[0]][address[1]])
         used = max(1, len(content.rstrip(b"\0")))  # a flipped bit in the padding would do no damage
-        for bit in random.sample(range(8 * used), random.between(1, 8)):
+        for bit in stream.sample(range(8 * used), stream.between(1, 8)):
             content[bit >> 3] ^= 1 << (bit & 7)
         self._replace(address, bytes(content))
         return 1
 
-    def _stay_old(self, random: RandomStream) -> int:
+    def _stay_old(self, stream: RandomStream) -> int:
         """Undo the last writes to one sector of hashes."""
-        at = random.below(len(self._hashes))
+        at = stream.below(len(self._hashes))
         rows = len(self._hashes[at].rstrip(b"\0")) // _HASHES_BYTES
-        kept = random.below(max(1, rows))
+        kept = stream.below(max(1, rows))
         self._hashes[at] = self._hashes[at][: kept * _HASHES_BYTES].ljust(SECTOR_BYTES, b"\0")
         return 1
 
-    def _misdirect(self, random: RandomStream) -> int:
+    def _misdirect(self, stream: RandomStream) -> int:
         """Write one sector to the address of another, which damages both."""
-        meant, hit = self._somewhere(random), self._somewhere(random)
+        meant, hit = self._somewhere(stream), self._somewhere(stream)
         content = self._records[meant[0]][meant[1]]
         self._replace(meant, BLANK)
         if hit == meant:
