@@ -47,7 +47,7 @@ def make_byzantine(
         honest=office,
         signer=office.consensus_keys.signer,
         settings=scenario.consensus.settings,
-        stream=RandomStream(scenario.seed, f"adversary:{config.me}"),
+        random=RandomStream(scenario.seed, f"adversary:{config.me}"),
         others=tuple(sorted(one.code for one in scenario.offices if one.code != config.me)),
         liars=byzantine_offices(scenario),
     )
