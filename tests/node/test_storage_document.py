@@ -33,5 +33,5 @@ def test_the_page_lists_every_state_of_a_store_in_order_with_its_action():
 def test_the_page_names_the_sizes_of_the_reserve():
     limits = ReserveLimits()
 
-    assert f"| `reserve` | {limits.reserve_bytes >> 20} MiB" in TEXT
+    assert f"{limits.reserve_bytes >> 20} MiB of the file `reserve`" in TEXT
     assert f"Below {limits.low_bytes >> 20} MiB" in TEXT

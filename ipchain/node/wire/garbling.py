@@ -12,7 +12,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.adversary.byzantine_office import NodeMessage
+from ipchain.adversary.byzantine_office import Aside
 from ipchain.consensus.core import Message
 from ipchain.consensus.evidence import Evidence
 from ipchain.errors import invariant
@@ -29,7 +29,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.office_setup import signers_and_verifier
 
 CARRIED_LIKE: Final[Mapping[type[Struct], type[Struct]]] = MappingProxyType(
-    {Notes: Relay, Evidence: Relay, NodeMessage: Relay}
+    {Notes: Relay, Evidence: Relay, Aside: Relay}
 )
 """Messages that exist only in simulations with dishonest offices, and the kind whose number they borrow."""
 
