@@ -101,7 +101,7 @@ def _side_by_side(compared: list[Fidelity], transport: str) -> Iterator[str]:
         if transport == "mqtt":
             yield f"  {'':<26} simulated with 'disk: {one.disk_us} us', as offices took in the live run"
         if one.was_late:
-            yield "  This computer was too late for the live run: the difference says nothing."
+            yield "  This computer was too late for the live run: the difference is meaningless."
 
 
 def _cells(pair: Pair) -> str:

@@ -129,7 +129,7 @@ def test_the_other_way_round_is_the_same_difference_with_the_other_sign(c):
         ("time_to_final.p99", "no run of this comparison has time_to_final.p99"),
     ],
 )
-def test_a_figure_that_no_run_has_is_told(c, figure, said):
+def test_a_figure_that_no_run_has_is_reported(c, figure, said):
     for ask in (c.summary, c.difference):
         with pytest.raises(UsageError, match=said):
             ask(figure)
@@ -143,7 +143,7 @@ def test_a_figure_that_no_run_has_is_told(c, figure, said):
         ({"network": "lan"}, "there is no axis in this comparison 'network'"),
     ],
 )
-def test_a_baseline_that_is_not_there_is_told(c, baseline, said):
+def test_a_baseline_that_is_not_there_is_reported(c, baseline, said):
     with pytest.raises(NoSuchName, match=said):
         c.difference("throughput", baseline=baseline)
 
@@ -193,7 +193,7 @@ def test_it_works_inside_a_running_loop_and_over_several_processes(tmp_path, c):
     assert asyncio.run(cell()).runs == c.runs
 
 
-def test_progress_is_told_after_every_run(tmp_path):
+def test_progress_is_reported_after_every_run(tmp_path):
     told = []
     ipchain.compare(two(tmp_path).with_seeds((1,)), jobs=1, progress=told.append)
 
@@ -212,7 +212,7 @@ def test_time_that_is_over_leaves_runs_undone_and_never_a_pass(tmp_path):
 @pytest.mark.parametrize(
     ("options", "said"), [({"jobs": 0}, "is too few"), ({"jobs": 2, "scheduler": "tcp://x:1"}, "exclude")]
 )
-def test_nobody_to_work_is_refused(tmp_path, options, said):
+def test_zero_jobs_is_refused(tmp_path, options, said):
     with pytest.raises(UsageError, match=said):
         ipchain.compare(two(tmp_path), **options)
 

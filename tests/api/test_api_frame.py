@@ -118,7 +118,7 @@ def test_every_table_of_a_run_is_the_same_in_every_view(scenario, name):
 
 
 @pytest.mark.parametrize("library", ["pandas", "polars", "pyarrow"])
-def test_a_missing_library_is_told_with_the_command_that_installs_it(monkeypatch, library):
+def test_a_missing_library_is_reported_with_the_command_that_installs_it(monkeypatch, library):
     monkeypatch.setitem(sys.modules, library, None)
     view = {"pandas": "to_pandas", "polars": "to_polars", "pyarrow": "to_arrow"}[library]
 
@@ -142,7 +142,7 @@ def test_rows_and_csv_need_no_library_at_all(monkeypatch, tmp_path):
     assert rows[1]["name"] == "'=1+1"
 
 
-def test_a_file_that_cannot_be_written_is_told(tmp_path):
+def test_a_file_that_cannot_be_written_is_reported(tmp_path):
     with pytest.raises(ComputerError, match=r"cannot write .*: No such file or directory"):
         Table(WHOLE).to_csv(tmp_path / "nowhere" / "sample.csv")
 

@@ -92,7 +92,7 @@ def test_a_moment_that_the_run_does_not_have_is_refused(moment, said):
         played("cable-cut").at(moment)
 
 
-def test_an_office_or_a_right_that_is_not_there_is_told():
+def test_an_office_or_a_right_that_is_not_there_is_reported():
     then = played("cable-cut").at("1 min")
 
     with pytest.raises(NoSuchName, match="there is no office in this run 'JP'"):
@@ -134,7 +134,7 @@ def test_statuses_are_told_for_the_legal_date_of_the_moment():
     assert dates[-1] > dates[0], "the calendar jumps in this scenario"
 
 
-def test_a_copy_that_does_not_give_the_digest_in_its_blocks_stops_us():
+def test_a_copy_that_does_not_give_the_digest_in_its_blocks_is_an_error():
     """Planted: one block of the copy says it came to another state."""
     r = played("cable-cut")
     blocks = list(r.ledgers["AU"])

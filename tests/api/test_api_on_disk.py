@@ -61,7 +61,7 @@ def test_every_view_of_it_is_the_same(filed):
     assert table.to_pandas().shape == (18, len(table.columns))
 
 
-def test_an_empty_folder_gives_an_empty_table_and_none_is_told(tmp_path):
+def test_an_empty_folder_gives_an_empty_table_and_none_is_reported(tmp_path):
     assert len(ipchain.load_runs(tmp_path)) == 0
     with pytest.raises(UsageError, match=r"there is no folder .*nowhere"):
         ipchain.load_runs(tmp_path / "nowhere")
@@ -108,7 +108,7 @@ DAMAGES = [
 
 
 @pytest.mark.parametrize("damage", DAMAGES)
-def test_a_damaged_run_is_told_and_nothing_is_counted(runs, damage):
+def test_a_damaged_run_is_reported_and_nothing_is_counted(runs, damage):
     damage(runs / "small-2")
 
     with pytest.raises(DamagedRun, match="small-2"):
@@ -116,14 +116,14 @@ def test_a_damaged_run_is_told_and_nothing_is_counted(runs, damage):
 
 
 @pytest.mark.parametrize("damage", [changed_verdict, cut_in_half, no_summary, no_provenance])
-def test_a_damaged_comparison_is_told(runs, damage):
+def test_a_damaged_comparison_is_reported(runs, damage):
     damage(runs / "two")
 
     with pytest.raises(DamagedRun, match="two"):
         ipchain.load_runs(runs)
 
 
-def test_a_changed_record_of_a_comparison_is_told(runs):
+def test_a_changed_record_of_a_comparison_is_reported(runs):
     path = runs / "two" / "data" / "records.jsonl"
     path.write_text(path.read_text(encoding="utf-8").replace('"seed":3', '"seed":5', 1), encoding="utf-8")
 
@@ -131,7 +131,7 @@ def test_a_changed_record_of_a_comparison_is_told(runs):
         ipchain.load_runs(runs)
 
 
-def test_a_summary_that_says_less_than_it_must_is_told_even_when_it_is_vouched_for(runs):
+def test_a_summary_that_says_less_than_it_must_is_reported_even_when_it_is_vouched_for(runs):
     import hashlib
 
     path, vouching = runs / "small-1" / "summary.json", runs / "small-1" / "provenance.json"

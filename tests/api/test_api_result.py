@@ -109,7 +109,7 @@ def test_a_metric_has_its_statistics_as_attributes():
     assert "p95 12.742 s" in repr(metric)
 
 
-def test_a_statistic_that_a_metric_does_not_have_is_told():
+def test_a_statistic_that_a_metric_does_not_have_is_reported():
     metric = played("cable-cut").metrics["throughput"]
 
     assert "p95" not in dir(metric)
@@ -125,7 +125,7 @@ def test_a_metric_without_samples_has_no_figure():
     assert repr(metric) == "Metric(decision_time: no sample)"
 
 
-def test_a_metric_that_does_not_exist_is_told_with_the_nearest():
+def test_a_metric_that_does_not_exist_is_reported_with_the_nearest():
     metrics = played("cable-cut").metrics
 
     assert "time_to_finl" not in metrics
@@ -175,7 +175,7 @@ SPLIT = """\
 expect:"""
 
 
-def test_shared_owners_and_goods_that_were_split_off_are_told(split):
+def test_shared_owners_and_goods_that_were_split_off_are_reported(split):
     r, _ = split
 
     assert r.right("aurora-mark").owners == "aurora 1/2, borealis 1/2"
@@ -186,7 +186,7 @@ def test_shared_owners_and_goods_that_were_split_off_are_told(split):
 
 
 @pytest.mark.parametrize("name", ["no-such-mark", "everyday-filings-EM-1", ""])
-def test_a_right_that_no_step_is_about_is_told(name):
+def test_a_right_that_no_step_is_about_is_reported(name):
     with pytest.raises(NoSuchName, match="there is no right in the story"):
         played("cable-cut").right(name)
 
@@ -213,7 +213,7 @@ def test_a_ledger_is_the_office_s_own_copy():
         r.ledger("JP")
 
 
-def test_who_can_block_alone_is_told_with_the_power_of_everybody():
+def test_who_can_block_alone_is_reported_with_the_power_of_everybody():
     r = played("two-votes")
     power = r.governance.power()
 
@@ -291,7 +291,7 @@ def split(tmp_path_factory):
     return r, r.save(folder / "runs")
 
 
-def test_a_language_that_no_page_has_is_told():
+def test_a_language_that_no_page_has_is_reported():
     with pytest.raises(UsageError, match="there is no page in the language 'xx'"):
         played("cable-cut").report("xx")
 
@@ -432,7 +432,7 @@ def test_a_task_that_is_cancelled_ends_its_run(tmp_path):
     assert not [thread for thread in threading.enumerate() if thread.name.startswith("asyncio")]
 
 
-def test_a_mistake_in_the_scenario_reaches_whoever_awaits(tmp_path):
+def test_a_mistake_in_the_scenario_reaches_the_awaiting_task(tmp_path):
     from ipchain.scenario.yaml.problems import ScenarioError
 
     with pytest.raises(ScenarioError):

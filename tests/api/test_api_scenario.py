@@ -91,7 +91,7 @@ def test_what_happens_to_the_file_afterwards_does_not_matter(tmp_path):
     assert s.set("seed", 6).seed == 6
 
 
-def test_a_change_may_name_a_file_beside_the_scenario_that_nobody_had_asked_for(tmp_path):
+def test_a_change_may_name_a_file_beside_the_scenario_that_was_not_read_before(tmp_path):
     s = ipchain.load(small(tmp_path))
     (tmp_path / "delays.csv").write_text("from,to,one_way_ms\nEM,RU,10\nEM,AU,20\nRU,AU,30\n", encoding="utf-8")
     change = ("network", "{profile: measured, delays: delays.csv}")

@@ -56,7 +56,7 @@ class _Lines(list):
         os.write(2, line.encode())
 
 
-class Village:
+class ForkedOffices:
     """The offices of one network. They are forked, because importing takes longer than they run."""
 
     def __init__(self, network, patience_s):
@@ -194,36 +194,36 @@ def main(words=None):
         TemporaryDirectory() as folder,
         open_network(Path(folder), OFFICES[asked.model], SETTINGS[asked.model]) as network,
     ):
-        village = Village(network, asked.patience)
+        forked = ForkedOffices(network, asked.patience)
         try:
             for office in network.offices:
-                village.start(office)
-            asyncio.run(village.all_are_there())
+                forked.start(office)
+            asyncio.run(forked.all_are_there())
             for number, place in enumerate(places):
                 victim = network.offices[number % len(network.offices)]
-                os.kill(village.run_in_process[victim], signal.SIGKILL)
-                village.reap(victim)
-                village.start(victim, place)
-                if asyncio.run(village.feed_until_dead(victim)):
-                    code = village.reap(victim)
+                os.kill(forked.run_in_process[victim], signal.SIGKILL)
+                forked.reap(victim)
+                forked.start(victim, place)
+                if asyncio.run(forked.feed_until_dead(victim)):
+                    code = forked.reap(victim)
                     if code != -signal.SIGKILL:
                         lost[place] = f"ended with {code}: {network.log(victim)[-2000:]}"
                         break
                     died.append(place)
                 else:
                     # It must not come to the place later, while the ledgers are compared.
-                    os.kill(village.run_in_process[victim], signal.SIGKILL)
-                    village.reap(victim)
-                village.start(victim)
+                    os.kill(forked.run_in_process[victim], signal.SIGKILL)
+                    forked.reap(victim)
+                forked.start(victim)
                 try:
-                    missing = asyncio.run(village.lost())
+                    missing = asyncio.run(forked.lost())
                 except OfficeGone as error:
                     lost[place] = "".join(
                         [
                             str(error),
                             *(
-                                f"\n{one}: {'dead' if village.is_dead(one) else 'alive'} {network.log(one)[-2000:]}"
-                                for one in village.run_in_process
+                                f"\n{one}: {'dead' if forked.is_dead(one) else 'alive'} {network.log(one)[-2000:]}"
+                                for one in forked.run_in_process
                             ),
                         ]
                     )
@@ -234,8 +234,8 @@ def main(words=None):
                 if missing:
                     lost[place] = missing
         finally:
-            village.end()
-    print(f"{len(died)} places of {len(places)}, {village.taken_in} entries taken in, lost at {len(lost)} places")
+            forked.end()
+    print(f"{len(died)} places of {len(places)}, {forked.taken_in} entries taken in, lost at {len(lost)} places")
     for place, missing in lost.items():
         print(f"{place}: {missing}")
     return 1 if lost or len(died) < asked.least else 0

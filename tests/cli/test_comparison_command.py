@@ -124,7 +124,7 @@ def test_what_was_made_from_something_else_lies_beside(here):
     assert (here / "runs/compared-2/summary.json").is_file()
 
 
-def test_a_damaged_record_is_told(here):
+def test_a_damaged_record_is_reported(here):
     run(here, "compared.ipchain.yaml", "-q")
     (shelf,) = (here / "runs/.finished").iterdir()
     shelf.write_bytes(shelf.read_bytes().replace(b'"holds"', b'"hold"', 1))
@@ -412,7 +412,7 @@ def test_requests_of_a_run_are_told_from_due_to_everywhere(here):
     assert sum(one["led_us"] for one in offices) > 10_000_000
 
 
-def test_ballots_and_decisions_are_told_once(here):
+def test_ballots_and_decisions_are_reported_once(here):
     votes = HEALTHY.replace(
         "expect:\n",
         "  - {id: stop-au, propose: {at_office: EM, decision: suspend-office, office: AU, open_for: 5 s}}\n"
@@ -448,7 +448,7 @@ def test_a_comparison_is_exported_by_run_and_by_check(here):
     assert all(row["time_to_final.p95"] > 0 for row in rows)
 
 
-def test_without_the_extra_for_parquet_the_remedy_is_told(here, monkeypatch):
+def test_without_the_extra_for_parquet_the_remedy_is_reported(here, monkeypatch):
     ipchain("run", "healthy.ipchain.yaml", "-q", cwd=here)
     monkeypatch.setitem(sys.modules, "pyarrow", None)
     said = ipchain("export", "runs/healthy-5", "--to", "parquet", cwd=here)

@@ -144,13 +144,13 @@ def test_what_was_not_played_or_never_reached_is_not_tested(monkeypatch, capsys)
         ["healthy", "--liars"],
     ],
 )
-def test_wrong_words_are_told_before_anything_is_played(words, capsys):
+def test_wrong_words_are_reported_before_anything_is_played(words, capsys):
     assert main(["fuzz", *words]) == 2
     assert "schedules" not in capsys.readouterr().out
 
 
 @pytest.mark.parametrize("option", ["--record", "--digests", "--found"])
-def test_a_place_where_nothing_can_be_written_is_told_before_anything_is_played(option, capsys, tmp_path):
+def test_a_place_where_nothing_can_be_written_is_reported_before_anything_is_played(option, capsys, tmp_path):
     (tmp_path / "file").write_bytes(b"")
     assert main(["fuzz", "hub", "--seeds", "0", "--jobs", "1", option, "file/below"]) == 4
 

@@ -44,7 +44,7 @@ def test_check_tells_the_problems_of_all_files_at_once(here):
     assert "healthy.ipchain.yaml: no errors; raft, 3 offices" in said.out
 
 
-def test_advice_is_told_and_fails_only_under_strict(here):
+def test_advice_is_reported_and_fails_only_under_strict(here):
     said = ipchain("check", "doubtful.ipchain.yaml", cwd=here)
     assert (said.code, "advice W6" in said.err) == (0, True), said
     assert ipchain("check", "doubtful.ipchain.yaml", "--strict", cwd=here).code == 2
@@ -258,7 +258,7 @@ def test_doctor_finds_a_fit_computer_fit(tmp_path):
     assert not (tmp_path / "runs").exists()
 
 
-def test_doctor_says_what_stops_us_and_what_helps(tmp_path, monkeypatch):
+def test_doctor_says_what_prevents_a_run_and_what_helps(tmp_path, monkeypatch):
     monkeypatch.setattr("ipchain.cli.doctor.dependencies", lambda: {"msgspec": "missing"})
     said = ipchain("doctor", "-q", "--runs", "/proc/x", cwd=tmp_path)
     assert said.code == 4

@@ -69,7 +69,7 @@ def test_3_a_must_was_not_tested(here):
     assert "NOT TESTED  no-certificates" in said.out
 
 
-def test_4_this_computer_stops_us_before_anything_runs(here):
+def test_4_a_disk_problem_is_found_before_anything_runs(here):
     said = ipchain("run", "long.ipchain.yaml", "--runs", "/proc/ipchain", cwd=here)
     assert said.code == 4, said
     assert "cannot write /proc/ipchain" in said.err
@@ -83,7 +83,7 @@ def test_5_nothing_matches(here):
     assert left(here) == []
 
 
-def test_70_a_fault_of_ours_shows_a_traceback_and_says_whose_fault_it_is(here, monkeypatch):
+def test_70_a_bug_shows_a_traceback_and_says_whose_fault_it_is(here, monkeypatch):
     def planted(*_args, **_kwargs):
         raise InvariantViolation("planted", height=7)
 

@@ -96,7 +96,7 @@ def test_where_nothing_breaks_there_is_nothing_to_shrink(capsys, tmp_path):
     assert not (tmp_path / "regressions").exists()
 
 
-def test_a_file_of_another_format_is_told_as_such(capsys, tmp_path):
+def test_a_file_of_another_format_is_reported_as_such(capsys, tmp_path):
     (tmp_path / "old.ipchain.yaml").write_text("ipchain: 0\ntitle: Old\n", encoding="utf-8")
     assert main(["shrink", "old.ipchain.yaml"]) == 2
     assert "old.ipchain.yaml:1:" in capsys.readouterr().err

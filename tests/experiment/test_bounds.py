@@ -40,10 +40,10 @@ def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_li
 
 @pytest.mark.parametrize(("model", "patiences"), [("raft", 25), ("pbft", 25), ("tendermint", 50)])
 def test_in_a_calm_schedule_only_new_leads_and_one_block_take_time(model, patiences):
-    rest_us = settles_us(calm(model), PACE, ()) - patiences * PACE.patience_us
+    rest_us = settles_us(calm(model), PACE, ()) - patiences * PACE.timeout_us
 
-    assert 0 < rest_us < PACE.patience_us
-    assert goes_on_us(calm(model).consensus.settings, PACE, ()) == 15 * PACE.patience_us
+    assert 0 < rest_us < PACE.timeout_us
+    assert goes_on_us(calm(model).consensus.settings, PACE, ()) == 15 * PACE.timeout_us
 
 
 def test_whatever_may_wait_takes_a_block_each_where_blocks_hold_one_entry():
@@ -67,7 +67,7 @@ def test_where_a_message_holds_one_block_the_last_of_six_followers_waits_for_the
     assert old_us(7) == 3 * old_us(3) > 0
 
 
-def test_all_may_agree_later_where_whoever_missed_blocks_gets_them_one_by_one():
+def test_all_may_agree_later_where_lagging_offices_get_blocks_one_by_one():
     """Found by drawn schedule 98838: six followers had missed forty blocks, and two at a time were given them."""
     scenario = drawn("raft", 98838)
     roomy = replace(scenario.consensus, settings=replace(scenario.consensus.settings, max_append_bytes=2_000))
@@ -88,5 +88,5 @@ def test_only_a_raft_leader_on_lines_that_lose_much_is_given_longer():
     lossy = (MessageFault(Fraction(9, 10), ("QM",)),)
     raft, pbft = (calm(model).consensus.settings for model in ("raft", "pbft"))
 
-    assert goes_on_us(raft, PACE, lossy) == 28 * PACE.patience_us
-    assert goes_on_us(pbft, PACE, lossy) == 15 * PACE.patience_us
+    assert goes_on_us(raft, PACE, lossy) == 28 * PACE.timeout_us
+    assert goes_on_us(pbft, PACE, lossy) == 15 * PACE.timeout_us

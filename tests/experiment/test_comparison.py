@@ -164,7 +164,7 @@ def test_interrupted_and_gone_on_with_it_is_the_same(tmp_path, whole):
     assert same(rest, whole)
 
 
-def test_a_damaged_record_is_told_and_its_run_played_again(tmp_path, whole):
+def test_a_damaged_record_is_reported_and_its_run_played_again(tmp_path, whole):
     path = tmp_path / "runs.jsonl"
     compare(small(), where=ONE, cache=RunCache(path))
     lines = path.read_bytes().splitlines(keepends=True)
@@ -197,7 +197,7 @@ def test_it_can_stop_at_the_first_run_that_fails():
     assert (found.ended, len(found.runs), found.verdict) == ("failed", 1, "does-not-hold")
 
 
-def test_a_run_that_left_another_trace_than_before_is_a_fault_of_ours(tmp_path, monkeypatch):
+def test_a_run_that_left_another_trace_than_before_is_a_bug(tmp_path, monkeypatch):
     """A planted fault: the second time, one run answers with another digest."""
     cache = tmp_path / "runs.jsonl"
     compare(small(), where=ONE, cache=RunCache(cache), seeds=[1])
@@ -265,7 +265,7 @@ def test_a_worker_with_another_program_or_other_data_refuses(monkeypatch):
             list(answers([wrong], ONE, StartGate()))
 
 
-def test_a_fault_of_ours_in_a_worker_comes_back_with_its_traceback(monkeypatch):
+def test_a_bug_in_a_worker_comes_back_with_its_traceback(monkeypatch):
     (task, *_) = tasks_of(monkeypatch, seeds=[1])
     with pytest.raises(BugInWorker, match=r"(?s)Traceback.*ScenarioError"):
         list(answers([replace(task, text=replace(task.text, source=b"nothing"))], ONE, StartGate()))

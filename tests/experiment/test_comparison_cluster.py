@@ -35,14 +35,14 @@ def test_on_two_workers_of_a_cluster_the_rows_are_the_same(cluster):
     assert replace(there, made=0) == replace(here, made=0)
 
 
-def test_without_the_extra_the_remedy_is_told(monkeypatch):
+def test_without_the_extra_the_remedy_is_reported(monkeypatch):
     monkeypatch.setitem(sys.modules, "dask.distributed", None)
     with pytest.raises(ComputerError, match=r"needs the extra 'cluster': pip install 'ipchain\[cluster\]'"):
         compare(small(), where=WorkerPool(scheduler="tcp://127.0.0.1:1"))
 
 
 @pytest.mark.filterwarnings("ignore")
-def test_where_no_scheduler_answers_the_remedy_is_told(monkeypatch):
+def test_where_no_scheduler_answers_the_remedy_is_reported(monkeypatch):
     monkeypatch.setattr("ipchain.experiment.workers.CONNECT_WITHIN_S", 0.5)
     with pytest.raises(ComputerError, match="no scheduler answers there; start one with 'dask scheduler'"):
         compare(small(), where=WorkerPool(scheduler="tcp://127.0.0.1:9"))

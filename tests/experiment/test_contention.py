@@ -29,7 +29,7 @@ def test_answers_stay_in_order_whatever_goes_wrong(model):
     assert sum(one.checks for one in verdicts) >= 60, "enough was asked"
 
 
-def test_an_office_that_asks_nobody_is_found_out(monkeypatch):
+def test_an_office_that_asks_no_peer_is_detected(monkeypatch):
     """Planted: the answer comes from whatever copy the office has."""
 
     def confirm_at_once(core, _now, reference):

@@ -43,7 +43,7 @@ def test_liars_can_be_asked_for_in_every_schedule():
     ], "those that had some keep them"
 
 
-def test_where_nobody_may_lie_the_schedule_stays():
+def test_under_a_crash_fault_model_the_schedule_stays():
     scenario = drawn("raft", 3)
     assert with_liars(scenario, RandomStream(3, "a test of liars")) is scenario
     honest = next(one for seed in range(20) if not byzantine_offices(one := drawn("pbft", seed)))
@@ -53,7 +53,7 @@ def test_where_nobody_may_lie_the_schedule_stays():
     assert 60 < len(kept) < 95
 
 
-def test_nobody_lies_among_members_that_became_too_few():
+def test_no_office_lies_among_members_that_became_too_few():
     """Seed 49 forked: one of four members was expelled, and three tolerate no liar."""
     assert play(drawn("pbft", 49, liars=True)).breaches == ()
 

@@ -39,7 +39,7 @@ def test_a_line_gives_back_the_very_run():
     assert (run().figure("office_lag.max"), run().finding("other")) == (None, None)
 
 
-def test_every_single_changed_byte_is_found_out():
+def test_every_single_changed_byte_is_detected():
     """No byte of a record can change without the record being refused."""
     line = line_of("k", run())[:-1]
     for place in range(len(line)):
@@ -74,7 +74,7 @@ def test_keys_depend_on_every_value_and_not_on_their_order():
 # ---- the shelf ----------------------------------------------------------------------------------
 
 
-def test_runs_are_there_again_when_the_shelf_is_opened_again(tmp_path):
+def test_runs_are_there_again_when_the_cache_is_opened_again(tmp_path):
     path = tmp_path / "below" / "runs.jsonl"
     cache = RunCache(path)
     for seed in (1, 2, 3):
@@ -108,7 +108,7 @@ def test_a_line_cut_short_loses_its_run_and_no_other(tmp_path, cut):
     assert (again.get("k1"), again.get("k3"), again.damaged) == (run(1), run(3), ())
 
 
-def test_damage_is_told_once_and_gone_the_next_time(tmp_path):
+def test_damage_is_reported_once_and_gone_the_next_time(tmp_path):
     path = tmp_path / "runs.jsonl"
     RunCache(path).put("k1", run(1))
     path.write_bytes(b"{}\n\xff\xfe\n" + path.read_bytes() + b"[1,\n")
@@ -117,13 +117,13 @@ def test_damage_is_told_once_and_gone_the_next_time(tmp_path):
     assert (len(first), RunCache(path).damaged, RunCache(path).get("k1")) == (1, (), run(1))
 
 
-def test_a_shelf_that_cannot_be_written_stops_us(tmp_path):
+def test_a_cache_that_cannot_be_written_is_an_error(tmp_path):
     (tmp_path / "file").write_text("x")
     with pytest.raises(ComputerError, match=r"cannot (keep|read)"):
         RunCache(tmp_path / "file" / "runs.jsonl").put("k", run())
 
 
-def test_a_full_disk_stops_us(tmp_path, monkeypatch):
+def test_a_full_disk_is_an_error(tmp_path, monkeypatch):
     monkeypatch.setattr("ipchain.experiment.finished_runs.os.write", lambda _descriptor, content: len(content) - 1)
     with pytest.raises(ComputerError, match="No space left"):
         RunCache(tmp_path / "runs.jsonl").put("k", run())

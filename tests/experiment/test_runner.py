@@ -113,7 +113,7 @@ def test_watching_the_progress_changes_nothing():
     assert run(scenario(), progress=lambda _: None).digest == run(scenario()).digest
 
 
-def test_a_broken_invariant_of_ours_passes_through(monkeypatch):
+def test_a_broken_invariant_passes_through(monkeypatch):
     def broken(*_args, **_kwargs):
         raise InvariantViolation("planted", value=1)
 

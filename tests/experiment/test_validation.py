@@ -75,7 +75,7 @@ def test_a_measurement_holds_when_it_has_rows_and_none_breaks():
 
 
 @pytest.mark.parametrize("extent", ["quick", "whole"])
-def test_cases_come_back_in_their_order_whoever_works_on_them(extent):
+def test_cases_come_back_in_their_order_with_any_workers(extent):
     assert list(over_processors(abs, (-3, 2, -1), extent)) == [(-3, 3), (2, 2), (-1, 1)]
 
 
@@ -181,7 +181,7 @@ def test_a_quorum_of_two_thirds_rounded_down_gives_decisions_too_early_to_pass(m
     assert [what.partition(": ")[2] for what in broken] == ["pbft, first", "pbft, quorum", "pbft, client"]
 
 
-def test_a_quorum_of_2f_and_1_parts_the_ledger_of_six_offices_without_any_liar(monkeypatch):
+def test_a_quorum_of_2f_and_1_forks_the_ledger_of_six_offices_without_any_liar(monkeypatch):
     """Two halves of three decide apart: 2f + 1 is a quorum for n = 3f + 1 only."""
     assert resilience.under_lies(("pbft", 6, 0)) == "one ledger"
 

@@ -143,7 +143,7 @@ def test_a_comparison_is_a_test_for_each_cell_and_seed_and_one_for_what_holds_in
     assert "Reproduce: ipchain run compared.ipchain.yaml --where consensus=hub" in said
 
 
-def test_a_mistake_in_a_file_is_told_as_check_tells_it(tests):
+def test_a_mistake_in_a_file_is_reported_as_check_tells_it(tests):
     ran = tests(wrong=HEALTHY.replace("10 s", "10"))
 
     ran.assert_outcomes(errors=1)

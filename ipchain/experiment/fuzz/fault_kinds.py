@@ -55,7 +55,7 @@ def storm(chance: RandomStream, fault_targets: FaultTargets, until_us: Micros) -
     for number in range(chance.between(3, _MOST)):
         kind = chance.choose(kinds)
         begins = chance.below(until_us - _SHORTEST_US)
-        longest = chance.choose((fault_targets.pace.patience_us, 4 * fault_targets.pace.patience_us, _LONGEST_US))
+        longest = chance.choose((fault_targets.pace.timeout_us, 4 * fault_targets.pace.timeout_us, _LONGEST_US))
         lasts = chance.between(_SHORTEST_US, max(_SHORTEST_US, longest))
         what = _mishap(kind, chance, fault_targets)
         faults.append(fault(f"{kind}-{number}", kind, what, begins, min(lasts, until_us - begins)))
@@ -72,11 +72,11 @@ def silences(chance: RandomStream, pace: Pace, until_us: Micros) -> tuple[Fault,
     faults: list[Fault] = []
     begins = chance.below(until_us // 2)
     while len(faults) < _MOST_SILENCES:
-        lasts = chance.between(pace.patience_us // 20, pace.patience_us // 5)
+        lasts = chance.between(pace.timeout_us // 20, pace.timeout_us // 5)
         if begins + lasts >= until_us:
             break
         faults.append(fault(f"silence-{len(faults)}", "lose", MessageFault(Fraction(1)), begins, lasts))
-        begins += lasts + chance.between(pace.patience_us // 10, pace.patience_us // 2)
+        begins += lasts + chance.between(pace.timeout_us // 10, pace.timeout_us // 2)
     return tuple(faults)
 
 
@@ -95,11 +95,11 @@ _HUNT: Final[tuple[tuple[FaultKind, Mishap], ...]] = (
 def _leader_failures(chance: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> list[Fault]:
     """One leader after the other stops or is cut off, each for a short while: elections in quick succession."""
     faults: list[Fault] = []
-    patience = fault_targets.pace.patience_us
+    timeout = fault_targets.pace.timeout_us
     begins = chance.below(until_us // 2)
     for number in range(chance.between(3, 8)):
-        begins += chance.between(patience // 2, 4 * patience)
-        lasts = chance.between(patience // 2, 6 * patience)
+        begins += chance.between(timeout // 2, 4 * timeout)
+        lasts = chance.between(timeout // 2, 6 * timeout)
         if begins + lasts >= until_us:
             break
         kind, what = chance.choose(_HUNT)
@@ -127,12 +127,12 @@ def _crash(chance: RandomStream, fault_targets: FaultTargets) -> Mishap:
 
 def _skew(chance: RandomStream, fault_targets: FaultTargets) -> Mishap:
     """A fast clock needs twice its offset to recover, so the offset is small enough to end soon after the storm."""
-    most_ms = fault_targets.pace.patience_us // (2 * MILLISECOND)
+    most_ms = fault_targets.pace.timeout_us // (2 * MILLISECOND)
     shape, target = chance.below(4), _some(chance, fault_targets)
     if shape == 0:
         return Skew(target, is_frozen=True)
     if shape == 1:
-        return Skew(target, coarse_us=fault_targets.pace.patience_us)
+        return Skew(target, coarse_us=fault_targets.pace.timeout_us)
     return Skew(
         target, chance.between(1, most_ms) * MILLISECOND * chance.choose((-1, 1)), chance.choose((0, 50_000, -50_000))
     )
@@ -167,7 +167,7 @@ def _scaled(kind: FaultKind, what: Mishap, pace: Pace) -> Mishap:
     """The same fault, scaled from a leader timeout of one second to this one."""
 
     def quick(length_us: Micros) -> Micros:
-        return -(-length_us * pace.patience_us // SECOND)
+        return -(-length_us * pace.timeout_us // SECOND)
 
     match what:
         case Partition():

@@ -240,7 +240,7 @@ def _permanent_fault(chance: RandomStream, office: OfficeId, quick: Pace) -> tup
         ("crash", Crash((office,))),
         ("partition", Partition(isolate=(office,))),
         ("pause", Pause((office,))),
-        ("slow", Slow((office,), None, plus_us=quick.patience_us * chance.choose((1, 4, 16)))),
+        ("slow", Slow((office,), None, plus_us=quick.timeout_us * chance.choose((1, 4, 16)))),
         ("lose", MessageFault(Fraction(chance.between(10, 90), 100), (office,))),
     )
     return chance.choose(broken)

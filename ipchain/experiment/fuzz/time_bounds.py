@@ -62,13 +62,13 @@ def settles_us(scenario: Scenario, pace: Pace, broken: Collection[Mishap]) -> Mi
     settings = scenario.consensus.settings
     waits = WAITS_WITHOUT_CAP if isinstance(settings, TendermintSettings) else WAITS
     starts_us = STARTS_US if is_needed(scenario) else 0
-    leads_us = max(waits, _repeats(settings, broken)) * pace.patience_us
+    leads_us = max(waits, _repeats(settings, broken)) * pace.timeout_us
     return starts_us + leads_us + _queue_us(scenario, pace, len(broken))
 
 
 def goes_on_us(settings: Settings, pace: Pace, broken: Collection[Mishap]) -> Micros:
     """The bound for later filings."""
-    return max(GOES_ON, _repeats(settings, broken)) * pace.patience_us
+    return max(GOES_ON, _repeats(settings, broken)) * pace.timeout_us
 
 
 def agrees_us(scenario: Scenario, pace: Pace) -> Micros:

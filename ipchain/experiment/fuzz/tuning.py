@@ -32,7 +32,7 @@ class Pace:
     """
 
     delay_us: Micros
-    patience_us: Micros
+    timeout_us: Micros
     block_interval_us: Micros
     block_size: int
     tiny: bool
@@ -41,11 +41,11 @@ class Pace:
 def pace(chance: RandomStream) -> Pace:
     """Draw a delay of 2 to 30 ms, and a leader timeout of 6 to 15 delays but at least 100 ms."""
     delay_us = chance.between(2, 30) * MILLISECOND
-    patience_us = max(100 * MILLISECOND, delay_us * chance.between(6, 15))
-    interval_us = chance.choose((0, 0, 10, patience_us // 4000)) * MILLISECOND
+    timeout_us = max(100 * MILLISECOND, delay_us * chance.between(6, 15))
+    interval_us = chance.choose((0, 0, 10, timeout_us // 4000)) * MILLISECOND
     return Pace(
         delay_us=delay_us,
-        patience_us=patience_us,
+        timeout_us=timeout_us,
         block_interval_us=interval_us,
         block_size=chance.choose((1, 3, 500)) if interval_us <= 10 * MILLISECOND else 500,
         tiny=chance.happens(1, 3),
@@ -79,8 +79,8 @@ def may_be_away(settings: Settings, model: ModelName, members: int) -> int:
 def _raft(pace: Pace, chance: RandomStream) -> RaftSettings:
     # With one entry per message, a new leader's own entry arrives after those of earlier terms.
     return RaftSettings(
-        heartbeat_us=pace.patience_us // 2,
-        election_timeout_us=(pace.patience_us, 2 * pace.patience_us),
+        heartbeat_us=pace.timeout_us // 2,
+        election_timeout_us=(pace.timeout_us, 2 * pace.timeout_us),
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
         max_append_bytes=1 if pace.tiny else chance.choose((2_000, 196_608)),
@@ -91,13 +91,13 @@ def _raft(pace: Pace, chance: RandomStream) -> RaftSettings:
 
 def _pbft(pace: Pace, chance: RandomStream) -> PbftSettings:
     return PbftSettings(
-        view_change_timeout_us=pace.patience_us,
-        view_change_timeout_cap_us=8 * pace.patience_us,
+        view_change_timeout_us=pace.timeout_us,
+        view_change_timeout_cap_us=8 * pace.timeout_us,
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
         # Membership changes take effect at a checkpoint, so checkpoints must be frequent.
         checkpoint_interval=chance.choose((1, 2, 4)) if pace.tiny else 8,
-        status_interval_us=4 * pace.patience_us,
+        status_interval_us=4 * pace.timeout_us,
         rotate_after=chance.choose((None, None, 1, 5)),
     )
 
@@ -105,41 +105,41 @@ def _pbft(pace: Pace, chance: RandomStream) -> PbftSettings:
 def _hotstuff(pace: Pace, chance: RandomStream) -> HotStuffSettings:
     return HotStuffSettings(
         variant=chance.choose(("three-chain", "two-chain")),
-        pacemaker_timeout_us=pace.patience_us,
-        pacemaker_timeout_cap_us=8 * pace.patience_us,
+        pacemaker_timeout_us=pace.timeout_us,
+        pacemaker_timeout_cap_us=8 * pace.timeout_us,
         leader_window=4 if pace.tiny else chance.choose((5, 12, 60)),
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
-        status_interval_us=4 * pace.patience_us,
+        status_interval_us=4 * pace.timeout_us,
     )
 
 
 def _tendermint(pace: Pace, chance: RandomStream) -> TendermintSettings:
     # Short waits make rounds fail that only were slow, long ones let a lost vote stop a height for longer.
     return TendermintSettings(
-        propose_timeout_us=pace.patience_us // chance.choose((1, 1, 4)),
-        vote_timeout_us=pace.patience_us // chance.choose((2, 4, 8)),
-        timeout_step_us=pace.patience_us // 4,
+        propose_timeout_us=pace.timeout_us // chance.choose((1, 1, 4)),
+        vote_timeout_us=pace.timeout_us // chance.choose((2, 4, 8)),
+        timeout_step_us=pace.timeout_us // 4,
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
-        status_interval_us=4 * pace.patience_us,
+        status_interval_us=4 * pace.timeout_us,
     )
 
 
 def _authority(pace: Pace, chance: RandomStream) -> AuthoritySettings:
     return AuthoritySettings(
         spacing=chance.choose((Fraction(0), Fraction(3, 10), Fraction(1, 2), Fraction(1))),
-        turn_timeout_us=pace.patience_us,
-        turn_timeout_cap_us=8 * pace.patience_us,
+        turn_timeout_us=pace.timeout_us,
+        turn_timeout_cap_us=8 * pace.timeout_us,
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
-        status_interval_us=4 * pace.patience_us,
+        status_interval_us=4 * pace.timeout_us,
     )
 
 
 def _hub(pace: Pace, _chance: RandomStream) -> HubSettings:
     return HubSettings(
-        block_interval_us=pace.block_interval_us, block_size=pace.block_size, reminder_us=pace.patience_us
+        block_interval_us=pace.block_interval_us, block_size=pace.block_size, reminder_us=pace.timeout_us
     )
 
 

@@ -80,8 +80,8 @@ def rerun(extent: Extent) -> Iterator[Row]:
 
 RESILIENCE: Final = Measurement(
     "V15",
-    "How many failures a protocol bears",
+    "How many failures a protocol tolerates",
     "the bounds proved in each protocol's paper; twins as in Bano et al., OPODIS 2021",
-    "offices crash for good, or run twice with the same keys under every parting of the machines in two",
+    "offices crash permanently, or run twice with the same keys under every two-way partition",
     rerun,
 )

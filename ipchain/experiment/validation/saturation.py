@@ -56,7 +56,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
 
 SATURATION: Final = Measurement(
     "V10",
-    "Tendermint: offered more than it can bear",
+    "Tendermint: throughput under overload",
     "CometBFT v1 quality report, saturation of 200 nodes with one client",
     "transactions of 1,024 bytes, processed in 89 s; 8 offices whose lines are full at 575 a second",
     rerun,

@@ -92,7 +92,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
     """Every number of rounds of each kind, with small lies and with any."""
     cases: tuple[tuple[Scope, int, int], ...] = tuple(product(("small", "any"), (1, 2), (0, 1, 2)))
     for (scope, lied, parted), found in over_processors(partial(_parted, tests=TESTS[extent]), cases, extent):
-        yield equal(f"{scope} lies in {lied}, partings in {parted} rounds: ledgers parted", 0, found)
+        yield equal(f"{scope} lies in {lied}, partitions in {parted} rounds: forks", 0, found)
 
 
 def _parted(case: tuple[Scope, int, int], tests: int) -> int:

@@ -70,7 +70,7 @@ def rerun(extent: Extent) -> Iterator[Row | Standing]:
             for done, (_, (count, found)) in enumerate(over_processors(work, cases, extent), 1):
                 played, broken = played + count, broken + found
                 yield Standing(done, len(cases))
-            yield equal(f"{model}, ledgers parted in {played:,} schedules", 0, broken)
+            yield equal(f"{model}, forks in {played:,} schedules", 0, broken)
 
 
 def _after_one_parting(case: tuple[int, Side], model: str, every: int) -> tuple[int, int]:
@@ -83,8 +83,8 @@ def _after_one_parting(case: tuple[int, Side], model: str, every: int) -> tuple[
 
 TWINS: Final = Measurement(
     "V14",
-    "One office of four runs twice, under every parting",
+    "One office of four runs twice, under every partition",
     "Bano et al., Twins: BFT Systems Made Robust, OPODIS 2021",
-    "three rounds, each with one of 16 partings of five machines, then all together; any of the four may lead first",
+    "three rounds, each with one of 16 partitions of five machines, then all together; any of the four may lead first",
     rerun,
 )
