@@ -19,9 +19,9 @@ def native(value: object) -> object:
 
 
 def whole_number(value: object, what: str, least: int | None = None) -> int:
-    """The value as an int. Whole floats count, because pandas rows hold integers as floats. Raises UsageError."""
+    """The value as an int. NumPy's whole floats count, because pandas rows hold integers so. Raises UsageError."""
     number = native(value)
-    if isinstance(number, float) and number.is_integer():
+    if number is not value and isinstance(number, float) and number.is_integer():
         number = int(number)
     if isinstance(number, bool) or not isinstance(number, int) or (least is not None and number < least):
         raise UsageError(f"{what} is a whole number{'' if least is None else f' from {least}'}; {value!r} is not")

@@ -164,10 +164,9 @@ class Scenario:
         """
         if not self.compares:
             raise UsageError(f"'{self.name}' compares nothing, so it has one seed: ipchain.run(s, seed=7)")
-        given = native(seeds)
-        if not isinstance(given, Iterable):
+        if not isinstance(native(seeds), Iterable):
             raise UsageError(f"with_seeds takes several seeds, such as range(1, 31); {seeds!r} is not")
-        chosen = tuple(dict.fromkeys(whole_number(seed, "a seed", 0) for seed in given))
+        chosen = tuple(dict.fromkeys(whole_number(seed, "a seed", 0) for seed in seeds))
         if not chosen:
             raise UsageError("a seed is a whole number from 0; none was given")
         return Scenario(self._value, allow_large=self._allow_large, seeds=chosen)
