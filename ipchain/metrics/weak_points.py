@@ -10,6 +10,7 @@ for the Nakamoto coefficient as a minimum over subsystems.
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
+from functools import partial
 from itertools import accumulate, combinations
 from math import comb
 from typing import TYPE_CHECKING, Final
@@ -85,11 +86,14 @@ def weak_points(
 
     With a `hub` nothing is decided without it.
     """
-    import networkx as nx  # noqa: PLC0415 - half a second to load, needed by reports only
+    links = sorted({_line(first, second) for first, second in lines})
+    if links == list(combinations(sorted(offices), 2)):
+        return _in_full_mesh(sorted(offices), quorum, hub)
+    import networkx as nx  # noqa: PLC0415 - half a second to load
 
     graph: nx.Graph[OfficeId] = nx.Graph()
     graph.add_nodes_from(sorted(offices))
-    graph.add_edges_from(sorted(_line(first, second) for first, second in lines))
+    graph.add_edges_from(links)
 
     def goes_on(standing: "nx.Graph[OfficeId]") -> bool:
         groups = nx.connected_components(standing)
@@ -100,7 +104,7 @@ def weak_points(
         bridges=tuple(sorted(_line(OfficeId(first), OfficeId(second)) for first, second in nx.bridges(graph))),
         alone=tuple(office for office in sorted(offices) if not goes_on(_without(graph, (office,)))),
         offices=_fewest_offices(graph, quorum, goes_on) if hub is None else (hub,),
-        lines=_fewest_lines(graph, quorum),
+        lines=_fewest_lines(sorted(graph), links, quorum, partial(_best_groups, graph)),
     )
 
 
@@ -123,9 +127,16 @@ def _without(graph: "nx.Graph[OfficeId]", lost: Iterable[OfficeId]) -> "nx.Graph
     return rest
 
 
-def _is_complete(graph: "nx.Graph[OfficeId]") -> bool:
-    n = len(graph)
-    return graph.number_of_edges() == n * (n - 1) // 2
+def _in_full_mesh(offices: Sequence[OfficeId], quorum: int, hub: OfficeId | None) -> WeakPoints:
+    """The closed form, for sorted offices. It needs no graph library."""
+    lines = tuple(combinations(offices, 2))
+    return WeakPoints(
+        articulation=(),
+        bridges=lines if len(offices) == 2 else (),
+        alone=tuple(office for office in offices if office == hub or len(offices) <= quorum),
+        offices=tuple(offices[: max(0, len(offices) - quorum + 1)]) if hub is None else (hub,),
+        lines=_fewest_lines(offices, lines, quorum, _even_groups),
+    )
 
 
 def _fewest_offices(
@@ -133,8 +144,6 @@ def _fewest_offices(
 ) -> tuple[OfficeId, ...] | None:
     everybody = sorted(graph)
     most = max(0, len(everybody) - quorum + 1)  # so many always suffice: the rest are no quorum
-    if _is_complete(graph):
-        return tuple(everybody[:most])
     looked_at = 0
     for size in range(most + 1):
         looked_at += comb(len(everybody), size)
@@ -146,18 +155,22 @@ def _fewest_offices(
     raise AssertionError((everybody, quorum))
 
 
-def _fewest_lines(graph: "nx.Graph[OfficeId]", quorum: int) -> tuple[Line, ...] | None:
+def _fewest_lines(
+    offices: Sequence[OfficeId],
+    lines: Sequence[Line],
+    quorum: int,
+    divide: Callable[[Sequence[OfficeId], int], list[tuple[OfficeId, ...]] | None],
+) -> tuple[Line, ...] | None:
     """A smallest cut into groups that are all smaller than a quorum."""
-    offices = sorted(graph)
     if quorum > len(offices):
         return ()
     if quorum == 1:
         return None  # one office decides alone: no cut of lines can stop it
-    groups = _even_groups(offices, quorum - 1) if _is_complete(graph) else _best_groups(graph, offices, quorum - 1)
+    groups = divide(offices, quorum - 1)
     if groups is None:
         return None
     group_of = {office: place for place, group in enumerate(groups) for office in group}
-    return tuple(sorted(_line(one, other) for one, other in graph.edges if group_of[one] != group_of[other]))
+    return tuple((one, other) for one, other in lines if group_of[one] != group_of[other])
 
 
 def _even_groups(offices: Sequence[OfficeId], most: int) -> list[tuple[OfficeId, ...]]:
