@@ -6,7 +6,7 @@
 | host, record_writer, clock | inputs, effects, group commit and timers in real time |
 | control_server, control_client, control_messages | the local control socket |
 | status_page, log | metrics, health and log |
-| peer_recovery | drives `ipchain.recovery.restart` over the wire |
+| peer_recovery, last_heard_file | drive `ipchain.recovery.restart` over the wire |
 | quarantine | the guards of an office that may not vote |
 | recording, replay | record inputs and replay them |
 | failpoints | places where tests kill a node |

@@ -51,7 +51,7 @@ from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.last_heard import counted, header_in
+from ipchain.node.wire.last_heard import counted
 from ipchain.node.wire.node_messages import Gone, NodeMessage, PeerReport
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
@@ -122,9 +122,7 @@ class Node:
         )
         self._restart = restart_of(config, opened, instances, self.office)
         past = with_past_keys(config.consortium, registry, b"" if config.keys is None else config.keys.entered)
-        self._recovery = PeerRecovery(
-            self, self._restart, instances, lambda proof: header_in(proof, past, config.me), opened.store, thread
-        )
+        self._recovery = PeerRecovery(self, self._restart, instances, past, opened.store, thread)
         self._checks = PeerChecks(config.me, self.office, self.port, self.now, log)
         self.control = ControlServer(self, config.folder)
         self.page = StatusPage(self.figures, lambda: ailment(self.standing(0)), self.fail)
@@ -141,6 +139,8 @@ class Node:
         """Run until `stop`. Raises any error that ends the node."""
         await self.control.open()
         try:
+            if self._config.is_remembered:
+                self._recovery.load_last_heard(self._config.folder)
             if self._config.status_port is not None:
                 self.note("status-page", port=await self.page.open(self._config.status_port))
             if self._config.waits:
@@ -159,6 +159,7 @@ class Node:
             if self.host is not None:
                 self.host.stop()
             self.page.close()
+            self._recovery.close()
             await self.control.close()
             if self._recorder is not None:
                 self._recorder.close()
@@ -415,6 +416,7 @@ class Node:
         """A message came."""
         if not self._config.waits:
             self._checks.heard(envelope)
+        self._recovery.heard(envelope.sender)
         self.control.publish_message(Heard(self.now(), envelope.sender, envelope.instance, envelope.sequence))
 
     def note(self, reason: str, /, **facts: str | int) -> None:

@@ -10,15 +10,18 @@ import asyncio
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from pathlib import Path
 from typing import Final, Protocol, TypeVar, assert_never
 
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.names import SECOND, OfficeId
 from ipchain.node.instances import Instances
+from ipchain.node.last_heard_file import LastHeardFile
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.storage.store import Store
 from ipchain.node.task_group import run_until_one_ends
-from ipchain.node.wire.last_heard import Recall, Recalled, SignedHeader
+from ipchain.node.wire.last_heard import Recall, Recalled, SignedHeader, header_in
+from ipchain.node.wire.members import Consortium
 from ipchain.node.wire.node_messages import RecordGiven, RecordWanted, StartHints
 from ipchain.recovery import restart
 
@@ -63,21 +66,22 @@ class RecoveringNode(Protocol):
 
 
 class PeerRecovery:
-    """The host of one `Restart`. `verify` checks a proof in `Recalled`. Only `thread` may use the store."""
+    """The host of one `Restart`. `consortium` verifies proofs. Only `thread` may use the store."""
 
     def __init__(
         self,
         node: RecoveringNode,
         machine: restart.Restart,
         instances: Instances,
-        verify: Callable[[bytes], SignedHeader | None],
+        consortium: Consortium,
         store: Store,
         thread: ThreadPoolExecutor,
     ) -> None:
         self._node = node
         self._machine = machine
         self._instances = instances
-        self._verify = verify
+        self._consortium = consortium
+        self._file: LastHeardFile | None = None
         self._store = store
         self._thread = thread
         self._asked_place = 0
@@ -90,6 +94,23 @@ class PeerRecovery:
         """Run until cancelled. The node fails with StoreRolledBack, StoreRepaired or KeyElsewhere."""
         self._carry_out(self._machine.start())
         await run_until_one_ends(self._run_timers(), self._serve_records(), self._write_records())
+
+    def load_last_heard(self, folder: Path) -> None:
+        """Restore what was heard before this start, and keep it up to date until `close`."""
+        self._file = LastHeardFile(folder, self._consortium.current.membership.peers_of(self._node.me))
+        for peer, proof in self._file.proofs.items():
+            if header_in(proof, self._consortium, peer) is not None:
+                self._node.port.opener.restore_latest(peer, proof)
+
+    def heard(self, peer: OfficeId) -> None:
+        """A frame of this peer was accepted."""
+        if self._file is not None:
+            self._file.write(peer, self._node.port.opener.latest_of(peer))
+
+    def close(self) -> None:
+        """The node has stopped."""
+        if self._file is not None:
+            self._file.close()
 
     def connected(self) -> None:
         """The port has connected."""
@@ -115,7 +136,7 @@ class PeerRecovery:
     def _on_answer(self, peer: OfficeId, answer: Recalled) -> None:
         if answer.life != self._instances.current:
             return  # it answers another instance, and may be outdated
-        header = self._verify(answer.shown) if answer.shown else SignedHeader(0, 0)
+        header = header_in(answer.shown, self._consortium, self._node.me) if answer.shown else SignedHeader(0, 0)
         if header is None:
             return  # a forged proof is no answer
         records = header.records - 1 if header.records else None

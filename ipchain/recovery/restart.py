@@ -185,6 +185,7 @@ class Restart:
         self._answered_at: dict[OfficeId, int] = {}
         """The tick at which each peer last accepted this process."""
         self._heights: dict[OfficeId, Height] = {}
+        self._voters: dict[OfficeId, int] = {}
         self.needed_height: Height = deployment.height if deployment else 0
         """Requests wait until the office has this block: the blocks up to it may contain their references."""
         if found.may_promise:
@@ -250,7 +251,7 @@ class Restart:
         """A peer claims to have `height` blocks, and to have last seen the instance `voter` of this office voting."""
         if peer not in self._heights and not self._has_voted and self._is_from_another_folder(voter):
             self._may_be_copy = True  # that process may still run
-        self._heights[peer] = height
+        self._heights[peer], self._voters[peer] = height, voter
 
     def last_heard(self, peer: OfficeId, records: int | None, instance: int = 0) -> list[Output]:
         """A peer has a message that `instance` of this office sent when it held `records`.
@@ -270,7 +271,8 @@ class Restart:
             return self._stop(Quarantine(peer, f"{peer} {why}", records or 0))
         if peer not in self._awaited:
             return []
-        if self.state is State.CONFIRMING and records is None:
+        # What a peer has from before its own restart can prove a loss, but may be too old to confirm anything.
+        if self.state is State.CONFIRMING and (records is None or self._voters.get(peer) == 0):
             is_new = peer not in self._forgetful
             self._forgetful.add(peer)
             return [Unconfirmed(peer)] if is_new else []

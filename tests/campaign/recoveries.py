@@ -325,7 +325,7 @@ class Schedule:
             identity = StoreIdentity(NETWORK, office, self.consortium.store_key(office))
             restore_store(self.folder / "backup.db", self.data(office), identity)
         if "all restart" in how:
-            await self.kill(*self.offices)  # no peer remembers anything
+            await self.kill(*self.offices)
             await self.start_all()
         else:
             self.start(office)
@@ -375,7 +375,8 @@ def simulate(seed, incidents=Schedule.drawn, model=None):
             for task in asyncio.all_tasks(loop):
                 task.cancel()
             loop.run_until_complete(asyncio.sleep(1))
-    assert not any(epoch.contradictions for epoch in votes.values()), "conflicting votes"
+    conflicts = [conflict[:2] for epoch in votes.values() for conflict in epoch.contradictions]
+    assert not conflicts, f"conflicting votes: {conflicts}"
     assert schedule.heard_after_s <= HEARD_WITHIN_S, f"heard after {schedule.heard_after_s:.1f} s"
     return schedule
 

@@ -40,24 +40,53 @@ def test_real_processes_survive_a_copy_a_restore_and_a_lost_disk(tmp_path):
         assert asyncio.run(play_for_real(1, broker, incidents, "raft")).counts["repeated"]
 
 
-async def roll_back_unnoticed(schedule):
+async def roll_back(schedule, *, power_cut=True):
     """All offices restart, and one of them from a snapshot that lacks its last filing."""
     schedule.copy("EM", "snapshot")
     schedule.file("EM")
     await schedule.settle()
     await schedule.kill(*schedule.offices)
+    for office in schedule.offices * power_cut:
+        (schedule.data(office) / "last-heard").write_bytes(b"\xff" * 500)
     shutil.rmtree(schedule.data("EM"))
     schedule.data("snapshot").rename(schedule.data("EM"))
     await schedule.start_all()
     schedule.file("EM")
 
 
+def test_a_rollback_is_found_although_all_peers_were_killed():
+    async def incidents(schedule):
+        await roll_back(schedule, power_cut=False)
+        assert not (await schedule.settle())["EM"].may_vote
+
+    simulate(0, incidents, "pbft")
+
+
+async def forget_proposal(schedule):
+    """All offices restart, and the primary from a snapshot that lacks its last, undecided proposal."""
+    await schedule.kill("JP", "RU")
+    schedule.copy("AU", "snapshot")
+    schedule.file("AU")
+    await asyncio.sleep(1)
+    await schedule.kill("AU", "EM")
+    shutil.rmtree(schedule.data("AU"))
+    schedule.data("snapshot").rename(schedule.data("AU"))
+    schedule.acknowledged.popitem()  # the snapshot has destroyed this filing
+    await schedule.start_all()
+    schedule.file("JP")
+
+
 PLANTED = {
+    "peers forget what they heard": (
+        "ipchain.node.last_heard_file.LastHeardFile.write", lambda *_: None, forget_proposal, "pbft", "conflicting",
+    ),
     "numbers from 1": (FIRST_NUMBER, lambda *_: 0, LOSE_DISK, "raft", "every acknowledged filing"),
     # The office signs the refused entries again, so this loses nothing.
     "one range for all starts": (FIRST_NUMBER, lambda *_: 1, LOSE_DISK, "raft", "number was used twice"),
-    "no catching up": ("ipchain.node.node.Node.is_catching_up", False, roll_back_unnoticed, "raft", "entered twice"),
-    "a hub orders at once": ("ipchain.recovery.new_store.decides_alone", lambda *_: False, LOSE_DISK, "hub", "never"),
+    "no catching up": ("ipchain.node.node.Node.is_catching_up", False, roll_back, "raft", "entered twice"),
+    "a hub orders at once": (
+        "ipchain.recovery.new_store._CatchUpFirst", lambda seat, _, make, __: make(seat), LOSE_DISK, "hub", "never",
+    ),
     "a copy does not wait": (RESTART + "_waits_for_original", lambda _: False, COPY, "raft", "voting process ended"),
     "a higher instance is ignored": (RESTART + "_superseded", lambda *_, **__: [], RESTORE, "raft", "EM is heard"),
     "both processes go on": (RESTART + "_stop", lambda *_: [], COPY, "raft", "one of two"),

@@ -150,7 +150,7 @@ class MqttPort:
         self._topics = topics_of(consortium.network, me, offices)
         self._kinds: dict[type[Message], Kind] = dict(newest(consortium.protocol))
         self._sealer = Sealer(consortium, signer, instance, owner.records)
-        self._opener = Opener(consortium, me, instance)
+        self.opener = Opener(consortium, me, instance)
         self._inbox = Inbox()
         self._overload = Overload()
         self._prompt, self._bulk = Outbox(), Outbox()
@@ -222,7 +222,7 @@ class MqttPort:
     @property
     def refused(self) -> Counter[tuple[Reason, OfficeId | None]]:
         """Refused frames, by reason and sender."""
-        return self._opener.refused
+        return self.opener.refused
 
     @property
     def dropped(self) -> Counter[tuple[OfficeId, Traffic]]:
@@ -270,7 +270,7 @@ class MqttPort:
     def set_instance(self, instance: int) -> None:
         """Use a higher instance number from now on."""
         self._sealer.instance = instance
-        self._opener.set_instance(instance)
+        self.opener.set_instance(instance)
 
     async def run(self) -> None:
         """Stay connected until cancelled. Raises KeyElsewhere, NotAuthorised."""
@@ -426,11 +426,11 @@ class MqttPort:
             if not publish:
                 return
         now_us = time.monotonic_ns() // 1000
-        self._opener.current_view = self._owner.current_view()
+        self.opener.current_view = self._owner.current_view()
         for frame in frames_of(publish):
             if sender == self._me and self._echo.matches(frame):
                 continue
-            opened = self._opener.open(sender, frame, now_us)
+            opened = self.opener.open(sender, frame, now_us)
             if isinstance(opened, WireError):
                 if opened.reason is Reason.OWN_KEY_ELSEWHERE and unpack(frame).records:
                     # A process that is not voting gives way itself (`recovery.restart`).
@@ -456,7 +456,7 @@ class MqttPort:
         The request need not be verified: the reply contains only the peer's own signed header, and goes only to it.
         """
         if header.kind == self._kinds[Recall].code:
-            proof = self._opener.later_than(peer, header.instance)
+            proof = self.opener.later_than(peer, header.instance)
             if proof:
                 self._send(Recalled(header.instance, proof), peer)
 
@@ -466,6 +466,6 @@ class MqttPort:
             self._pacer.drop_queued(peer)
         if isinstance(message, Recall):
             if not header.records:
-                self._send(StartHints(self._owner.height(), self._opener.voter_of(peer)), peer)
-            self._send(Recalled(header.instance, self._opener.latest_of(peer)), peer)
+                self._send(StartHints(self._owner.height(), self.opener.voter_of(peer)), peer)
+            self._send(Recalled(header.instance, self.opener.latest_of(peer)), peer)
         self._owner.node_message(peer, message)

@@ -31,6 +31,7 @@ from ipchain.node.wire.frame import (
     unpack,
 )
 from ipchain.node.wire.kinds import Kind, by_code, kinds_of
+from ipchain.node.wire.last_heard import shown
 from ipchain.node.wire.limits import (
     BAD_SIGNATURES,
     BAD_SIGNATURES_WITHIN_US,
@@ -87,18 +88,18 @@ class Peer:
         self.longest = (0, -1)
         """The latest epoch of its frames, and their highest record count in it."""
         self.latest = b""
-        """The first frame with those values."""
+        """The proof of the first frame with those values."""
         self.newest = ((-1, False), b"")
-        """Its highest instance number, whether that instance was seen voting, and the first frame that shows both."""
+        """Its highest instance number, whether that instance was seen voting, and the proof of both."""
         self.voter = 0
         """Its highest instance that was seen voting."""
 
     def keep(self, header: Header, frame: bytes) -> None:
         """Keep a validly signed frame if it has a higher record count or instance number than all before."""
         if (header.epoch, header.records) > self.longest:
-            self.longest, self.latest = (header.epoch, header.records), frame
+            self.longest, self.latest = (header.epoch, header.records), shown(frame)
         if (rank := (header.instance, header.records > 0)) > self.newest[0]:
-            self.newest = rank, frame
+            self.newest = rank, shown(frame)
             self.voter = header.instance if header.records else self.voter
 
 

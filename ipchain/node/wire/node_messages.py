@@ -36,7 +36,8 @@ class Gone(Struct, frozen=True, array_like=True, tag=245):
 class StartHints(Struct, frozen=True, array_like=True, tag=246):
     """Precedes the `Recalled` for a process that does not vote yet. Its contents are unproven.
 
-    `height` is that of the sender's ledger, `voter` the highest instance of the receiver that it saw voting.
+    `height` is that of the sender's ledger, `voter` the highest instance of the receiver that it has seen voting since
+    its own start, or 0.
     """
 
     height: int

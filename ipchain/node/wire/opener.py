@@ -13,7 +13,6 @@ from ipchain.names import Micros, OfficeId
 from ipchain.node.wire import checks
 from ipchain.node.wire.frame import EVERYONE, unpack
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.last_heard import shown
 from ipchain.node.wire.members import Consortium
 from ipchain.node.wire.rate_limit import STANDARD, Budgets
 from ipchain.node.wire.reasons import Reason, WireError
@@ -92,8 +91,12 @@ class Opener:
 
     def latest_of(self, peer: OfficeId) -> bytes:
         """The proof of this peer's frame with the highest record count; empty if none was received."""
-        latest = self._peers[peer].latest
-        return shown(latest) if latest else b""
+        return self._peers[peer].latest
+
+    def restore_latest(self, peer: OfficeId, proof: bytes) -> None:
+        """Begin with a verified `latest_of` from before this start."""
+        header, known = unpack(proof), self._peers[peer]
+        known.longest, known.latest = (header.epoch, header.records), proof
 
     def voter_of(self, peer: OfficeId) -> int:
         """The highest instance of this peer that was seen voting; 0 for none."""
@@ -102,5 +105,4 @@ class Opener:
     def later_than(self, peer: OfficeId, life: int) -> bytes:
         """The proof of a frame from a higher instance of this peer, preferably that of `latest_of`; empty if none."""
         known = self._peers[peer]
-        later = (frame for frame in (known.latest, known.newest[1]) if frame and unpack(frame).instance > life)
-        return next(map(shown, later), b"")
+        return next((one for one in (known.latest, known.newest[1]) if one and unpack(one).instance > life), b"")
