@@ -125,7 +125,7 @@ def _plan_reads(network: WatchedNetwork, dice: RandomStream) -> None:
     """Plan random reads, and a final one at every office."""
 
     def read(name: OfficeId, reference: str) -> None:
-        network.guard.queued_reads[name, reference] = len(network.guard.committed) - 1
+        network.guard.committed_when_read[name, reference] = len(network.guard.committed) - 1
         network.read(name, reference)
 
     for number in range(dice.choose((0, 20, 100))):
@@ -179,7 +179,7 @@ def _judge_end(network: WatchedNetwork) -> None:
         demand([block.digest for block in place.ledger.batches] == ledger, "R-L1", (place.office, "lags"))
     entries = {item.body for block in leader.ledger.batches for item in block.entries}
     demand(f"last of {leader.office}".encode() in entries, "R-L1", "the leader's own entry is missing")
-    answered = {(name, "last") for name in network.offices} - network.guard.queued_reads.keys()
+    answered = {(name, "last") for name in network.offices} - network.guard.committed_when_read.keys()
     demand(len(answered) == len(network.offices), "R-L1", ("no answer", answered))
     demand(not leader.pending.waiting, "R-L1", leader.pending.waiting)
     assert leader.core is not None
