@@ -482,7 +482,7 @@ IN_CHANGES = (
         "a member that leaves stands for nothing any more",
         "own",
         SETTLES,
-        put(Replica, "may_campaign", property(lambda replica: replica.votes)),
+        put(Replica, "may_campaign", property(lambda replica: replica.is_voter)),
     ),
     Mutant(
         "m30", "a leader takes in work while it hands over", "etcd", SETTLES, put(replication, "propose", _work_goes_on)

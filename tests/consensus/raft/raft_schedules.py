@@ -48,14 +48,16 @@ def drawn_settings(dice: RandomStream) -> RaftSettings:
     return settings
 
 
-def run_schedule(seed: int, n: int, only: frozenset[str] | None = None, *, changes: bool = False) -> WatchedNetwork:
+def run_schedule(
+    seed: int, n: int, only: frozenset[str] | None = None, *, changes: bool = False, notices: bool = True
+) -> WatchedNetwork:
     """25 seconds of trouble, then quiet: safety is judged all along, liveness at the end.
 
     With `changes` members come and go, by a stream of its own. Raises Broken, or InvariantViolation from the core
-    itself, when something does not hold.
+    itself, when something does not hold. With `notices`, three of four schedules use commit notices.
     """
     dice = RandomStream(seed, f"schedule/{n}")
-    settings, members = replace(drawn_settings(dice), commit_notice=seed % 4 != 0), None
+    settings, members = replace(drawn_settings(dice), commit_notice=notices and seed % 4 != 0), None
     comings = RandomStream(seed, f"members/{n}")
     if changes:
         members = comings.between(1, n)
@@ -191,10 +193,15 @@ def _judge_end(network: WatchedNetwork) -> None:
 def hunt(
     seeds: range, n: int, only: frozenset[str] | None = None, *, changes: bool = False
 ) -> tuple[int, Exception] | None:
-    """The first seed whose schedule breaks something, with what it broke; None when none does."""
+    """The first seed whose schedule breaks something, with what it broke; None when none does.
+
+    Commit notices are off: a follower that knows of a commit refuses to overwrite it, which hides some mistakes.
+    """
     for seed in seeds:
         try:
-            run_schedule(seed, n, only, changes=changes)
+            run_schedule(seed, n, only, changes=changes, notices=False)
+        except (AttributeError, NameError):
+            raise  # the mutant or the harness no longer fits the code
         except Exception as found:  # noqa: BLE001 - a planted fault may surface as anything
             return seed, found
     return None
