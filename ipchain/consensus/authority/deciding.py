@@ -106,12 +106,14 @@ class Finalizer:
 
     def _is_valid_at(self, branch: Sequence[Signed], place: int) -> bool:
         """True when this block follows the one before it, and is signed by the office whose turn it is."""
-        chain, header = self._replica.chain, branch[place].header
+        replica = self._replica
+        chain, header = replica.chain, branch[place].header
+        is_next = header.parent == chain.head and header.turn == replica.next_turn
         parent_turn = branch[place - 1].header.turn if place else chain.root_turn
         return (
             header.height == chain.height + place + 1
             and may_follow(header.turn, parent_turn)
-            and self._replica.signer_of(branch[:place], header.turn) == header.signer
+            and header.signer == (replica.in_turn if is_next else replica.signer_of(branch[:place], header.turn))
         )
 
     # ---- decisions ------------------------------------------------------------------------------

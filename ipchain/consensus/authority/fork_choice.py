@@ -81,9 +81,13 @@ class ForkChoice:
 
     def better(self) -> Sequence[Signed] | None:
         """The branch of the latest turn that reaches down to the root, if it is later than the one followed."""
-        if len(self._by_name) == len(self.blocks):
+        strays = len(self._by_name) - len(self.blocks)
+        if not strays:
             return None  # no strays, as most of the time
         turn, head = self.turn, self.head
+        newest = next(reversed(self._by_name.values()))
+        if strays == 1 and newest.header.parent == head and newest.header.turn > turn:
+            return (*self.blocks, newest)  # the usual new block needs no search
         later = [block for block in self._by_name.values() if block.header.turn > turn]
         unrooted: set[Digest] = set()
         for end in sorted(later, key=lambda block: -block.header.turn):

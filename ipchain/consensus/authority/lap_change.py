@@ -116,6 +116,8 @@ class LapChange:
 
     def gone(self) -> set[OfficeId]:
         """The members that have abandoned this lap."""
+        if not self._said:
+            return set()
         last = last_of(self._replica.lap)
         return {office for office, said in self._said.items() if said.turn >= last}
 
