@@ -62,7 +62,7 @@ class OfficeConfig:
     make_core: Callable[[Seat], Core]
     signer: Signer
     verifier: Verifier
-    dice: RandomStream
+    random: RandomStream
     profiles: Mapping[OfficeId, LegalProfile]
     constitution: Constitution
     records: Sequence[Record] = ()

@@ -129,7 +129,7 @@ class Office:
             history=self._decisions,
             signer=self.consensus_keys.signer,
             verifier=self.consensus_keys.verifier,
-            dice=config.dice,
+            dice=config.random,
             recovered=self._recovered,
         )
         self._core = self.consensus_keys.of(HaltingCore(config.me, config.make_core(seat)))

@@ -56,8 +56,8 @@ def make_byzantine(
     def open_double(keeps: Callable[[Record], bool]) -> Office:
         nonlocal doubles
         doubles += 1
-        dice = RandomStream(scenario.seed, f"adversary:{config.me}:double:{doubles}")
-        return Office(replace(config, dice=dice, records=tuple(filter(keeps, durable()))))
+        random = RandomStream(scenario.seed, f"adversary:{config.me}:double:{doubles}")
+        return Office(replace(config, random=random, records=tuple(filter(keeps, durable()))))
 
     return ByzantineOffice(context, open_double)
 
@@ -106,7 +106,7 @@ def office_configs(
             make_core=make_core,
             signer=signers[office.code],
             verifier=verifier,
-            dice=RandomStream(scenario.seed, f"office:{office.code}"),
+            random=RandomStream(scenario.seed, f"office:{office.code}"),
             profiles=profiles,
             constitution=scenario.governance.constitution,
             review_us=office.review_us,
@@ -141,4 +141,4 @@ def _start_under(scenario: Scenario, law: str) -> date | None:
 
 def config_at_start(config: OfficeConfig, seed: int, start_number: int, records: Sequence[Record]) -> OfficeConfig:
     """The configuration for one start of an office, with a new random stream and the records on its disk."""
-    return replace(config, dice=RandomStream(seed, f"office:{config.me}:{start_number}"), records=tuple(records))
+    return replace(config, random=RandomStream(seed, f"office:{config.me}:{start_number}"), records=tuple(records))

@@ -80,7 +80,7 @@ class OfficeHarness:
                 make_core=make_core,
                 signer=self.ideal.signer(self.me),
                 verifier=self.ideal,
-                dice=RandomStream(1, "desk"),
+                random=RandomStream(1, "desk"),
                 profiles=PROFILES,
                 constitution=self.constitution,
                 records=records,
