@@ -1,7 +1,7 @@
 """Finds the offices that could not vote because their store had lost data, and what each needs to vote again."""
 
 from collections.abc import Iterable, Iterator
-from typing import Annotated, Literal
+from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 from msgspec.structs import replace
@@ -16,6 +16,12 @@ from ipchain.scenario.model import Scenario
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted, KeyChanged, LeaderChosen, OfficeStarted, StoreOpened, Trace
 from ipchain.trace.events import NEW_STORE
+
+_REMEDIES: Final = {
+    "records": "no-vote.lacks-records",
+    "key-and-store": "no-vote.lacks-key-and-store",
+    "store": "no-vote.lacks-store",
+}
 
 
 class LostVote(Struct, frozen=True):
@@ -57,7 +63,7 @@ def lost_vote_notices(scenario: Scenario, trace: Trace, lost: tuple[LostVote, ..
     """One sentence per lost vote, and one more if the remaining members cannot decide."""
     for one in lost:
         if one.until_us is None:
-            remedy = say(f"no-vote.lacks-{one.lacks}")
+            remedy = say(_REMEDIES[one.lacks])
             yield say("no-vote.since", office=one.office, since=one.since_us, found=one.found, remedy=remedy)
         else:
             yield say("no-vote.until", office=one.office, since=one.since_us, until=one.until_us, found=one.found)
