@@ -41,7 +41,7 @@ from ipchain.node.keys.key_store import ON_LEDGER
 from ipchain.node.log import Log
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.node.peer_checks import CHECK_EVERY_S, CLOCK_BOUND_US, CheckedPort, ClockWasSet, PeerChecks
-from ipchain.node.peer_recovery import PeerRecovery
+from ipchain.node.peer_recovery import PeerRecovery, StoreRolledBack
 from ipchain.node.quarantine import LearnerPort, LearnerWriter
 from ipchain.node.record_writer import RecordWriter, StoreWriter
 from ipchain.node.status_page import StatusPage, ailment, exposition, figures_of
@@ -131,6 +131,7 @@ class Node:
         self._clock: RunClock | None = None
         self._ended = asyncio.Event()
         self._why: BaseException | None = None
+        self.is_stopping = False
         self._has_room = True
         self.events: Counter[str] = Counter()
         """How often each kind of event happened."""
@@ -308,7 +309,7 @@ class Node:
             disagreement=self._checks.problem,
             certificate_expires_s=0 if expiry is None else int(expiry.at.timestamp()),
             registers=tuple(one.code for one in self._config.scenario.offices),
-            may_vote=self._found.may_promise,
+            may_vote=self._found.may_promise and not isinstance(self._why, StoreRolledBack),
             found=self._found.case.value,
             is_heard=self._restart.is_heard,
             unheard_by=self._restart.unheard_by,
@@ -355,6 +356,7 @@ class Node:
     def stop(self) -> None:
         """Stop cleanly."""
         self.note("stopping")
+        self.is_stopping = True
         self._ended.set()
 
     def fail(self, error: BaseException) -> None:

@@ -53,11 +53,21 @@ async def run_node(
     """Run a node until it is stopped. With `is_new`, create its store first.
 
     `ready` receives the `Node` before it starts. The store is reopened, and `ready` called with a new `Node`, after a
-    rollback is detected or a record is found damaged or repaired.
+    rollback is detected or a record is found damaged or repaired, and after the system clock jumps.
     """
+    latest: Node | None = None
+
+    def opened(node: Node) -> None:
+        nonlocal latest
+        ready(node)
+        # A request to stop may have reached the previous node while it was closing.
+        if latest is not None and latest.is_stopping and not node.is_stopping:
+            node.stop()
+        latest = node
+
     while True:
         with suppress(ClockWasSet, StoreRolledBack, StoreRepaired, RecordDamaged):
-            await _run_once(config, identity, log, ready, is_new=is_new)
+            await _run_once(config, identity, log, opened, is_new=is_new)
             return
         is_new = False
 

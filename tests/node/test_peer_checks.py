@@ -19,7 +19,7 @@ from ipchain.node import control_server
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.node import Node
-from ipchain.node.peer_checks import StatesDiffer
+from ipchain.node.peer_checks import ClockWasSet, StatesDiffer
 from ipchain.node.status_page import ailment
 from ipchain.scenario.law_editions import UnknownEdition
 from ipchain.scenario.loader import load_text, text_of
@@ -169,3 +169,10 @@ async def test_invalid_law_has_no_effect_and_an_unknown_edition_stops_the_office
                 await asyncio.wait([network.tasks["EM"]], timeout=PATIENCE_S)
         assert "no law edition '2099-01'" in logged(network, "EM", "failed")[0]["why"]
         assert network.running["EM"].office.state.adopted_law is None
+
+
+async def test_a_request_to_stop_is_not_lost_when_the_node_reopens(tmp_path):
+    with open_network(tmp_path, ["EM"]) as network:
+        async with asyncio.timeout(PATIENCE_S), network.run_in_process("EM") as node:
+            node.fail(ClockWasSet())
+        assert logged(network, "EM", "stopped")
