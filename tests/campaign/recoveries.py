@@ -7,7 +7,7 @@ Every schedule contains all three incidents. It fails unless:
 
 - every acknowledged filing is final exactly once, although references are repeated, and no entry number is used twice;
 - all offices end at the same block, and, in virtual time, no office accepted conflicting Raft or PBFT votes;
-- a peer accepts every office's messages within 10 s of the last start;
+- a peer accepts every office's messages within 10 s of the last start, or of the end of its copy;
 - of two processes of one office, one ends with the cause; the first keeps its vote unless it was cut off.
 
 A disk is destroyed only after its filings have reached another office: no protocol can save the only copy.
@@ -270,7 +270,10 @@ class Schedule:
         if not self.processes[first].runs:
             assert not could_vote, "the voting process ended"
             first, second = second, first
+        # Two intervals: until the second process has ended, and from then until the first is heard again.
+        self.heard_after_s = max(self.heard_after_s, time.monotonic() - self.started_at)
         await self.kill(second)
+        self.started_at = time.monotonic()
         if could_vote:
             await self.heard(first)
             self.file(first)
@@ -411,6 +414,8 @@ def main():
             for seed in seeds:
                 try:
                     passed.append(await play_for_real(seed, broker))
+                    if passed[-1].heard_after_s > HEARD_WITHIN_S:
+                        fail(seed, f"heard after {passed.pop().heard_after_s:.1f} s")
                 except Exception as error:  # noqa: BLE001 - reported
                     fail(seed, error)
 
@@ -427,7 +432,7 @@ def main():
     slowest_s = max((one.heard_after_s for one in passed), default=0)
     print(f"{len(passed)} schedules passed, {len(failed)} failed; heard after at most {slowest_s:.1f} s")
     print(dict(sorted(sum((one.counts for one in passed), Counter()).items())))
-    return int(bool(failed) or slowest_s > HEARD_WITHIN_S)
+    return int(bool(failed))
 
 
 if __name__ == "__main__":

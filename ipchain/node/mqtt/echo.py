@@ -8,13 +8,13 @@ Echoes also measure the line: it is slow if a large echo takes much longer than 
 """
 
 import asyncio
-import os
 import time
 from contextlib import suppress
 from math import inf
 from typing import Final, Protocol
 
 from aiomqtt import Client
+from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError
 from ipchain.names import MILLISECOND, Micros, OfficeId
@@ -143,7 +143,7 @@ class Echo:
 
     async def _samples_are_slow(self, client: Client) -> bool:
         for _ in range(SAMPLES):
-            if not await self._is_echoed(client, self._topics[1], os.urandom(SAMPLE_BYTES)):
+            if not await self._is_echoed(client, self._topics[1], randombytes(SAMPLE_BYTES)):
                 break
             if self.round_us - self._fastest_us < SLOW_US:
                 return False
