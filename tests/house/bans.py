@@ -20,6 +20,10 @@ CLOCK = (
 WORDS = ("ipchain.cli", "ipchain.report")
 """May print."""
 
+YAML_PARSER = "ipchain.scenario.yaml.parser"
+YAML_EVENTS = {"parse", "CBaseLoader", "YAMLError", "__with_libyaml__"}
+"""One module may use PyYAML, and only its event parser, which constructs no objects."""
+
 NEVER_IMPORTED = {"pickle", "cPickle", "dill", "marshal", "shelve", "yaml", "uuid"}
 NEVER_CALLED = {
     "eval", "exec", "compile", "hash", "__import__", "os.system", "os.popen", "os.urandom", "tempfile.mktemp",
@@ -60,7 +64,7 @@ def _bad_imports(node, module):
     whole = [alias.name for alias in node.names] if isinstance(node, ast.Import) else [node.module or ""]
     for name in whole:
         top = name.split(".")[0]
-        if top in NEVER_IMPORTED:
+        if top in NEVER_IMPORTED and (module, name) != (YAML_PARSER, "yaml"):
             yield f"imports {top}"
         if top == "time" and not _in(module, CLOCK):
             yield "imports time"
@@ -73,6 +77,8 @@ def _bad_imports(node, module):
 def _bad_name(dotted, module):
     parts = dotted.split(".")
     if parts[0] == "random" and len(parts) > 1 and parts[1] != "Random":
+        yield f"uses {dotted}"
+    if module == YAML_PARSER and parts[0] == "yaml" and len(parts) > 1 and parts[1] not in YAML_EVENTS:
         yield f"uses {dotted}"
     if parts[0] == "secrets" and len(parts) > 1:
         yield f"uses {dotted}"

@@ -85,3 +85,8 @@ def test_hosts_and_reports_have_their_clock_and_nothing_else(source, module, all
 def test_the_whole_package_is_looked_at():
     assert PACKAGE / "consensus" / "core.py" in MODULES
     assert len(MODULES) > 150
+
+
+@pytest.mark.parametrize("source", ["import yaml; yaml.load(x)", "from yaml import load as read; read(x)"])
+def test_the_yaml_parser_may_not_construct_objects(source):
+    assert found(source, "ipchain.scenario.yaml.parser") == ["1: uses yaml.load"]
