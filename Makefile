@@ -49,7 +49,7 @@ fmt: $(READY)  ## Format the code and mend what can be mended by rule
 	@$(PY) -m ruff format .
 	@$(PY) -m ruff check --fix .
 
-lint: $(READY)  ## Check format, style, types and floors
+lint: $(READY)  ## Check format, style, types and layers
 	@$(PY) -m ruff format --check .
 	@$(PY) -m ruff check .
 	@$(PY) -m mypy

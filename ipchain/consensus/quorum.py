@@ -1,4 +1,4 @@
-"""Quorum sizes."""
+"""Quorum sizes under crash faults and under Byzantine faults."""
 
 
 def majority(members: int) -> int:
