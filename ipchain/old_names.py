@@ -6,7 +6,7 @@ A finder leads each old path to the module of today. Python asks it only when no
 """
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
@@ -67,6 +67,16 @@ MOVED: Final = MappingProxyType(
 )
 """The old path of a module, its new path, and the names in it that changed."""
 
+SPLIT_OFF: Final = MappingProxyType(
+    {
+        "ipchain.staging.stage": (
+            "ipchain.scenario_driver.host",
+            {"Answered": "OnAnswer", "Stage": "DriverHost", "Taken": "OnAccepted"},
+        ),
+    }
+)
+"""Like `MOVED`, for the second part of a module that was split."""
+
 _PACKAGES: Final = {old.rpartition(".")[0] for old in MOVED}
 
 
@@ -83,9 +93,15 @@ class OldNames(MetaPathFinder, Loader):
             return
         path, names = MOVED[module.__name__]
         warn(f"{module.__name__} is now {path}", DeprecationWarning, stacklevel=2)
-        today = import_module(path)
-        vars(module).update({name: value for name, value in vars(today).items() if not name.startswith("__")})
-        vars(module).update({old: getattr(today, new) for old, new in names.items()})
+        if module.__name__ in SPLIT_OFF:
+            _copy_names(module, *SPLIT_OFF[module.__name__])
+        _copy_names(module, path, names)
+
+
+def _copy_names(module: ModuleType, path: str, renamed: Mapping[str, str]) -> None:
+    today = import_module(path)
+    vars(module).update({name: value for name, value in vars(today).items() if not name.startswith("__")})
+    vars(module).update({old: getattr(today, new) for old, new in renamed.items()})
 
 
 def install() -> None:

@@ -44,6 +44,13 @@ def test_every_old_name_exists_today():
         assert [new for new in names.values() if not hasattr(import_module(path), new)] == [], path
 
 
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_a_module_that_was_split_offers_both_parts():
+    from ipchain.staging import stage
+
+    assert {"Action", "Answered", "Calendar", "Stage", "StopRun", "Taken", "Question", "answer"} <= set(vars(stage))
+
+
 def test_a_module_that_never_was_is_not_found():
     with pytest.raises(ModuleNotFoundError, match=r"ipchain\.runtime\.nonsense"):
         __import__("ipchain.runtime.nonsense")

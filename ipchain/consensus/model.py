@@ -81,6 +81,11 @@ class Model:
     confirms: bool = False
 
     @property
+    def listener(self) -> Callable[[Seat], Core]:
+        """The first release's name for `learner`."""
+        return self.learner
+
+    @property
     def proves(self) -> bool:
         """True if its decisions carry a certificate."""
         return self.certificate is not None

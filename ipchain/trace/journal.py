@@ -104,6 +104,10 @@ class Trace:
         if len(pending) >= _HASH_CHUNK:
             self._flush()
 
+    # The first release's names.
+    leave = record
+    leave_message = record_message
+
     def digest(self) -> str:
         """SHA-256 over all events so far, in hexadecimal."""
         self._flush()

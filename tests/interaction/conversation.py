@@ -40,6 +40,15 @@ class Conversation(Cluster):
         self.at_once = []
         self.entries_filed = {}
 
+    @property
+    def take_seat(self):
+        """The first release's name for `make_core`."""
+        return self.make_core
+
+    @take_seat.setter
+    def take_seat(self, make_core):
+        self.make_core = make_core
+
     # ---- effects, in their order -----------------------------------------------------------------
 
     def seat(self, office):

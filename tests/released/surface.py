@@ -57,8 +57,8 @@ SINGLE_NAMES = {
 }
 """What the documented functions take, return and raise."""
 
-INTERNAL = ("ipchain.trace:Trace.leave", "ipchain.office.confided:sealed")
-"""Only worlds and offices call these, and no document names them."""
+INTERNAL = ("ipchain.office.confided:sealed",)
+"""Only offices call this, and no document names it."""
 
 
 def parameters(function):

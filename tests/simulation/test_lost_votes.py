@@ -58,6 +58,10 @@ def test_an_office_with_a_damaged_record_catches_up_in_an_idle_network(changed, 
     assert result.ok
 
 
+def test_a_repaired_office_catches_up_with_the_default_settings(changed):
+    assert run(changed(MENDED)).ok
+
+
 def test_a_leader_that_leaves_a_repaired_office_behind_fails_every_check_of_agreement(changed, monkeypatch):
     on_entry = "expect:\n  - {id: entry, eventually: {entry: kaze-mark}, within: 60 s}\n"
     # With this timing a heartbeat reaches EM while it is a learner.
@@ -93,6 +97,15 @@ def test_terminal_page_and_summary_name_the_offices_without_a_vote(tmp_path, mon
         assert "no fault was left" not in text
     (head_line,) = (line for line in terminal.splitlines() if "DOES NOT HOLD" in line)
     assert "registers-agree-after-faults" in head_line
+
+
+def test_the_terminal_says_since_when_a_readmitted_office_has_no_vote(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    assert main(["run", str(DATA / f"{READMITTED}.ipchain.yaml")]) == 1
+    (notice,) = json.loads((tmp_path / "runs" / f"{READMITTED}-1" / "summary.json").read_bytes())["notices"]
+
+    assert all(fact in notice for fact in ("JP", "1 min 10 s", "new-store")), notice
+    assert notice in capsys.readouterr().out
 
 
 def test_a_readmitted_office_lacks_only_a_store_and_files_once_it_has_one(changed):
