@@ -80,12 +80,12 @@ def _models() -> Iterable[Row]:
 
 def _faults() -> Iterable[Row]:
     for word in FAULT.words:
-        yield word.key, _meaning(word.meaning, later=word.later)
+        yield word.key, _meaning(word.meaning, unavailable=word.unavailable)
 
 
 def _checks() -> Iterable[Row]:
     for word in CHECK.words:
-        yield word.key, _meaning(word.meaning, later=word.later)
+        yield word.key, _meaning(word.meaning, unavailable=word.unavailable)
     for name, meaning in GUARANTEES.items():
         kind = "built-in guarantee" if name in BUILT_IN else "guarantee"
         yield name, f"{kind}: {meaning}"
@@ -93,7 +93,7 @@ def _checks() -> Iterable[Row]:
 
 def _metrics() -> Iterable[Row]:
     for name, metric in METRICS.items():
-        yield name, _meaning(f"{metric.meaning} ({metric.unit}, {metric.stat})", later=metric.later)
+        yield name, _meaning(f"{metric.meaning} ({metric.unit}, {metric.stat})", unavailable=metric.unavailable)
 
 
 def _reasons() -> Iterable[Row]:
@@ -110,11 +110,11 @@ def _languages() -> Iterable[Row]:
     language = TOP.field("language")
     assert language is not None and isinstance(language.shape, OneOf), language  # noqa: PT018 - one statement
     for code, name in language.shape.words.items():
-        yield code, _meaning(name, later=code not in _SPOKEN)
+        yield code, _meaning(name, unavailable=code not in _SPOKEN)
 
 
-def _meaning(text: str, *, later: bool) -> str:
-    return f"{text} ({_LATER})" if later else text
+def _meaning(text: str, *, unavailable: bool) -> str:
+    return f"{text} ({_LATER})" if unavailable else text
 
 
 _LISTS: Final[Mapping[What, Callable[[], Iterable[Row]]]] = {

@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.consensus.authority.model import AUTHORITY
 from ipchain.consensus.authority.settings import AuthoritySettings
-from ipchain.consensus.core import Core, Proof, Seat
+from ipchain.consensus.core import Core, CoreContext, Proof
 from ipchain.consensus.hotstuff.model import HOTSTUFF
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.hub.model import HUB
@@ -43,7 +43,7 @@ def model_of(settings: Settings) -> Model:
     return _BY_SETTINGS[type(settings)]
 
 
-def core_factory(settings: Settings) -> Callable[[Seat], Core]:
+def core_factory(settings: Settings) -> Callable[[CoreContext], Core]:
     """Return a function that builds an office's core for these settings."""
     seat_in = model_of(settings).seat
     return lambda seat: seat_in(seat, settings)

@@ -1,8 +1,8 @@
 """The interface of every consensus protocol.
 
 A core is one office's replica of one protocol. It has no clock, socket, disk or random source. Each call passes the
-time, its `Seat` provides keys and randomness, and it returns a sequence of effects. A simulated or real host executes
-the effects.
+time, its `CoreContext` provides keys and randomness, and it returns a sequence of effects. A simulated or real host
+executes the effects.
 
 The contract between core and host:
 
@@ -138,7 +138,7 @@ class History(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class Seat:
+class CoreContext:
     """The environment of a core: everything its office passes to it at a start or restart.
 
     `roster` gives the members at each height, `pending` is the mempool, `history` the ledger and `dice` the core's
@@ -153,6 +153,10 @@ class Seat:
     verifier: Verifier
     dice: RandomStream
     recovered: Sequence[Record]
+
+
+Seat = CoreContext
+"""The released name of `CoreContext`."""
 
 
 class CoreStatus(Struct, frozen=True):

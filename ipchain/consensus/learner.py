@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from ipchain.consensus.anti_entropy import PAGE, page
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Seat, Send, SetTimer
+from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Send, SetTimer
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
@@ -48,7 +48,7 @@ class ProofLearner:
 
     __slots__ = ("_asked_from", "_early", "_messages", "_seat", "_turn")
 
-    def __init__(self, seat: Seat, messages: LearnerMessages) -> None:
+    def __init__(self, seat: CoreContext, messages: LearnerMessages) -> None:
         self._seat = seat
         self._messages = messages
         self._turn = 0

@@ -12,7 +12,7 @@ from typing import Any, Literal
 
 from msgspec import Struct
 
-from ipchain.consensus.core import Core, Message, Record, Seat
+from ipchain.consensus.core import Core, CoreContext, Message, Record
 from ipchain.consensus.message_table import MessageTable
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
@@ -67,10 +67,10 @@ class Model:
     delays: int | Callable[[int], int]
     round_word: RoundWord
     settings: type[Any]
-    seat: Callable[[Seat, Any], Core]
+    seat: Callable[[CoreContext, Any], Core]
     certificate: Certificate | None
     restart_quorum: Callable[[int], int]
-    learner: Callable[[Seat], Core]
+    learner: Callable[[CoreContext], Core]
     learner_messages: tuple[type[Message], ...]
     safety_records: tuple[type[Record], ...]
     message_table: MessageTable
@@ -81,7 +81,7 @@ class Model:
     confirms: bool = False
 
     @property
-    def listener(self) -> Callable[[Seat], Core]:
+    def listener(self) -> Callable[[CoreContext], Core]:
         """The first release's name for `learner`."""
         return self.learner
 

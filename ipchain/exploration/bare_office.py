@@ -14,13 +14,13 @@ from ipchain.consensus.core import (
     CancelTimer,
     Commit,
     Core,
+    CoreContext,
     Effect,
     Message,
     Observe,
     Persist,
     Proof,
     Record,
-    Seat,
     Send,
     SetTimer,
 )
@@ -69,7 +69,7 @@ class Consortium:
     """What all offices of one exploration have in common."""
 
     offices: tuple[OfficeId, ...]
-    seat_in: Callable[[Seat], Core]
+    seat_in: Callable[[CoreContext], Core]
     signatures: IdealSignatures
 
 
@@ -115,7 +115,7 @@ class BareOffice:
         for entry in self._filed:
             self._pending.admit(self.now, entry)
         members = Membership(tuple(Member(office) for office in self._consortium.offices))
-        seat = Seat(
+        seat = CoreContext(
             me=self._me,
             roster=Roster(members),
             pending=self._pending,

@@ -20,7 +20,7 @@ from typing import Any, Final
 
 from msgspec import Struct
 
-from ipchain.consensus.core import Seat
+from ipchain.consensus.core import CoreContext
 from ipchain.encoding import encode
 from ipchain.identity.keys import IdealSignatures, IdealSigner
 from ipchain.names import SECOND, Micros
@@ -99,7 +99,7 @@ def _inside(kind: type) -> Inside | None:
         return lambda mapping: (*mapping, *mapping.values())
     if issubclass(kind, AbstractSet):
         return lambda members: tuple(sorted(map(repr, members)))
-    if issubclass(kind, Seat):
+    if issubclass(kind, CoreContext):
         return lambda seat: (seat.pending,)  # the rest never changes, or is compared as the disk and the ledger
     return _fields(kind)
 

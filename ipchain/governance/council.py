@@ -122,7 +122,7 @@ class Council:
         return self._now.root
 
     @property
-    def rests(self) -> bool:
+    def is_idle(self) -> bool:
         """True when no vote is open and no decision waits, so the end of a block has no effect."""
         return self._rests
 

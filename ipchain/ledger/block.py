@@ -34,7 +34,7 @@ class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
         return root([entry.body for entry in self.entries])
 
     @cached_field
-    def entry_names(self) -> tuple[str, ...]:
+    def entry_hex_digests(self) -> tuple[str, ...]:
         """The entries' digests in hexadecimal, in their order."""
         return tuple(entry.name for entry in self.entries)
 
@@ -56,7 +56,7 @@ class Header(Struct, frozen=True, array_like=True, tag=4, dict=True):
         return digest_of(self)
 
     @cached_field
-    def names(self) -> tuple[str, str, str, str]:
+    def hex_digests(self) -> tuple[str, str, str, str]:
         """The hexadecimal digests of block, previous block, batch and state."""
         return self.digest.hex(), self.previous.hex(), self.batch.hex(), self.state_root.hex()
 

@@ -91,7 +91,7 @@ class KeyRegistry:
         """`fault` for the next block."""
         return self.fault(content, self.height + 1)
 
-    def named_key(self, office: OfficeId) -> bytes | None:
+    def rotated_event_key(self, office: OfficeId) -> bytes | None:
         """Return the key for the office's next entry: None means the initial key, empty bytes mean no key."""
         if office not in self._since:
             return None
@@ -127,7 +127,7 @@ class KeyRegistry:
 
     def vouches(self, verifier: Verifier, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """True when the office signed this with the event key that it has now."""
-        key = self.named_key(office)
+        key = self.rotated_event_key(office)
         if key is None:
             return verifier.verify(office, purpose, statement, signature)
         return signed_with(key, self.history.network, office, purpose, statement, signature)

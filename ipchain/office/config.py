@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
 
-from ipchain.consensus.core import Core, Record, Seat
+from ipchain.consensus.core import Core, CoreContext, Record
 from ipchain.errors import invariant
 from ipchain.governance.constitution import Constitution
 from ipchain.identity.key_history import KeyHistory, Renewal
@@ -54,12 +54,12 @@ class OfficeConfig:
     - `start`: the latest legal date that ledger time 0 can stand for. None: block times do not bound dates.
     - `profiles`: the law before the first block. `read_law`: reads a law that the members adopt later.
     - `first_number`: where this start's own range of entry numbers begins; 0 if the store is known to hold every entry
-      of the office. `store_height`: the height of the ledger when this store replaced a lost one.
+      of the office. `store_replaced_at_height`: the height of the ledger when this store replaced a lost one.
     """
 
     me: OfficeId
     roster: Roster
-    make_core: Callable[[Seat], Core]
+    make_core: Callable[[CoreContext], Core]
     signer: Signer
     verifier: Verifier
     random: RandomStream
@@ -79,7 +79,7 @@ class OfficeConfig:
     start: date | None = None
     read_law: LawReader | None = None
     first_number: int = 0
-    store_height: Height = 0
+    store_replaced_at_height: Height = 0
 
     def changing_ring(self, role: KeyRole) -> KeyRing:
         """Return the ring of event or consensus keys. The office's keys must be changeable."""

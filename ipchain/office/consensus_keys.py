@@ -32,7 +32,7 @@ from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, Consensus
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
-from ipchain.office.state import KeyChangeApplied, Occurrence
+from ipchain.office.state import KeyChangeApplied, StateEvent
 from ipchain.trace import VotesCounted
 
 _MESSAGE_KINDS: Final = {
@@ -53,11 +53,11 @@ class ConsensusKeys:
         self.signer: Signer = self._signer or config.signer
         self.verifier: Verifier = config.verifier if ring is None else ConsensusVerifier(config.verifier, keys)
 
-    def of(self, core: HaltingCore) -> "HaltingCore | KeyedCore":
+    def wrap_core(self, core: HaltingCore) -> "HaltingCore | KeyedCore":
         """Wrap the core so that it sends messages only while the office has a key."""
         return core if self._signer is None else KeyedCore(core, self)
 
-    def votes_counted(self, height: Height, batch: Batch, proof: Proof | None, roster: Roster) -> Sequence[Effect]:
+    def trace_vote_keys(self, height: Height, batch: Batch, proof: Proof | None, roster: Roster) -> Sequence[Effect]:
         """Report the keys of the votes that decided a block, once any consensus key has changed."""
         if not self.keys.consensus_key_changed_at:
             return NOTHING
@@ -125,10 +125,10 @@ class KeyedCore:
         return self._core.status
 
 
-def changed_consensus_keys(happened: Sequence[Occurrence], keys: KeyRegistry) -> Mapping[OfficeId, bytes]:
+def changed_consensus_keys(state_events: Sequence[StateEvent], keys: KeyRegistry) -> Mapping[OfficeId, bytes]:
     """Return the consensus keys that a block changed, valid from the next epoch. Empty bytes mean no key."""
     return {
         one.change.office: keys.consensus_key(one.change.office, one.from_height) or b""
-        for one in happened
+        for one in state_events
         if isinstance(one, KeyChangeApplied) and one.change.role is KeyRole.CONSENSUS
     }

@@ -49,7 +49,7 @@ class DeferredExecutionOffice(Office):
         if type(message) is Relay:
             effects = self._receive_relay(now, message)
         else:
-            effects = self._apply_effects(now, self._defer_commit(self._core.receive(now, sender, message)))
+            effects = self._execute_commits(now, self._defer_commit(self._core.receive(now, sender, message)))
         return [*first, *effects] if first else effects
 
     def _defer_commit(self, effects: Sequence[Effect]) -> Sequence[Effect]:
@@ -69,4 +69,4 @@ class DeferredExecutionOffice(Office):
         if not self._deferred:
             return NOTHING
         effects, self._deferred = self._deferred, NOTHING
-        return self._apply_effects(now, effects)
+        return self._execute_commits(now, effects)

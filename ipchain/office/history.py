@@ -65,13 +65,13 @@ class DecidedBlocks:
     def add(self, block: Block, proof: Struct | None) -> None:
         """Append a block that was read from disk, with its proof."""
         self.chain.append(block)
-        self._hold(block, proof)
+        self._store_proof(block, proof)
         invariant(self.height == block.header.height, "history.proof-beside-block", height=self.height)
 
     def extend(self, batch: Batch, state_root: Digest, proof: Struct | None) -> Block:
         """Build the next block from a decided batch and append it with its proof."""
         block = self.chain.extend(batch, state_root)
-        self._hold(block, proof)
+        self._store_proof(block, proof)
         return block
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
@@ -82,7 +82,7 @@ class DecidedBlocks:
         record = self._archived(height)
         return record.batch, record.proof
 
-    def _hold(self, block: Block, proof: Proof | None) -> None:
+    def _store_proof(self, block: Block, proof: Proof | None) -> None:
         """Store the newest block's proof, and evict old blocks if there are too many."""
         self._proofs.append(proof)
         self._entries += _weight(block)

@@ -50,9 +50,9 @@ class Mempool:
         "_capacity",
         "_keys",
         "_me",
-        "_noted",
         "_own",
         "_own_key_verified",
+        "_own_settled_set",
         "_ready",
         "_settled",
         "_verifier",
@@ -77,7 +77,7 @@ class Mempool:
         """The waiting entries of this office, so that a retransmission need not scan all others."""
         self._ready: dict[Digest, SignedTransaction] = {}
         own = DigestSet()
-        self._noted = own if settled is None else None
+        self._own_settled_set = own if settled is None else None
         self._settled: Container[Digest] = own if settled is None else settled
         self._own_key_verified = False
         """True once the verifier has accepted a signature of this office."""
@@ -125,8 +125,8 @@ class Mempool:
         """Remove the entries of a committed batch."""
         for entry in batch.entries:
             name = entry.digest
-            if self._noted is not None:
-                self._noted.add(name)
+            if self._own_settled_set is not None:
+                self._own_settled_set.add(name)
             if self._waiting.pop(name, None) is not None:
                 self._ready.pop(name, None)
                 self._own.pop(name, None)

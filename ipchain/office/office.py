@@ -19,13 +19,13 @@ from ipchain.consensus.core import (
     NOTHING,
     Broadcast,
     Commit,
+    CoreContext,
     CoreStatus,
     Effect,
     Message,
     Observe,
     Persist,
     Receive,
-    Seat,
     SetTimer,
     with_fast_path,
 )
@@ -50,7 +50,7 @@ from ipchain.office.mempool import KNOWN, NEW, NO_KEY, Mempool
 from ipchain.office.messages import BlockRecord, Relay, SubmissionRecord
 from ipchain.office.obligations import CLOSE_TURN_US, closing_reference, closing_turn_us, closings_of, obligations
 from ipchain.office.own_entries import RELAY_TIMER, OwnEntries, RetransmissionTimer
-from ipchain.office.state import Inquiry, KeyChangeApplied, Occurrence, Request, State, encode_request
+from ipchain.office.state import KeyChangeApplied, ReadBarrier, Request, State, StateEvent, encode_request
 from ipchain.office.trace_events import event_of, executed, key_changed
 from ipchain.rights.actions import Action
 from ipchain.rights.receipt import Receipt
@@ -121,8 +121,8 @@ class Office:
             else:
                 self._recovered.add(place)
         # Their clients saw the refusal and may have filed again, so these are entered only on a new request.
-        self._own.collided.clear()
-        seat = Seat(
+        self._own.refused_for_used_number.clear()
+        context = CoreContext(
             me=config.me,
             roster=self._epochs.roster,
             pending=self._mempool,
@@ -132,7 +132,7 @@ class Office:
             dice=config.random,
             recovered=self._recovered,
         )
-        self._core = self.consensus_keys.of(HaltingCore(config.me, config.make_core(seat)))
+        self._core = self.consensus_keys.wrap_core(HaltingCore(config.me, config.make_core(context)))
         self.receive: Receive = with_fast_path(self._core, self._receive)
         """Handle a message from a member. The host has authenticated the sender."""
 
@@ -205,26 +205,26 @@ class Office:
         """Start or restart, and relay the office's own uncommitted entries again."""
         for entry in self._own.waiting():
             self._mempool.admit(now, entry)
-        effects: list[Effect] = list(self._apply_effects(now, self._core.start(now)))
+        effects: list[Effect] = list(self._execute_commits(now, self._core.start(now)))
         self._recovered.evict()
         if len(self._mempool):
             effects += self._relay(now, self._mempool.own())
         effects += self._sign_again(now)
         effects += self._schedule_answers()
         for poll in self._state.council.polls:
-            effects += self._schedule_close(poll, max(poll.closes_at, now) - now)
+            effects += self._schedule_vote_close(poll, max(poll.closes_at, now) - now)
         return effects
 
     def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Accept a client's request: sign, persist and relay it. A repeated reference has no effect."""
-        # Below `store_height`, a block that is still missing may contain the reference.
-        if self._own.knows(reference) or self.height < self._config.store_height:
+        # Below `store_replaced_at_height`, a block that is still missing may contain the reference.
+        if self._own.knows(reference) or self.height < self._config.store_replaced_at_height:
             return NOTHING
-        if isinstance(request, Inquiry):
-            self._own.note(reference)
+        if isinstance(request, ReadBarrier):
+            self._own.remember_reference(reference)
             return [
                 Observe(CopyAsked(self._me, reference)),
-                *self._apply_effects(now, self._core.confirm(now, reference)),
+                *self._execute_commits(now, self._core.confirm(now, reference)),
             ]
         kind, payload = encode_request(request)
         entry = self._own.sign(legal_date.toordinal(), reference, kind, payload)
@@ -233,9 +233,9 @@ class Office:
         return self._submit_own(now, entry)
 
     def _submit_own(self, now: Micros, entry: SignedTransaction) -> Sequence[Effect]:
-        refusal = self._mempool.admit_own(now, entry)
-        if refusal != NEW:
-            return (Observe(AdmissionRefused(self._me, entry.digest.hex(), refusal)),)
+        admission = self._mempool.admit_own(now, entry)
+        if admission != NEW:
+            return (Observe(AdmissionRefused(self._me, entry.digest.hex(), admission)),)
         self._own.keep(entry)
         # Persist before sending: a crash must not lose an acknowledged entry or free its number.
         return [Persist(SubmissionRecord(entry)), *self._relay(now, (entry,))]
@@ -245,7 +245,7 @@ class Office:
         if type(message) is Relay:
             return self._receive_relay(now, message)
         effects = self._core.receive(now, sender, message)
-        return self._apply_effects(now, effects) if effects else effects
+        return self._execute_commits(now, effects) if effects else effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle an expired timer of the office or the core."""
@@ -255,15 +255,15 @@ class Office:
             return (
                 self._relay(now, lost)
                 if lost
-                else self._retransmission.ensure_running(self._own.count)
+                else self._retransmission.ensure_running(self._own.last_number)
                 if waiting
                 else NOTHING
             )
         if timer.startswith(REVIEW_TIMER):
-            return self._answer(now, timer.removeprefix(REVIEW_TIMER))
+            return self._submit_owed_answer(now, timer.removeprefix(REVIEW_TIMER))
         if timer.startswith(CLOSE_TIMER):
-            return self._close(now, timer.removeprefix(CLOSE_TIMER))
-        return self._apply_effects(now, self._core.timeout(now, timer))
+            return self._close_vote(now, timer.removeprefix(CLOSE_TIMER))
+        return self._execute_commits(now, self._core.timeout(now, timer))
 
     # ---- certificates ----------------------------------------------------------------------------
 
@@ -303,38 +303,38 @@ class Office:
                 refused.append(Observe(AdmissionRefused(self._me, entry.digest.hex(), result)))
         if not gained:
             return refused
-        return [*refused, *self._apply_effects(now, self._core.request(now))]
+        return [*refused, *self._execute_commits(now, self._core.request(now))]
 
     def _relay(self, now: Micros, entries: Sequence[SignedTransaction]) -> list[Effect]:
         """Broadcast entries, start the retransmission timer and notify the core."""
         return [
             *self.consensus_keys.without_unsigned((Broadcast(Relay(tuple(entries[:RELAY_AT_MOST]))),)),
-            *self._retransmission.ensure_running(self._own.count),
-            *self._apply_effects(now, self._core.request(now)),
+            *self._retransmission.ensure_running(self._own.last_number),
+            *self._execute_commits(now, self._core.request(now)),
         ]
 
     def _schedule_answers(self) -> list[Effect]:
         """Set a review timer for each answer that the office owes."""
         return [SetTimer(REVIEW_TIMER + reference, self._config.review_us) for reference in self._obligations]
 
-    def _answer(self, now: Micros, reference: str) -> Sequence[Effect]:
+    def _submit_owed_answer(self, now: Micros, reference: str) -> Sequence[Effect]:
         if self._me in self._state.council.suspended:
             return NOTHING
-        if self.height < self._config.store_height and not self._own.knows(reference):
+        if self.height < self._config.store_replaced_at_height and not self._own.knows(reference):
             return [SetTimer(REVIEW_TIMER + reference, self._config.retransmit_after_us)]
         action = self._obligations.pop(reference, None)
         if action is None:
             return NOTHING
         return self.submit(now, self._registers.today, reference, action)
 
-    def _schedule_close(self, poll: Poll, ends_in_us: Micros) -> list[Effect]:
+    def _schedule_vote_close(self, poll: Poll, ends_in_us: Micros) -> list[Effect]:
         """Set the timer at which it is this office's turn to close a vote."""
         turn_us = closing_turn_us(self._me, poll)
         if turn_us is None or poll.status != "open":
             return []
         return [SetTimer(CLOSE_TIMER + poll.motion.name, ends_in_us + turn_us)]
 
-    def _close(self, now: Micros, motion: str) -> Sequence[Effect]:
+    def _close_vote(self, now: Micros, motion: str) -> Sequence[Effect]:
         """Close an overdue vote unless this office's closing is pending, and check again later."""
         poll = self._state.council.poll(motion)
         if poll is None or poll.status != "open":
@@ -346,7 +346,7 @@ class Office:
         reference = closing_reference(motion, len(earlier))
         return [*self.submit(now, self._registers.today, reference, Close(motion)), look_again]
 
-    def _apply_effects(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
+    def _execute_commits(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Replace each `Commit` among the core's effects with a block to persist and its trace events."""
         for effect in effects:
             if type(effect) is Commit:
@@ -362,17 +362,17 @@ class Office:
                 applied.append(effect)
         if self._epochs.roster.newest is not epoch:
             # A new epoch is work for the core even if the mempool is empty.
-            applied += self._apply_effects(now, self._core.request(now))
-        if self._keys.history is not keys or self._own.collided:
+            applied += self._execute_commits(now, self._core.request(now))
+        if self._keys.history is not keys or self._own.refused_for_used_number:
             applied += self._sign_again(now)
         return applied
 
     def _sign_again(self, now: Micros) -> list[Effect]:
         """Sign again the own entries whose key expired before they were committed, or whose number was taken."""
         effects: list[Effect] = []
-        expired = () if self._keys.event_keys_unchanged else self._own.unsigned(self._mempool)
-        collided, self._own.collided = self._own.collided, []
-        for entry in (*expired, *(one for one in collided if not self._own.knows(one.content.reference))):
+        expired = () if self._keys.event_keys_unchanged else self._own.with_expired_key(self._mempool)
+        refused, self._own.refused_for_used_number = self._own.refused_for_used_number, []
+        for entry in (*expired, *(one for one in refused if not self._own.knows(one.content.reference))):
             content = entry.content
             again = self._own.sign(content.legal_date, content.reference, content.kind, content.payload)
             if again is not None:
@@ -384,7 +384,7 @@ class Office:
         held = self._decisions.height
         if height != held + 1:
             invariant(False, "office.commits-in-order", decided=height, held=held)
-        receipts, happened = self._state.apply(height, batch, self._decisions)
+        receipts, state_events = self._state.apply(height, batch, self._decisions)
         header = self._decisions.extend(batch, self._state.root, proof).header
         me = self._me
         # Positional arguments are faster. Offices that share a block also share its hexadecimal digests.
@@ -392,7 +392,13 @@ class Office:
             Persist(BlockRecord(header, batch, proof)),
             Observe(
                 BlockCommitted(
-                    me, height, *header.names, batch.proposer, batch.entry_names, header.time, certified_by(proof)
+                    me,
+                    height,
+                    *header.hex_digests,
+                    batch.proposer,
+                    batch.entry_hex_digests,
+                    header.time,
+                    certified_by(proof),
                 )
             ),
         ]
@@ -402,16 +408,16 @@ class Office:
             SetTimer(REVIEW_TIMER + reference, self._config.review_us)
             for reference in self._mark_committed(batch, receipts)
         )
-        effects += self.consensus_keys.votes_counted(height, batch, proof, self._epochs.roster)
-        for one in happened:
-            effects += self._handle_outcome(height, one)
-        if happened:
+        effects += self.consensus_keys.trace_vote_keys(height, batch, proof, self._epochs.roster)
+        for one in state_events:
+            effects += self._handle_state_event(height, one)
+        if state_events:
             self._epochs.follow(
-                height, self._state.council.constitution.members, changed_consensus_keys(happened, self._keys)
+                height, self._state.council.constitution.members, changed_consensus_keys(state_events, self._keys)
             )
         return effects
 
-    def _handle_outcome(self, height: Height, one: Occurrence) -> list[Effect]:
+    def _handle_state_event(self, height: Height, one: StateEvent) -> list[Effect]:
         """Report a governance event or a key change, and react to it."""
         if isinstance(one, KeyChangeApplied):
             changed = key_changed(self._me, one, self._keys, self._decisions.chain)
@@ -419,21 +425,21 @@ class Office:
             return [Observe(changed), *(Observe(AdmissionRefused(self._me, entry.name, why)) for entry, why in gone)]
         effects: list[Effect] = [Observe(event_of(self._me, height, one))]
         if isinstance(one, Opened):
-            effects += self._schedule_close(one.poll, one.poll.closes_at - one.poll.opened_at)
+            effects += self._schedule_vote_close(one.poll, one.poll.closes_at - one.poll.opened_at)
         elif isinstance(one, Enacted) and one.content == ReadmitOffice(self._me):
             effects += self._schedule_answers()
         return effects
 
     def _replay_block(self, record: BlockRecord) -> None:
         """Execute a block from disk and check that it gives the recorded state."""
-        receipts, happened = self._state.apply(record.header.height, record.batch, self._decisions)
+        receipts, state_events = self._state.apply(record.header.height, record.batch, self._decisions)
         if self._state.root != record.header.state_root:
             raise ReplayMismatch(self._me, record.header.height)
         self._decisions.add(Block(record.header, record.batch), record.proof)
         self._mark_committed(record.batch, receipts)
-        if happened:
+        if state_events:
             members = self._state.council.constitution.members
-            self._epochs.follow(record.header.height, members, changed_consensus_keys(happened, self._keys))
+            self._epochs.follow(record.header.height, members, changed_consensus_keys(state_events, self._keys))
 
     def _mark_committed(self, batch: Batch, receipts: Sequence[Receipt]) -> list[str]:
         """Remove committed entries from the queues. Returns the references of the answers that the office now owes."""

@@ -64,8 +64,17 @@ class OwnEntries:
     """
 
     __slots__ = (
-        "_first_number", "_keys", "_me", "_open", "_references", "_refusals", "_rejected", "_ring", "closings",
-        "collided", "count",
+        "_first_number",
+        "_keys",
+        "_me",
+        "_open",
+        "_references",
+        "_refusals",
+        "_rejected",
+        "_ring",
+        "closings",
+        "last_number",
+        "refused_for_used_number",
     )  # fmt: skip
 
     def __init__(self, me: OfficeId, ring: KeyRing, keys: KeyRegistry, first_number: int = 0) -> None:
@@ -73,10 +82,10 @@ class OwnEntries:
         self._ring = ring
         self._keys = keys
         self._first_number = first_number
-        self.collided: list[SignedTransaction] = []
+        self.refused_for_used_number: list[SignedTransaction] = []
         """Entries that the ledger refused for their number. Their references are free again."""
         self._refusals: dict[str, str] = {}
-        self.count = max(0, first_number - 1)
+        self.last_number = max(0, first_number - 1)
         """The number of the newest entry. Read-only."""
         self._open: dict[str, SignedTransaction] = {}
         """The newest uncommitted entry for each reference."""
@@ -93,14 +102,14 @@ class OwnEntries:
         """Why the ledger refused the entry with this known reference; empty if it did not, None while it is pending."""
         return None if reference in self._open else self._refusals.get(reference, "")
 
-    def note(self, reference: str) -> None:
+    def remember_reference(self, reference: str) -> None:
         """Remember a reference."""
         self._references.add(digest(reference.encode()))
 
     def keep(self, entry: SignedTransaction) -> None:
         """Store an accepted entry and use up its number."""
         reference = entry.content.reference
-        self.count = max(self.count, entry.content.number) if self._first_number else self.count + 1
+        self.last_number = max(self.last_number, entry.content.number) if self._first_number else self.last_number + 1
         self._open[reference] = entry
         if is_closing(entry):
             self.closings.append(entry)
@@ -108,20 +117,20 @@ class OwnEntries:
     @property
     def signer(self) -> Signer | None:
         """The signer of entries; None while the office does not hold the valid key."""
-        return self._ring.signer_for(self._keys.named_key(self._me))
+        return self._ring.signer_for(self._keys.rotated_event_key(self._me))
 
     def sign(self, legal_day: int, reference: str, kind: str, payload: bytes) -> SignedTransaction | None:
         """Sign the next entry; None without a key. A rotation may be signed with its new key."""
-        named = self._keys.named_key(self._me)
-        signer = self._ring.signer_for(named)
+        public_key = self._keys.rotated_event_key(self._me)
+        signer = self._ring.signer_for(public_key)
         if signer is None and kind == ROTATE_PURPOSE:
             act = decode_key_act(kind, payload)
             if isinstance(act, KeyRotation):
-                named, signer = act.new, self._ring.signer_for(act.new)
+                public_key, signer = act.new, self._ring.signer_for(act.new)
         if signer is None:
             return None
-        content = Transaction(self._me, self.count + 1, legal_day, reference, kind, payload)
-        return sign_under(named, self._keys.history.network, content, signer)
+        content = Transaction(self._me, self.last_number + 1, legal_day, reference, kind, payload)
+        return sign_under(public_key, self._keys.history.network, content, signer)
 
     def waiting(self) -> tuple[SignedTransaction, ...]:
         """Return the uncommitted entries."""
@@ -146,15 +155,15 @@ class OwnEntries:
             return
         if self._first_number and receipt.reason == NUMBER_USED:
             if is_from_this_store:
-                self.collided.append(entry)
+                self.refused_for_used_number.append(entry)
             return
         if receipt.reason and not self.knows(reference):
             self._refusals[reference] = receipt.reason
-        self.note(reference)
+        self.remember_reference(reference)
         if not is_from_this_store and is_closing(entry):
             self.closings.append(entry)
 
-    def unsigned(self, mempool: Mempool) -> tuple[SignedTransaction, ...]:
+    def with_expired_key(self, mempool: Mempool) -> tuple[SignedTransaction, ...]:
         """Return the entries that need a new signature because their key expired before they were committed."""
         return tuple(
             entry

@@ -45,10 +45,13 @@ class Inquiry(Struct, frozen=True, array_like=True, tag=11):
     """A request to confirm that the office's copy has all committed blocks. It creates no entry."""
 
 
-INQUIRE: Final = "inquire"
-"""The verb of an `Inquiry` in recordings and control messages."""
+ReadBarrier = Inquiry
+"""The class keeps the name of its released written form."""
 
-Request = Action | ConfidentialAction | Act | KeyAct | Inquiry
+INQUIRE: Final = "inquire"
+"""The verb of a `ReadBarrier` in recordings and control messages."""
+
+Request = Action | ConfidentialAction | Act | KeyAct | ReadBarrier
 """Anything that a client can submit to an office."""
 
 CONFIDE: Final = "confide"
@@ -69,7 +72,7 @@ class KeyChangeApplied:
     from_height: Height
 
 
-Occurrence = Happening | KeyChangeApplied
+StateEvent = Happening | KeyChangeApplied
 """An outcome of a block outside the registers."""
 
 
@@ -127,39 +130,39 @@ class State:
 
     def apply(
         self, height: Height, batch: Batch, decisions: DecidedBlocks
-    ) -> tuple[Sequence[Receipt], tuple[Occurrence, ...]]:
+    ) -> tuple[Sequence[Receipt], tuple[StateEvent, ...]]:
         """Execute the block that follows `decisions`. Returns one receipt per entry, and the other outcomes."""
         keys = self.keys
         keys.height = height
         if self._start is not None:
             self.registers.latest_day = latest_day(self._start, decisions.next_time(batch))
-        if self.council.rests and keys.event_keys_unchanged and not needs_dispatch(batch):
+        if self.council.is_idle and keys.event_keys_unchanged and not needs_dispatch(batch):
             return self.registers.apply(height, batch), ()
         at = decisions.next_time(batch)
         receipts: list[Receipt] = []
-        happened: list[Occurrence] = []
+        state_events: list[StateEvent] = []
         for index, entry in enumerate(batch.entries):
             content = content_of(entry)
             fault = "" if content is None else keys.fault(content, height)
             if content is not None and content.kind in KEY_VERBS:
-                receipt, turned = self._change_key(height, index, entry, content, fault)
+                receipt, key_events = self._change_key(height, index, entry, content, fault)
                 receipts.append(receipt)
-                happened += turned
+                state_events += key_events
             elif fault:
                 receipts.append(self.registers.reject_signature(height, index, entry, fault))
             elif content is None or content.kind not in VERBS:
                 receipts.append(self.registers.execute(height, index, entry))
             else:
-                receipt, brought = self._execute(height, index, at, entry.digest, content)
+                receipt, council_events = self._execute(height, index, at, entry.digest, content)
                 receipts.append(receipt)
-                happened += brought
+                state_events += council_events
         before = self.council.root
-        happened += (
+        state_events += (
             self._enact(one) if isinstance(one, Enacted) else one for one in self.council.end_block(height, at)
         )
         if self.council.root != before:
             self.registers.mix_into_root(self.council.root, self.council.suspended)
-        return receipts, tuple(happened)
+        return receipts, tuple(state_events)
 
     def _enact(self, decision: Enacted) -> Enacted:
         """Apply a decision that changes the law, from the next block on."""
@@ -209,9 +212,9 @@ class State:
         if refusal:
             self.registers.mix_into_root(digest_of((council.root, height, index, entry, refusal)), council.suspended)
             return _receipt(entry, content, act, "refused", refusal), ()
-        ruling, happened = council.enter(height, index, at, entry, content.office, act)
+        ruling, state_events = council.enter(height, index, at, entry, content.office, act)
         self.registers.mix_into_root(council.root, council.suspended)
-        return _receipt(entry, content, act, "final" if ruling.taken else "refused", ruling.reason), happened
+        return _receipt(entry, content, act, "final" if ruling.taken else "refused", ruling.reason), state_events
 
 
 def needs_dispatch(batch: Batch) -> bool:
@@ -254,7 +257,7 @@ def encode_request(request: Request | ConfidentialRequest) -> tuple[str, bytes]:
     """Return the verb and the canonical payload of a request."""
     if type(request) in VERB_OF:  # the common case
         return encode_action(cast("Action", request))
-    if isinstance(request, Inquiry):
+    if isinstance(request, ReadBarrier):
         return INQUIRE, encode(request)
     if isinstance(request, KeyAct):
         return encode_key_act(request)
@@ -268,7 +271,7 @@ def encode_request(request: Request | ConfidentialRequest) -> tuple[str, bytes]:
 def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
     """The inverse of `encode_request`. Raises EncodingError."""
     if verb == INQUIRE:
-        return decode(payload, Inquiry)
+        return decode(payload, ReadBarrier)
     if verb in KEY_VERBS:
         return decode_key_act(verb, payload)
     if verb == CONFIDE:

@@ -10,10 +10,10 @@ from ipchain.consensus.core import (
     Commit,
     Confirms,
     Core,
+    CoreContext,
     CoreStatus,
     Effect,
     Message,
-    Seat,
     SetTimer,
 )
 from ipchain.consensus.model import Model
@@ -26,13 +26,13 @@ _CAUGHT_UP: Final = "recovery:caught-up"
 def continuing(config: OfficeConfig, model: Model, first_number: int, store_height: Height) -> OfficeConfig:
     """The configuration with its own range of entry numbers, for a store created after block `store_height`."""
 
-    def make_core(seat: Seat) -> Core:
+    def make_core(seat: CoreContext) -> Core:
         # It would sign again at decided heights, and a hub would fork the ledger. Raft's leader restores the log.
         if seat.history.height < store_height and model.proves:
             return _CatchUpFirst(seat, model, config.make_core, store_height)
         return config.make_core(seat)
 
-    return replace(config, make_core=make_core, first_number=first_number, store_height=store_height)
+    return replace(config, make_core=make_core, first_number=first_number, store_replaced_at_height=store_height)
 
 
 def decides_alone(model: Model, members: int) -> bool:
@@ -43,7 +43,9 @@ def decides_alone(model: Model, members: int) -> bool:
 class _CatchUpFirst:
     """A core that is a learner up to `height`, and a voter from then on."""
 
-    def __init__(self, seat: Seat, model: Model, make_voter: Callable[[Seat], Core], height: Height) -> None:
+    def __init__(
+        self, seat: CoreContext, model: Model, make_voter: Callable[[CoreContext], Core], height: Height
+    ) -> None:
         self._seat = replace(seat, recovered=tuple(seat.recovered))
         self._make_voter = make_voter
         self._height = height

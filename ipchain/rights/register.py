@@ -99,13 +99,14 @@ class Registers:
         "_awaiting",
         "_confidential_entries",
         "_laws",
-        "_marks", "_memory",
+        "_marks",
+        "_memory",
         "_numbers",
         "_profiles",
+        "_right_numbers",
         "_rights",
         "_root",
         "_suspended",
-        "_taken",
         "_today",
         "executed",
         "latest_day",
@@ -133,7 +134,7 @@ class Registers:
         self._numbers = {office: UsedNumbers() for office in self._laws}
         self.latest_day = LAST_DAY.toordinal()
         """The upper bound of entry dates (`calendar.latest_day`). The caller sets it for each block."""
-        self._taken: DigestSet | set[Digest] = DigestSet() if memory is None else set()
+        self._right_numbers: DigestSet | set[Digest] = DigestSet() if memory is None else set()
         self._awaiting: dict[OfficeId, dict[RightId, None]] = {office: {} for office in self._laws}
         self._suspended: tuple[OfficeId, ...] = ()
         self._marks = self._index_marks()
@@ -215,7 +216,7 @@ class Registers:
 
     def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
         """True when the office has never given this number to a right of the kind."""
-        return digest_of((office, kind.value, number)) not in self._taken
+        return digest_of((office, kind.value, number)) not in self._right_numbers
 
     def execute(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
         """Execute one entry, using the shared cache if possible."""
@@ -311,10 +312,10 @@ class Registers:
         if not is_ordinal(parsed.legal_date):
             return "date-impossible"
         # Legal time is monotone: an office whose calendar is behind acts on the latest date of the ledger.
-        self._today = max(self._today, self._dated(parsed))
+        self._today = max(self._today, self._capped_date(parsed))
         return "" if parsed.action is not None else "unreadable"
 
-    def _dated(self, parsed: ParsedEntry) -> date:
+    def _capped_date(self, parsed: ParsedEntry) -> date:
         """Return the entry's date, capped at `latest_day`: one wrong year would end every term at every office."""
         return date.fromordinal(min(parsed.legal_date, self.latest_day))
 
@@ -336,7 +337,7 @@ class Registers:
                 self._index_designations(right)
         action = parsed.action
         if written and isinstance(action, Register) and action.number:
-            self._taken.add(digest_of((parsed.signer, written[0].kind.value, action.number)))
+            self._right_numbers.add(digest_of((parsed.signer, written[0].kind.value, action.number)))
 
     def _index_marks(self) -> MarkIndex:
         index = MarkIndex({code for code, law in self._laws.items() if law.examines_earlier_marks}, self._rights.get)
@@ -352,7 +353,8 @@ class Registers:
         if isinstance(parsed.action, RECORDED) and is_ordinal(parsed.legal_date):
             self._acts.append(
                 Act(
-                    parsed.reference, parsed.signer, parsed.entry, parsed.action, self._dated(parsed), self._today,
+                    parsed.reference, parsed.signer, parsed.entry, parsed.action, self._capped_date(parsed),
+                    self._today,
                     receipt.reason,
                 )
             )  # fmt: skip

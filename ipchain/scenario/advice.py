@@ -25,17 +25,17 @@ from ipchain.scenario.metric_words import METRICS
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import delays_between
 from ipchain.scenario.offices import OfficeProfile
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.steps import Propose, Vote
 from ipchain.scenario.vote_forecast import Forecast, Refusal, forecast_votes
 from ipchain.scenario.yaml.problems import Position, has_errors
 
 
-def advise_on_votes(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def advise_on_votes(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about motions that have no effect, stay open or will be refused. The file must be valid."""
     if not any(isinstance(step.act, Propose | Vote) for step in scenario.steps):
         return
-    blocks = {item.spot.line: item for item in top.items("steps") if isinstance(item, Block)}
+    blocks = {item.spot.line: item for item in top.items("steps") if isinstance(item, ParsedMapping)}
     for step in scenario.steps:
         if isinstance(step.act, Propose) and _is_only_recorded(step.act.content, scenario):
             kind = KIND_OF[type(step.act.content)]
@@ -59,10 +59,10 @@ def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
     return isinstance(content, Upgrade) and not law_in(content.version)
 
 
-def _open_at_the_end(top: Block, scenario: Scenario, forecast: Forecast, report: ProblemReport) -> None:
+def _open_at_the_end(top: ParsedMapping, scenario: Scenario, forecast: Forecast, report: ProblemReport) -> None:
     """Warn about an expected decision whose vote is still open when the run ends."""
     over = {poll.motion.name: poll.closes_at for poll in forecast.polls if poll.status == "open"}
-    checks = {item.spot.line: item for item in top.items("expect") if isinstance(item, Block)}
+    checks = {item.spot.line: item for item in top.items("expect") if isinstance(item, ParsedMapping)}
     for one in scenario.expect:
         if isinstance(one.check, Decision) and one.check.proposal in over:
             ends = span_text(over[one.check.proposal])
@@ -71,11 +71,11 @@ def _open_at_the_end(top: Block, scenario: Scenario, forecast: Forecast, report:
             report.add("W604", checks[one.line].spot, said, "", note)
 
 
-def _spot(block: Block, refusal: Refusal) -> Position:
+def _spot(block: ParsedMapping, refusal: Refusal) -> Position:
     """The office's ballot, or the motion."""
     vote = block.block("vote")
     ballots = vote.block("ballots") if vote else None
-    return ballots.spot_of(refusal.office) if ballots else block.spot
+    return ballots.position_of(refusal.office) if ballots else block.spot
 
 
 _FEWEST_SEEDS = 20
@@ -83,7 +83,9 @@ _MOTION_METRICS = frozenset({"decision_time", "participation", "deadlock_rate"})
 _REQUEST_METRICS = frozenset({"time_to_final", "time_to_everywhere", "availability", "refused_share"})
 
 
-def advise(top: Block, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport) -> None:
+def advise(
+    top: ParsedMapping, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport
+) -> None:
     """Add all warnings. `models` holds the cell's consensus variant with its name, and is empty without variants."""
     _dishonest(top, scenario, models, report)
     _never_leads(top, scenario, models, report)
@@ -99,13 +101,13 @@ def advise(top: Block, scenario: Scenario, models: tuple[tuple[str, Consensus], 
 
 
 def _dishonest(
-    top: Block, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport
+    top: ParsedMapping, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport
 ) -> None:
     trusting = [(name, one.model) for name, one in models or (("", scenario.consensus),) if _trusts(one)]
     for item in top.items("faults"):
-        lying = item.block("byzantine") if isinstance(item, Block) else None
+        lying = item.block("byzantine") if isinstance(item, ParsedMapping) else None
         office = lying.get("office", str) if lying else None
-        if not isinstance(item, Block) or office is None:
+        if not isinstance(item, ParsedMapping) or office is None:
             continue
         name = item.get("id", str) or "this fault"
         if trusting:
@@ -117,7 +119,7 @@ def _dishonest(
             )
 
 
-def _stolen_twice(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _stolen_twice(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """A key that is stolen while another theft of the same office's key lasts."""
     if has_errors(report.problems):
         return
@@ -142,12 +144,12 @@ def _stolen_twice(top: Block, scenario: Scenario, report: ProblemReport) -> None
 
 
 def _never_leads(
-    top: Block, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport
+    top: ParsedMapping, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport
 ) -> None:
     """Warn about a behaviour that needs the leader role when the office can never become leader."""
     if has_errors(report.problems) or not all(map(_needs_lead, scenario.faults)):
         return
-    by_line = {item.spot.line: item for item in top.items("faults") if isinstance(item, Block)}
+    by_line = {item.spot.line: item for item in top.items("faults") if isinstance(item, ParsedMapping)}
     for fault in scenario.faults:
         what = fault.what
         assert isinstance(what, Byzantine), what
@@ -178,20 +180,20 @@ def _trusts(consensus: Consensus) -> bool:
     return MODELS[consensus.model].trust == "may stop, never lie"
 
 
-def _quota(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _quota(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Abstentions count as no under `quota_of: all`; say so when somebody abstains and the file is silent on it."""
     block = top.block("governance")
     variants = top.block("variants")
-    if variants is not None and "governance" in variants.heads:
+    if variants is not None and "governance" in variants.key_positions:
         return
     decisions = block.block("decisions") if block else None
     kinds = {step.id: KIND_OF[type(step.act.content)] for step in scenario.steps if isinstance(step.act, Propose)}
     for item in top.items("steps"):
-        vote = item.block("vote") if isinstance(item, Block) else None
+        vote = item.block("vote") if isinstance(item, ParsedMapping) else None
         ballots = vote.block("ballots") if vote else None
         kind = kinds.get(vote.get("proposal", str) or "") if vote else None
         own = decisions.block(kind) if decisions and kind else None
-        if any(rule is not None and "quota_of" in rule.heads for rule in (block, own)):
+        if any(rule is not None and "quota_of" in rule.key_positions for rule in (block, own)):
             continue
         for leaf in ballots.fields.values() if ballots else ():
             if isinstance(leaf, Leaf) and leaf.text == "abstain":
@@ -200,7 +202,7 @@ def _quota(top: Block, scenario: Scenario, report: ProblemReport) -> None:
                 return
 
 
-def _short_timeouts(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _short_timeouts(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about timeouts that are shorter than the network delay."""
     settings = scenario.consensus.settings
     # Delays may be missing where something else is wrong already.
@@ -220,7 +222,7 @@ def _short_timeouts(top: Block, scenario: Scenario, report: ProblemReport) -> No
         report.add("W603", _spot_of(top, key), said, "", note)
 
 
-def _overload(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _overload(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about load above the block capacity: the backlog would grow without bound."""
     if has_errors(report.problems):
         return
@@ -228,7 +230,9 @@ def _overload(top: Block, scenario: Scenario, report: ProblemReport) -> None:
     if room is None or load is None or asked <= room:
         return
     block = next(
-        item for item in top.items("load") if isinstance(item, Block) and item.spot_of("register").line == load.line
+        item
+        for item in top.items("load")
+        if isinstance(item, ParsedMapping) and item.position_of("register").line == load.line
     )
     said = f"{decimal_text(asked)} entries a second come in, and blocks have room for {decimal_text(room)}"
     note = "They will wait longer and longer. Write a larger 'block_size' or a shorter 'block_interval'."
@@ -251,7 +255,7 @@ def _first_wait(settings: Settings) -> tuple[str, Micros | None]:
 
 
 def _elections(
-    top: Block, settings: RaftSettings, slowest: Micros, pair: tuple[OfficeId, OfficeId], report: ProblemReport
+    top: ParsedMapping, settings: RaftSettings, slowest: Micros, pair: tuple[OfficeId, OfficeId], report: ProblemReport
 ) -> None:
     low_us, high_us = settings.election_timeout_us
     spot = _spot_of(top, "election_timeout")
@@ -272,14 +276,14 @@ def _elections(
         report.add("W610", spot, said, "", note)
 
 
-def _spot_of(top: Block, key: str) -> Position:
+def _spot_of(top: ParsedMapping, key: str) -> Position:
     """Where this setting of the consensus model stands, or else the model."""
     block = top.block("consensus")
     leaf = block.fields.get(key) if block else None
-    return leaf.spot if leaf is not None else top.spot_of("consensus")
+    return leaf.spot if leaf is not None else top.position_of("consensus")
 
 
-def _spacing(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _spacing(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about a spacing under which authority rotation tolerates fewer failures than the model promises."""
     consensus = scenario.consensus
     block = top.block("consensus")
@@ -292,7 +296,7 @@ def _spacing(top: Block, scenario: Scenario, report: ProblemReport) -> None:
         report.add("W609", block.fields["spacing"].spot, said, "", f"At 50 % or less, {enough} are enough.")
 
 
-def _weights(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _weights(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about an office with so much voting power that every quorum needs it."""
     consensus = scenario.consensus
     block = top.block("consensus")
@@ -319,13 +323,13 @@ def slowest_round_trip(
     return trips[pair], pair
 
 
-def _never_tested(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _never_tested(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about limits on requests or motions that the scenario never makes."""
     verbs = {step.verb for step in scenario.steps} | ({"register"} if scenario.load else set())
-    by_line = {item.spot.line: item for item in top.items("expect") if isinstance(item, Block)}
+    by_line = {item.spot.line: item for item in top.items("expect") if isinstance(item, ParsedMapping)}
     for one in scenario.expect:
         check = one.check
-        if not isinstance(check, Limit) or METRICS[check.metric].later:
+        if not isinstance(check, Limit) or METRICS[check.metric].unavailable:
             continue
         idle = check.of is not None and check.of not in verbs
         nobody_proposes = check.metric in _MOTION_METRICS and "propose" not in verbs
@@ -336,7 +340,7 @@ def _never_tested(top: Block, scenario: Scenario, report: ProblemReport) -> None
             report.add("W604", by_line[one.line].spot, said, "", "A check without a sample never counts as held.")
 
 
-def advise_comparison(top: Block, report: ProblemReport) -> None:
+def advise_comparison(top: ParsedMapping, report: ProblemReport) -> None:
     """Warn about settings that no cell uses, and about too few seeds for confidence intervals."""
     compare = top.block("compare")
     if compare is None:
@@ -350,19 +354,21 @@ def advise_comparison(top: Block, report: ProblemReport) -> None:
         report.add("W605", compare.fields["seeds"].spot, said, "", f"Write at least {_FEWEST_SEEDS}, such as '1-30'.")
 
 
-def _replaced(top: Block, compare: Block, report: ProblemReport) -> None:
+def _replaced(top: ParsedMapping, compare: ParsedMapping, report: ProblemReport) -> None:
     """Settings under a key that every cell replaces whole, and that none of the variants repeats."""
     axes, variants = compare.block("axes"), top.block("variants")
-    for key in axes.heads if axes and variants else ():
+    for key in axes.key_positions if axes and variants else ():
         written, named = top.block(key), variants.block(key) if variants else None
         if written is None or named is None:
             continue
-        repeated = {setting for one in named.fields.values() if isinstance(one, Block) for setting in one.heads}
-        lost = [setting for setting in written.heads if setting not in repeated]
+        repeated = {
+            setting for one in named.fields.values() if isinstance(one, ParsedMapping) for setting in one.key_positions
+        }
+        lost = [setting for setting in written.key_positions if setting not in repeated]
         if lost:
             said = f"no cell has '{lost[0]}': every variant of '{key}' takes the place of all that is written here"
-            report.add("W617", written.heads[lost[0]], said, "", f"Write it in the variants of '{key}' too.")
+            report.add("W617", written.key_positions[lost[0]], said, "", f"Write it in the variants of '{key}' too.")
 
 
-def _leaves(compare: Block) -> tuple[Leaf, ...]:
+def _leaves(compare: ParsedMapping) -> tuple[Leaf, ...]:
     return tuple(item for item in compare.items("seeds") if isinstance(item, Leaf))

@@ -1,6 +1,6 @@
 """Bind each word of the scenario format to its type, default, documentation, reading and writing.
 
-    word("busy", Busy, "an office is slow", _OFFICE, Key("each", Scalar("duration"), "time per message"))
+    dataclass_key("busy", Busy, "an office is slow", _OFFICE, Key("each", Scalar("duration"), "time per message"))
 
 This row validates `busy: {office: EM, each: 5 ms}`, builds `Busy(target, each_us)` and writes it back. The JSON Schema,
 the reference and `ipchain explain` come from the same row. Defaults are those of the value class. A rule that involves
@@ -18,7 +18,7 @@ from typing import Any, Final, NamedTuple, Protocol
 
 from ipchain.governance.constitution import Constitution
 from ipchain.names import OfficeId
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value, leaves
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import SCALARS, ScalarName
 from ipchain.scenario.yaml.problems import has_errors
 from ipchain.scenario.yaml.writing import flow, in_braces
@@ -36,11 +36,11 @@ class Scalar:
 
 @dataclass(frozen=True, slots=True)
 class OneOf:
-    """One word of a closed list; `words` has the meaning of each. `later`: words of parts not available yet."""
+    """One word of a closed list; `words` has the meaning of each. `unavailable`: words of parts not available yet."""
 
     noun: str
     words: Mapping[str, str]
-    later: frozenset[str] = frozenset()
+    unavailable: frozenset[str] = frozenset()
     code: str = "E205"
     value: Callable[[str], object] = str
     """Turns the word into its value, such as a member of an enum."""
@@ -113,7 +113,7 @@ class Context:
 Fields = dict[str, Any]
 """Arguments for a value class, by attribute."""
 
-Check = Callable[[Fields, Block, Context], None]
+Check = Callable[[Fields, ParsedMapping, Context], None]
 """Reports keys that do not fit together, and fills in fields that depend on others."""
 
 
@@ -135,7 +135,7 @@ class Key:
     required: bool = False
     default: str = ""
     """The default in words. `with_defaults` takes it from the value class where it is a plain value."""
-    later: bool = False
+    unavailable: bool = False
     """Part of the format, but not available yet."""
     models: tuple[str, ...] = ()
     """The consensus or governance models that have this key; empty for all."""
@@ -151,7 +151,7 @@ class Key:
     @property
     def attributes(self) -> tuple[str, ...]:
         """The attributes that this key sets; none if its topic handles it separately."""
-        if self.later:
+        if self.unavailable:
             return ()
         if isinstance(self.attribute, tuple):
             return self.attribute
@@ -205,7 +205,7 @@ Shape = Scalar | OneOf | Items | Pair | Keyed | ByForm | Variants | Group | Choi
 OFFICES: Final = ByForm(single=Scalar("office-or-all"), items=Items(Scalar("office")))
 
 
-def word(
+def dataclass_key(
     name: str,
     value: type,
     meaning: str,
@@ -213,7 +213,7 @@ def word(
     exclusive: tuple[tuple[str, ...], ...] = (),
     check: Check | None = None,
 ) -> Key:
-    """The row of a word whose keys are the attributes of the dataclass `value`."""
+    """The key of a step, fault or check, with subkeys for the attributes of the dataclass `value`."""
     return Key(name, Group(name, with_defaults(value, *keys), exclusive, value, check), meaning)
 
 
@@ -237,7 +237,7 @@ def _defaults(value: type) -> Fields:
 # ---- reading ------------------------------------------------------------------------------------
 
 
-def build(group: Group, block: Block, context: Context, **given: object) -> Any:
+def build(group: Group, block: ParsedMapping, context: Context, **given: object) -> Any:
     """The value of a group; None after an error, which is in the report. Written keys replace `given` fields."""
     fields = given | read_fields(group.fields, block, context)
     needed = [key for key in group.fields if key.required]
@@ -247,16 +247,16 @@ def build(group: Group, block: Block, context: Context, **given: object) -> Any:
         if has_errors(context.report.problems[before:]):
             return None
         # The check vouches for the value only if it has seen every key.
-        needed += [key for key in group.fields if key.key in block.heads]
+        needed += [key for key in group.fields if key.key in block.key_positions]
     return group.value(**fields) if all(name in fields for key in needed for name in key.attributes) else None
 
 
-def read_word(choice: Choice, block: Block, context: Context) -> Any:
+def read_chosen_key(choice: Choice, block: ParsedMapping, context: Context) -> Any:
     """The value of the one word of a step, fault or check; None if it is invalid or not available yet."""
     return read_value(choice.word(block.word), block, context) if block.word else None
 
 
-def read_fields(keys: Iterable[Key], block: Block, context: Context) -> Fields:
+def read_fields(keys: Iterable[Key], block: ParsedMapping, context: Context) -> Fields:
     """The values of the keys that are written and valid, by attribute."""
     fields: Fields = {}
     for key in keys:
@@ -265,10 +265,10 @@ def read_fields(keys: Iterable[Key], block: Block, context: Context) -> Fields:
     return fields
 
 
-def read_value(key: Key, block: Block, context: Context) -> Any:
+def read_value(key: Key, block: ParsedMapping, context: Context) -> Any:
     """The value of one key of a block; None if it is absent or invalid."""
     parsed = block.fields.get(key.key)
-    if parsed is None or key.later:
+    if parsed is None or key.unavailable:
         return None
     value: Any = key.read(parsed, context) if key.read else _converted(key.shape, parsed, context)
     if key.above is not None and value <= key.above.bound:
@@ -290,9 +290,9 @@ def _converted(shape: Shape, parsed: Value, context: Context) -> object:
             if row.unread and not values:
                 return None
             return tuple(dict.fromkeys(values) if isinstance(shape, Items) and shape.unique else values)
-        case Keyed(value=of), Block(fields=fields):
+        case Keyed(value=of), ParsedMapping(fields=fields):
             return tuple((name, _converted(of, item, context)) for name, item in fields.items())
-        case Group() as group, Block() as block:
+        case Group() as group, ParsedMapping() as block:
             return build(group, block, context)
     raise AssertionError("this key needs its own 'read'", shape)
 

@@ -17,7 +17,7 @@ from ipchain.names import Micros
 from ipchain.scenario.binding import ByForm, Group, Items, Key, Keyed, Scalar
 from ipchain.scenario.figures import joined, share_text, span_text
 from ipchain.scenario.metric_words import METRICS
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value
 from ipchain.scenario.steps import generated_id
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import listed
@@ -236,17 +236,17 @@ MEASURE: Final = Group(
         ),
         Key("confidence", Scalar("share"), "of the intervals of a comparison", default=share_text(CONFIDENCE)),
         Key("bootstrap", Scalar("whole"), "draws for the intervals of a comparison", default=str(RESAMPLES)),
-        Key("windows", Scalar("duration"), "length of the windows of a time plot", later=True),
+        Key("windows", Scalar("duration"), "length of the windows of a time plot", unavailable=True),
     ),
 )
 
 
-def where_of(block: Block) -> dict[str, tuple[str, ...]]:
+def where_of(block: ParsedMapping) -> dict[str, tuple[str, ...]]:
     """The variants that a group selects, by axis."""
     return {axis: _names(value) for axis, value in block.fields.items()}
 
 
-def parse_comparison(top: Block, report: ProblemReport) -> ComparisonPlan | None:
+def parse_comparison(top: ParsedMapping, report: ProblemReport) -> ComparisonPlan | None:
     """The comparison of a file; None if it has none or an invalid one.
 
     Unknown axes and variants are skipped here and reported by `references`.
@@ -255,7 +255,7 @@ def parse_comparison(top: Block, report: ProblemReport) -> ComparisonPlan | None
     if block is None:
         return None
     known = _variants_of(top)
-    written = block.block("axes") or Block(block.spot)
+    written = block.block("axes") or ParsedMapping(block.spot)
     axes = tuple(
         Axis(key, tuple(dict.fromkeys(name for name in _names(value) if name in known[key])))
         for key, value in written.fields.items()
@@ -266,16 +266,16 @@ def parse_comparison(top: Block, report: ProblemReport) -> ComparisonPlan | None
     _repeated(block, report)
     if (count := prod(len(axis.variants) for axis in axes)) > MOST_COMBINATIONS:
         said = f"{count:,} combinations of variants are more than {MOST_COMBINATIONS:,}"
-        report.add("E604", block.spot_of("axes"), said, "compare less")
+        report.add("E604", block.position_of("axes"), said, "compare less")
         return None
     cells = tuple(dict.fromkeys((*_kept(block, axes, known, report), *_included(block, axes, known, report))))
     if not cells:
         said = "nothing is left to compare: every cell is excluded"
-        report.add("E411", block.spot_of("exclude"), said, "take one of the entries away")
+        report.add("E411", block.position_of("exclude"), said, "take one of the entries away")
         return None
     seeds = _seeds(block, report)
-    measure = top.block("measure") or Block(top.spot)
-    budget = top.block("budget") or Block(top.spot)
+    measure = top.block("measure") or ParsedMapping(top.spot)
+    budget = top.block("budget") or ParsedMapping(top.spot)
     return ComparisonPlan(
         axes=axes,
         cells=cells,
@@ -289,62 +289,62 @@ def parse_comparison(top: Block, report: ProblemReport) -> ComparisonPlan | None
     )
 
 
-def check_where(top: Block, plan: ComparisonPlan, report: ProblemReport) -> None:
+def check_where(top: ParsedMapping, plan: ComparisonPlan, report: ProblemReport) -> None:
     """Report expectations that apply to no cell (E410)."""
     known = _variants_of(top)
     for item in top.items("expect"):
-        where = item.block("where") if isinstance(item, Block) else None
-        if where is None or not isinstance(item, Block) or not _is_understood(where, known):
+        where = item.block("where") if isinstance(item, ParsedMapping) else None
+        if where is None or not isinstance(item, ParsedMapping) or not _is_understood(where, known):
             continue
         meant = where_of(where)
         if not any(applies(meant, cell.choice) for cell in plan.cells) or not set(meant) <= _keys(plan.axes):
             said = "this expectation applies to no cell of the comparison"
-            report.add("E410", item.heads["where"], said, "", f"The cells are {_cells(plan.cells)}.")
+            report.add("E410", item.key_positions["where"], said, "", f"The cells are {_cells(plan.cells)}.")
 
 
-def check_without(top: Block, report: ProblemReport) -> None:
+def check_without(top: ParsedMapping, report: ProblemReport) -> None:
     """Report keys that need `compare` in a file without it (E209, E410, W608)."""
     measure = top.block("measure")
     for key in ("confidence", "bootstrap"):
-        if measure is not None and key in measure.heads:
+        if measure is not None and key in measure.key_positions:
             said = f"'{key}' is about intervals over the runs of a comparison, and this file has none"
-            report.add("E209", measure.heads[key], said, "take it away, or write 'compare'")
+            report.add("E209", measure.key_positions[key], said, "take it away, or write 'compare'")
     variants = top.block("variants")
     if variants is not None:
         said = "variants are given, and there is no 'compare' that uses them"
-        report.add("W608", top.heads["variants"], said, "", "Write 'compare: {axes: ...}', or take them away.")
+        report.add("W608", top.key_positions["variants"], said, "", "Write 'compare: {axes: ...}', or take them away.")
     for item in top.items("expect"):
-        if not isinstance(item, Block):
+        if not isinstance(item, ParsedMapping):
             continue
-        if "where" in item.heads:
+        if "where" in item.key_positions:
             said = "'where' names cells of a comparison, and this file has none"
-            report.add("E410", item.heads["where"], said, "take it away, or write 'compare'")
+            report.add("E410", item.key_positions["where"], said, "take it away, or write 'compare'")
         if item.get("runs", str) not in {None, "all"}:
             said = "'runs' counts the runs of a comparison, and this file has none"
-            report.add("E209", item.heads["runs"], said, "take it away, or write 'compare'")
+            report.add("E209", item.key_positions["runs"], said, "take it away, or write 'compare'")
 
 
-def check_amount(plan: ComparisonPlan, block: Block, report: ProblemReport) -> None:
+def check_amount(plan: ComparisonPlan, block: ParsedMapping, report: ProblemReport) -> None:
     """Report more cells or runs than are allowed without `--allow-large` (E604)."""
     cells, runs = len(plan.cells), len(plan.cells) * len(plan.seeds)
     if cells > MOST_CELLS:
         said = f"{cells:,} cells are more than {MOST_CELLS}"
-        report.add("E604", block.spot_of("axes"), said, "compare less, or run it with '--allow-large'")
+        report.add("E604", block.position_of("axes"), said, "compare less, or run it with '--allow-large'")
     elif runs > MOST_RUNS:
         said = f"so many seeds for {cells} cell{'' if cells == 1 else 's'} are more than {MOST_RUNS:,} runs"
-        report.add("E604", block.spot_of("seeds"), said, "compare less, or run it with '--allow-large'")
+        report.add("E604", block.position_of("seeds"), said, "compare less, or run it with '--allow-large'")
 
 
 # ---- cells --------------------------------------------------------------------------------------
 
 
-def _variants_of(top: Block) -> dict[str, tuple[str, ...]]:
+def _variants_of(top: ParsedMapping) -> dict[str, tuple[str, ...]]:
     variants = top.block("variants")
     found = variants.fields.items() if variants else ()
-    return {key: tuple(group.heads) for key, group in found if isinstance(group, Block)}
+    return {key: tuple(group.key_positions) for key, group in found if isinstance(group, ParsedMapping)}
 
 
-def _is_understood(cells: Block, known: _Known) -> bool:
+def _is_understood(cells: ParsedMapping, known: _Known) -> bool:
     """True when every axis and variant that is named is there; others are reported by `references`."""
     named = where_of(cells)
     return cells.is_whole() and all(set(names) <= set(known.get(axis, ())) for axis, names in named.items())
@@ -363,7 +363,7 @@ def _cells(cells: Sequence[Cell]) -> str:
     return listed([cell.name for cell in cells])
 
 
-def _repeated(block: Block, report: ProblemReport) -> None:
+def _repeated(block: ParsedMapping, report: ProblemReport) -> None:
     axes = block.block("axes")
     for value in axes.fields.values() if axes else ():
         seen: set[str] = set()
@@ -374,7 +374,7 @@ def _repeated(block: Block, report: ProblemReport) -> None:
                 seen.add(item.text)
 
 
-def _kept(block: Block, axes: Sequence[Axis], known: _Known, report: ProblemReport) -> Iterator[Cell]:
+def _kept(block: ParsedMapping, axes: Sequence[Axis], known: _Known, report: ProblemReport) -> Iterator[Cell]:
     """All combinations that are not excluded. Reports an `exclude` entry that matches no cell."""
     every = [
         Cell(tuple(zip((axis.key for axis in axes), variants, strict=True)))
@@ -382,7 +382,7 @@ def _kept(block: Block, axes: Sequence[Axis], known: _Known, report: ProblemRepo
     ]
     excluded: set[Cell] = set()
     for item in block.items("exclude"):
-        if not isinstance(item, Block) or not _is_understood(item, known):
+        if not isinstance(item, ParsedMapping) or not _is_understood(item, known):
             continue
         meant = where_of(item)
         hit = {cell for cell in every if set(meant) <= _keys(axes) and applies(meant, cell.choice)}
@@ -392,9 +392,9 @@ def _kept(block: Block, axes: Sequence[Axis], known: _Known, report: ProblemRepo
     return (cell for cell in every if cell not in excluded)
 
 
-def _included(block: Block, axes: Sequence[Axis], known: _Known, report: ProblemReport) -> Iterator[Cell]:
+def _included(block: ParsedMapping, axes: Sequence[Axis], known: _Known, report: ProblemReport) -> Iterator[Cell]:
     for item in block.items("include"):
-        if not isinstance(item, Block) or not _is_understood(item, known):
+        if not isinstance(item, ParsedMapping) or not _is_understood(item, known):
             continue
         named = {axis: names[0] for axis, names in where_of(item).items() if names}
         if missing := [axis.key for axis in axes if axis.key not in named]:
@@ -404,7 +404,7 @@ def _included(block: Block, axes: Sequence[Axis], known: _Known, report: Problem
             yield Cell(tuple((axis.key, named[axis.key]) for axis in axes))
 
 
-def _baseline(block: Block, cells: Sequence[Cell], known: _Known, report: ProblemReport) -> Cell:
+def _baseline(block: ParsedMapping, cells: Sequence[Cell], known: _Known, report: ProblemReport) -> Cell:
     """The written one, which must be one cell; else the first."""
     written = block.block("baseline")
     if written is None or not _is_understood(written, known):
@@ -413,21 +413,21 @@ def _baseline(block: Block, cells: Sequence[Cell], known: _Known, report: Proble
     found = [cell for cell in cells if set(meant) <= {axis for axis, _ in cell.choice} and applies(meant, cell.choice)]
     if len(found) != 1:
         said = "the baseline is no cell of this comparison" if not found else "the baseline is more than one cell"
-        report.add("E410", block.heads["baseline"], said, "", f"The cells are {_cells(found or cells)}.")
+        report.add("E410", block.key_positions["baseline"], said, "", f"The cells are {_cells(found or cells)}.")
     return found[0] if found else cells[0]
 
 
 # ---- seeds and figures --------------------------------------------------------------------------
 
 
-def _seeds(block: Block, report: ProblemReport) -> tuple[int, ...]:
+def _seeds(block: ParsedMapping, report: ProblemReport) -> tuple[int, ...]:
     seeds: dict[int, None] = {}
     for item in block.items("seeds"):
         value = item.value if isinstance(item, Leaf) else None
         these = value if isinstance(value, range) else (value,) if isinstance(value, int) else ()
         if len(these) > MOST_SEEDS:
             report.add(
-                "E604", block.spot_of("seeds"), f"{len(these):,} seeds are more than {MOST_SEEDS:,}", "compare less"
+                "E604", block.position_of("seeds"), f"{len(these):,} seeds are more than {MOST_SEEDS:,}", "compare less"
             )
             break
         for seed in these:
@@ -438,7 +438,7 @@ def _seeds(block: Block, report: ProblemReport) -> tuple[int, ...]:
     return tuple(seeds) or DEFAULT_SEEDS
 
 
-def _figures(block: Block, report: ProblemReport) -> tuple[Compared, ...]:
+def _figures(block: ParsedMapping, report: ProblemReport) -> tuple[Compared, ...]:
     if "metrics" not in block.fields:
         return tuple(Compared(name, METRICS[name].stat) for name in DEFAULT_FIGURES)
     figures: dict[Compared, None] = {}
@@ -447,7 +447,7 @@ def _figures(block: Block, report: ProblemReport) -> tuple[Compared, ...]:
             continue
         metric, _, stat = item.value.partition(".")
         own = METRICS[metric].stat
-        if METRICS[metric].later:
+        if METRICS[metric].unavailable:
             report.add("E693", item.spot, f"the metric '{metric}' is not available yet")
         elif stat and stat != own and metric in ONE_STATISTIC:
             said = f"'{metric}' is one figure for each run and has no '{stat}'"
@@ -456,7 +456,7 @@ def _figures(block: Block, report: ProblemReport) -> tuple[Compared, ...]:
     return tuple(figures)
 
 
-def _confidence(measure: Block, report: ProblemReport) -> Fraction:
+def _confidence(measure: ParsedMapping, report: ProblemReport) -> Fraction:
     stated = measure.get("confidence", Fraction)
     if stated is not None and not Fraction(1, 2) <= stated <= Fraction(999, 1000):
         note = "write a share from 50 % to 99.9 %, such as '95 %'"
@@ -465,7 +465,7 @@ def _confidence(measure: Block, report: ProblemReport) -> Fraction:
     return CONFIDENCE if stated is None else stated
 
 
-def _resamples(measure: Block, report: ProblemReport) -> int:
+def _resamples(measure: ParsedMapping, report: ProblemReport) -> int:
     stated = measure.get("bootstrap", int)
     if stated is not None and not FEWEST_RESAMPLES <= stated <= MOST_RESAMPLES:
         said = f"{stated:,} draws are too {'few' if stated < FEWEST_RESAMPLES else 'many'} for an interval"

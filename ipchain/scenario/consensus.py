@@ -34,7 +34,7 @@ from ipchain.scenario.binding import (
     write_fields,
 )
 from ipchain.scenario.offices import OfficeProfile
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Value
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Value
 from ipchain.scenario.yaml.problems import Position
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.writing import Line, flow
@@ -82,32 +82,32 @@ def _capped(defaults: Settings, key: str) -> Check:
     """The check for a timeout that backs off up to a cap. The default cap rises to a longer first timeout."""
     first, cap = f"{key}_us", f"{key}_cap_us"
 
-    def check(fields: Fields, block: Block, context: Context) -> None:
+    def check(fields: Fields, block: ParsedMapping, context: Context) -> None:
         first_us = fields.get(first, getattr(defaults, first))
         if fields.setdefault(cap, max(first_us, getattr(defaults, cap))) < first_us:
             said = "the longest wait is shorter than the first one"
-            context.report.add("E603", block.spot_of(f"{key}_cap"), said, "write a longer time")
+            context.report.add("E603", block.position_of(f"{key}_cap"), said, "write a longer time")
 
     return check
 
 
-def _check_raft(fields: Fields, block: Block, context: Context) -> None:
+def _check_raft(fields: Fields, block: ParsedMapping, context: Context) -> None:
     report, defaults = context.report, RaftSettings()
-    if fields.get("leader_returns") and "first_leader" not in block.heads:
+    if fields.get("leader_returns") and "first_leader" not in block.key_positions:
         said = "nobody is named to whom the lead could return"
-        report.add("E603", block.spot_of("leader_returns"), said, "add 'first_leader', or take the key away")
+        report.add("E603", block.position_of("leader_returns"), said, "add 'first_leader', or take the key away")
     shortest_us, _ = fields.get("election_timeout_us", defaults.election_timeout_us)
     if fields.get("heartbeat_us", defaults.heartbeat_us) >= shortest_us:
-        key = "election_timeout" if "election_timeout" in block.heads else "heartbeat"
+        key = "election_timeout" if "election_timeout" in block.key_positions else "heartbeat"
         said = "the heartbeat is not shorter than the election timeout, so every leader would be unseated"
-        report.add("E603", block.spot_of(key), said, "write 'heartbeat: 250 ms' and 'election_timeout: [1 s, 2 s]'")
+        report.add("E603", block.position_of(key), said, "write 'heartbeat: 250 ms' and 'election_timeout: [1 s, 2 s]'")
 
 
-def _check_hotstuff(fields: Fields, block: Block, context: Context) -> None:
+def _check_hotstuff(fields: Fields, block: ParsedMapping, context: Context) -> None:
     _capped(HotStuffSettings(), "pacemaker_timeout")(fields, block, context)
     if fields.get("leader_window", LEAST_WINDOW) < LEAST_WINDOW:
         said = "no leader would have time for a whole chain, and one silent office could stop the ledger"
-        context.report.add("E302", block.spot_of("leader_window"), said, f"write {LEAST_WINDOW} or more")
+        context.report.add("E302", block.position_of("leader_window"), said, f"write {LEAST_WINDOW} or more")
 
 
 _BLOCKS: Final = (
@@ -256,7 +256,7 @@ CONSENSUS: Final = Group(
 )
 
 
-def members_of(top: Block, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
+def members_of(top: ParsedMapping, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
     """The initial members in file order: all `offices`, unless `members` lists some."""
     block = top.block("consensus")
     stated = block.values("members", str) if block else ()
@@ -270,7 +270,7 @@ def parse_consensus(
 
     `value` is the value of `consensus`, and `spot` the position of that key.
     """
-    block = value if isinstance(value, Block) else Block(spot)
+    block = value if isinstance(value, ParsedMapping) else ParsedMapping(spot)
     chosen = value if isinstance(value, Leaf) else block.leaf("model")
     model = chosen.text if chosen else "raft"
     if model not in MODELS:
@@ -282,41 +282,41 @@ def parse_consensus(
         note = f"add {more} office{'s' if more > 1 else ''}, or write 'raft'"
         where = chosen.spot if chosen else spot
         report.add("E601", where, f"{model} needs at least {smallest} offices, and {count}", note)
-    for key, head in block.heads.items():
+    for key, head in block.key_positions.items():
         field = CONSENSUS.field(key)
         if field and field.models and model not in field.models:
             said = f"'{key}' is a setting of {' and '.join(field.models)}, not of {model}"
             report.add("E201", head, said, "take it away")
-    if "members" in block.heads and MODELS[model].next_epoch is None:
+    if "members" in block.key_positions and MODELS[model].next_epoch is None:
         said = f"under {model} all offices are members, as long as the network runs"
-        report.add("E608", block.heads["members"], said, "take 'members' away, or write 'model: raft'")
+        report.add("E608", block.key_positions["members"], said, "take 'members' away, or write 'model: raft'")
     leads = block.leaf("first_leader")
-    if leads is not None and members and "members" in block.heads and leads.text not in members:
+    if leads is not None and members and "members" in block.key_positions and leads.text not in members:
         report.add("E401", leads.spot, f"{leads.text} is no member, and cannot lead", f"members: {listed(members)}")
     protocol = _PROTOCOLS[model]
     settings: Any = build(protocol, block, Context(report)) or protocol.value()
     return Consensus(model, settings, members)
 
 
-def check_keys(top: Block, model: str, report: ProblemReport) -> None:
+def check_keys(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report changes of consensus keys under a model without epochs: such keys change only between epochs."""
     if MODELS[model].next_epoch is not None:
         return
-    steps = [item.block("rotate-key") for item in top.items("steps") if isinstance(item, Block)]
-    faults = [item.block("key") for item in top.items("faults") if isinstance(item, Block)]
+    steps = [item.block("rotate-key") for item in top.items("steps") if isinstance(item, ParsedMapping)]
+    faults = [item.block("key") for item in top.items("faults") if isinstance(item, ParsedMapping)]
     for changing in (*steps, *faults):
         if changing is not None and changing.get("role", str) == KeyRole.CONSENSUS.value:
             said = f"under {model} consensus keys stay as long as the network runs"
-            report.add("E608", changing.heads["role"], said, "take 'role' away, or write 'consensus: raft'")
+            report.add("E608", changing.key_positions["role"], said, "take 'role' away, or write 'consensus: raft'")
 
 
-def check_queries(top: Block, model: str, report: ProblemReport) -> None:
+def check_queries(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report `latest: yes` under a model without linearizable reads."""
     for item in top.items("steps"):
-        query = item.block("query") if isinstance(item, Block) else None
+        query = item.block("query") if isinstance(item, ParsedMapping) else None
         if query is not None and query.get("latest", bool) and not MODELS[model].confirms:
             said = f"under {model} an office cannot find out yet whether its copy is the latest"
-            report.add("E690", query.heads["latest"], said, "take 'latest' away, or write 'consensus: raft'")
+            report.add("E690", query.key_positions["latest"], said, "take 'latest' away, or write 'consensus: raft'")
 
 
 def consensus_lines(consensus: Consensus, offices: int) -> Iterator[Line]:

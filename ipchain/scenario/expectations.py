@@ -32,10 +32,10 @@ from ipchain.scenario.binding import (
     OneOf,
     Pair,
     Scalar,
+    dataclass_key,
+    read_chosen_key,
     read_fields,
     read_offices,
-    read_word,
-    word,
     write_fields,
     write_value,
 )
@@ -44,7 +44,7 @@ from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_t
 from ipchain.scenario.governance import DECISIONS, OFFICES_OR_NONE, distinct_offices
 from ipchain.scenario.law_expectations import LAW_CHECKS, LawCheck
 from ipchain.scenario.metric_words import METRICS, STATS
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.steps import OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, with_ids
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.problems import shortened
@@ -304,21 +304,28 @@ def _exact(read: int | InvalidValue) -> Fraction | InvalidValue:
     return read if isinstance(read, InvalidValue) else Fraction(read)
 
 
-def _modifiers(block: Block, report: ProblemReport) -> None:
+def _modifiers(block: ParsedMapping, report: ProblemReport) -> None:
     timed = block.word in _TIMED or (block.word == "always" and block.get("always", str) == AGREE_AFTER_FAULTS)
-    if "within" in block.heads and not timed:
+    if "within" in block.key_positions and not timed:
         said = f"'within' has no meaning beside '{block.word}'"
-        report.add("E209", block.heads["within"], said, "use 'during' or 'after', or write 'eventually'")
+        report.add("E209", block.key_positions["within"], said, "use 'during' or 'after', or write 'eventually'")
     for key in _NOT_BESIDE.get(block.word, ()):
-        if key in block.heads:
-            report.add("E209", block.heads[key], f"'{key}' has no meaning beside '{block.word}'", "take it away")
+        if key in block.key_positions:
+            report.add(
+                "E209", block.key_positions[key], f"'{key}' has no meaning beside '{block.word}'", "take it away"
+            )
     details = block.block("eventually")
-    if details and "entry" not in details.heads and "within" in block.heads and "after" not in block.heads:
+    if (
+        details
+        and "entry" not in details.key_positions
+        and "within" in block.key_positions
+        and "after" not in block.key_positions
+    ):
         said = "'within' needs a moment to count from"
-        report.add("E203", block.heads["within"], said, "write 'after: ... ends' beside it")
+        report.add("E203", block.key_positions["within"], said, "write 'after: ... ends' beside it")
 
 
-def _check_outcome(fields: Fields, details: Block, context: Context) -> None:
+def _check_outcome(fields: Fields, details: ParsedMapping, context: Context) -> None:
     report, step, ending = context.report, context.steps.get(fields.get("step", "")), fields.get("outcome")
     if ending is None:
         return
@@ -327,35 +334,35 @@ def _check_outcome(fields: Fields, details: Block, context: Context) -> None:
         report.add("E205", details.fields["is"].spot, said, f"write one of {', '.join(possible)}")
     if "because" in fields and ending not in {"refused", "invalid"}:
         said = f"'because' says why something is refused; here it is '{ending}'"
-        report.add("E209", details.heads["because"], said, "take it away, or write 'is: refused'")
+        report.add("E209", details.key_positions["because"], said, "take it away, or write 'is: refused'")
 
 
-def _read_eventually(details: Block, context: Context) -> Eventually | None:
+def _read_eventually(details: ParsedMapping, context: Context) -> Eventually | None:
     offices, report = context.offices, context.report
     named = details.fields.get("same_ledger") or details.fields.get("at_offices")
     chosen = offices if named is None else read_offices(named, context)
-    if "same_ledger" in details.heads:
+    if "same_ledger" in details.key_positions:
         return Eventually("same_ledger", chosen)
-    if "leader" in details.heads:
+    if "leader" in details.key_positions:
         leader = details.get("leader", str)
         if leader is None:
             return None
         return Eventually("leader", offices if leader == "any" else (OfficeId(leader),))
-    if "entry" in details.heads:
+    if "entry" in details.key_positions:
         entry = details.get("entry", str)
         return Eventually("entry", chosen, entry) if entry is not None else None
-    if "evidence" in details.heads:
+    if "evidence" in details.key_positions:
         return _evidence(details, offices, report)
-    if "member" not in details.heads:
+    if "member" not in details.key_positions:
         report.add("E203", details.spot, "it does not say what comes true", "write 'same_ledger: all'")
     return None
 
 
-def _evidence(details: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> Eventually | None:
+def _evidence(details: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> Eventually | None:
     """A proof against one office, held by so many of the others."""
     offence, against = details.get("evidence", str), details.get("against", str)
-    if "against" not in details.heads:
-        report.add("E203", details.heads["evidence"], "it does not say against whom", "write 'against: QX'")
+    if "against" not in details.key_positions:
+        report.add("E203", details.key_positions["evidence"], "it does not say against whom", "write 'against: QX'")
     if offence is None or against is None:
         return None
     others = tuple(office for office in offices if office != against)
@@ -382,28 +389,32 @@ def _write_eventually(check: Eventually) -> str:
             assert_never(check.what)
 
 
-def _check_at_end(fields: Fields, details: Block, context: Context) -> None:
+def _check_at_end(fields: Fields, details: ParsedMapping, context: Context) -> None:
     fields.setdefault("at_offices", context.offices)
     report = context.report
-    heads = set(details.heads)
+    heads = set(details.key_positions)
     if not {"right", "office"} & heads:
         report.add("E203", details.spot, "it does not say what is looked at", "write 'right: ...' or 'office: ...'")
         return
     if "right" in heads and not {"owner", "licensees", "status"} & heads:
-        report.add("E203", details.heads["right"], "it does not say what is true of the right", "write 'owner: ...'")
+        report.add(
+            "E203", details.key_positions["right"], "it does not say what is true of the right", "write 'owner: ...'"
+        )
         return
     if "office" in heads and "state" not in heads:
-        report.add("E203", details.heads["office"], "it does not say what is true of the office", "write 'state: up'")
+        report.add(
+            "E203", details.key_positions["office"], "it does not say what is true of the office", "write 'state: up'"
+        )
         return
     for key in ("owner", "licensees", "status") if "office" in heads else ("state",):
         if key in heads:
             said = f"'{key}' is not said of {'an office' if 'office' in heads else 'a right'}"
-            report.add("E209", details.heads[key], said, "make it an expectation of its own")
+            report.add("E209", details.key_positions[key], said, "make it an expectation of its own")
 
 
-def _check_power(_fields: Fields, details: Block, context: Context) -> None:
+def _check_power(_fields: Fields, details: ParsedMapping, context: Context) -> None:
     offices, report = context.offices, context.report
-    if not {"veto_players", "max_share", "min_to_block", "min_to_decide"} & set(details.heads):
+    if not {"veto_players", "max_share", "min_to_block", "min_to_decide"} & set(details.key_positions):
         said = "it does not say what is true of the power"
         report.add("E203", details.spot, said, "write 'veto_players: none' or 'min_to_block: 3'")
         return
@@ -414,19 +425,19 @@ def _check_power(_fields: Fields, details: Block, context: Context) -> None:
             report.add("E302", details.fields[key].spot, said, f"write a number from 1 to {len(offices)}")
 
 
-def _read_limit(details: Block, context: Context) -> Limit | None:
+def _read_limit(details: ParsedMapping, context: Context) -> Limit | None:
     report = context.report
     name = details.get("metric", str)
-    written = [key for key in BOUNDS if key in details.heads]
+    written = [key for key in BOUNDS if key in details.key_positions]
     if not written:
         report.add("E203", details.spot, "the limit has no bound", "write 'below: ...' or 'at_least: ...'")
     if name is None or len(written) != 1:
         return None
     metric = METRICS[name]
     for key, narrows in (("of", metric.by_verb), ("at_office", metric.by_office)):
-        if key in details.heads and not narrows:
+        if key in details.key_positions and not narrows:
             said = f"'{name}' is one figure for the whole run; '{key}' cannot narrow it"
-            report.add("E209", details.heads[key], said, "take it away")
+            report.add("E209", details.key_positions[key], said, "take it away")
     office = details.get("at_office", str)
     limit = Limit(
         metric=name,
@@ -436,10 +447,10 @@ def _read_limit(details: Block, context: Context) -> Limit | None:
     )
     bounded = _bounded(limit, details, written[0], metric.unit, report)
     # The reader has already reported a metric that is not available yet.
-    return None if metric.later else bounded
+    return None if metric.unavailable else bounded
 
 
-def _bounded(limit: Limit, details: Block, key: str, unit: Unit, report: ProblemReport) -> Limit | None:
+def _bounded(limit: Limit, details: ParsedMapping, key: str, unit: Unit, report: ProblemReport) -> Limit | None:
     leaves = [item for item in details.items(key) if isinstance(item, Leaf)]
     if len(leaves) != (2 if key == "between" else 1):
         return None
@@ -589,7 +600,7 @@ CHECK: Final = Choice(
             read=lambda leaf, _: Always(NEVER[leaf.text][0]),
             write=lambda check: _EVENTS[check.guarantee],
         ),
-        word(
+        dataclass_key(
             "outcome",
             Outcome,
             "a step ends in a certain way",
@@ -617,7 +628,7 @@ CHECK: Final = Choice(
                     ),
                     Key("against", Scalar("office"), "the office that lied, beside 'evidence'"),
                     Key("held_by", Scalar("wanted-offices"), "how many others hold the evidence", default="all"),
-                    Key("member", Scalar("office"), "this office is a member", later=True),
+                    Key("member", Scalar("office"), "this office is a member", unavailable=True),
                 ),
                 exclusive=(("same_ledger", "leader", "entry", "evidence", "member"),),
             ),
@@ -625,7 +636,7 @@ CHECK: Final = Choice(
             read=_read_eventually,
             write=_write_eventually,
         ),
-        word(
+        dataclass_key(
             "at_end",
             AtEnd,
             "it is true when the run is over",
@@ -649,7 +660,7 @@ CHECK: Final = Choice(
                         OneOf(
                             "metric",
                             {name: metric.meaning for name, metric in METRICS.items()},
-                            frozenset((name for name, metric in METRICS.items() if metric.later)),
+                            frozenset((name for name, metric in METRICS.items() if metric.unavailable)),
                         ),
                         "the figure",
                         required=True,
@@ -675,14 +686,14 @@ CHECK: Final = Choice(
             read=_read_limit,
             write=_write_limit,
         ),
-        word(
+        dataclass_key(
             "decision",
             Decision,
             "a proposal is adopted, rejected or lapses",
             Key("proposal", Scalar("step"), "the step that proposed it", required=True),
             Key("is", RESULTS, "its result", required=True, attribute="outcome"),
         ),
-        word(
+        dataclass_key(
             "power",
             Power,
             "who can decide, and who can block, at the end",
@@ -705,14 +716,14 @@ CHECK: Final = Choice(
 )
 
 
-def parse_expectations(top: Block, context: Context) -> tuple[Expectation, ...]:
+def parse_expectations(top: ParsedMapping, context: Context) -> tuple[Expectation, ...]:
     """The valid expectations in file order."""
     found = []
     for name, block in with_ids(top.blocks("expect"), "check"):
         _modifiers(block, context.report)
         fields: Fields = {"id": name, "severity": "must", "workstream": "", "why": "", "say": ""}
         fields |= read_fields(CHECK.common, block, context)
-        if check := read_word(CHECK, block, context):
+        if check := read_chosen_key(CHECK, block, context):
             found.append(Expectation(kind=cast("CheckKind", block.word), check=check, line=block.spot.line, **fields))
     return tuple(found)
 

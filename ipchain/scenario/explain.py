@@ -142,7 +142,7 @@ def _entry(word: str, entry: WordEntry) -> str:
         lines.append(f"  Write {entry.write}.")
     if entry.default:
         lines.append(f"  Default: {entry.default}.")
-    if entry.later:
+    if entry.unavailable:
         lines.append("  Not available yet.")
     width = max((len(key) for key, _ in entry.parts), default=0)
     lines += [f"    {key:<{width}}  {meaning}" for key, meaning in entry.parts]

@@ -27,15 +27,15 @@ from ipchain.scenario.binding import (
     Pair,
     Scalar,
     build,
-    read_word,
+    dataclass_key,
+    read_chosen_key,
     with_defaults,
-    word,
     write_fields,
     write_value,
 )
 from ipchain.scenario.network import link_key
 from ipchain.scenario.offices import INVENTED_CODES
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value, leaves
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Random, Slowing
 from ipchain.scenario.steps import KEY_ROLE, with_ids
 from ipchain.scenario.yaml.suggestions import listed
@@ -328,7 +328,7 @@ def _read_pause(parsed: Value, context: Context) -> Pause | None:
 
 
 def _read_crash(parsed: Value, context: Context) -> object:
-    if isinstance(parsed, Block):
+    if isinstance(parsed, ParsedMapping):
         return build(_CRASH, parsed, context)
     target = _read_target(parsed, context)
     return Crash(target) if target else None
@@ -338,8 +338,12 @@ def _write_crash(crash: Crash) -> str:
     return in_braces(write_fields(_CRASH.fields, crash)) if crash.at else _write_target(crash.target)
 
 
-def _read_partition(parsed: Row | Block, context: Context) -> object:
-    return build(_PARTITION, parsed, context) if isinstance(parsed, Block) else Partition(_read_groups(parsed, context))
+def _read_partition(parsed: Row | ParsedMapping, context: Context) -> object:
+    return (
+        build(_PARTITION, parsed, context)
+        if isinstance(parsed, ParsedMapping)
+        else Partition(_read_groups(parsed, context))
+    )
 
 
 def _write_partition(partition: Partition) -> str:
@@ -361,16 +365,18 @@ def _read_groups(parsed: Row, context: Context) -> tuple[tuple[OfficeId, ...], .
     return tuple(tuple(OfficeId(member.text) for member in leaves(group)) for group in parsed.items)
 
 
-def _check_partition(fields: Fields, block: Block, context: Context) -> None:
+def _check_partition(fields: Fields, block: ParsedMapping, context: Context) -> None:
     """A partition must cut a link. Of the roles, only `all` is known before the run."""
     report, offices = context.report, context.offices
-    if "to" in block.heads and "from" not in block.heads:
-        report.add("E209", block.heads["to"], "'to' has no meaning without 'from'", "write 'from: EM' beside it")
+    if "to" in block.key_positions and "from" not in block.key_positions:
+        report.add(
+            "E209", block.key_positions["to"], "'to' has no meaning without 'from'", "write 'from: EM' beside it"
+        )
     elif fields.get("is_ring"):
         if 0 < len(offices) < 4:
             said = f"in a ring of {len(offices)} everybody still reaches everybody"
             report.add("W618", block.fields["ring"].spot, said, "", "This cuts no line. A ring needs 4 offices.")
-    elif not {"isolate", "from", "bridge", "groups"} & set(block.heads):
+    elif not {"isolate", "from", "bridge", "groups"} & set(block.key_positions):
         said = "'partition' does not say who is cut off from whom"
         report.add("E203", block.spot, said, "write 'isolate: EM', or a list of groups")
     elif target := fields.get("unheard") or fields.get("bridge"):
@@ -385,33 +391,35 @@ def _check_partition(fields: Fields, block: Block, context: Context) -> None:
             report.add("E302", block.fields[key].spot, said, "name fewer offices")
 
 
-def _check_slow(fields: Fields, block: Block, context: Context) -> None:
+def _check_slow(fields: Fields, block: ParsedMapping, context: Context) -> None:
     report, delay = context.report, block.get("delay", Slowing)
-    if not {"office", "link"} & set(block.heads):
+    if not {"office", "link"} & set(block.key_positions):
         report.add("E203", block.spot, "'slow' needs an office or a link", "write 'office: EM' or 'link: [EM, AU]'")
     if delay == Slowing():
         said = "a fault that delays no message is none"
         report.add("E302", block.fields["delay"].spot, said, "write '+200 ms' or 'x 5'")
     if delay is not None and fields.get("is_uneven") and not delay.plus_us:
-        report.add("E209", block.heads["uneven"], "'uneven' is about an added delay", "write 'delay: +200 ms'")
+        report.add("E209", block.key_positions["uneven"], "'uneven' is about an added delay", "write 'delay: +200 ms'")
 
 
-def _check_clog(fields: Fields, block: Block, context: Context) -> None:
+def _check_clog(fields: Fields, block: ParsedMapping, context: Context) -> None:
     if fields.get("in_turns") and "link" in fields:
         said = "one link alone cannot take turns"
-        context.report.add("E209", block.heads["in_turns"], said, "write 'office: random 3' instead of the link")
+        context.report.add(
+            "E209", block.key_positions["in_turns"], said, "write 'office: random 3' instead of the link"
+        )
 
 
-def _check_skew(_fields: Fields, block: Block, context: Context) -> None:
+def _check_skew(_fields: Fields, block: ParsedMapping, context: Context) -> None:
     note = "write 'by: +3 s' or 'drift: 100 ppm'"
-    errors = [leaf for key in block.heads if key != "office" and (leaf := block.leaf(key))]
-    if not set(block.heads) - {"office"}:
+    errors = [leaf for key in block.key_positions if key != "office" and (leaf := block.leaf(key))]
+    if not set(block.key_positions) - {"office"}:
         context.report.add("E203", block.spot, "'skew' does not say how wrong the clock is", note)
     elif errors and not any(leaf.value for leaf in errors):
         context.report.add("E302", errors[0].spot, "a clock that stays right is no fault", note)
 
 
-def _check_byzantine(fields: Fields, block: Block, context: Context) -> None:
+def _check_byzantine(fields: Fields, block: ParsedMapping, context: Context) -> None:
     if "office" in fields and fields["office"] not in INVENTED_CODES:
         said = f"{fields['office']} is a real office, and no real office is shown lying"
         context.report.add("E605", block.fields["office"].spot, said, "let an invented one lie: QM to QY are free")
@@ -432,7 +440,7 @@ def _target(key: str, meaning: str, attribute: str = "") -> Key:
 
 
 def _message_fault(name: str, meaning: str, *more: Key) -> Key:
-    return word(name, MessageFault, meaning, _OFFICE, _LINK, _SHARE, *more, exclusive=(("office", "link"),))
+    return dataclass_key(name, MessageFault, meaning, _OFFICE, _LINK, _SHARE, *more, exclusive=(("office", "link"),))
 
 
 _OFFICE: Final = _target("office", "the office, or leader, minority, random 1", "target")
@@ -546,7 +554,7 @@ FAULT: Final = Choice(
             read=_read_crash,
             write=_write_crash,
         ),
-        word(
+        dataclass_key(
             "busy",
             Busy,
             "an office is slow: every message keeps it busy, and the next one waits",
@@ -560,7 +568,7 @@ FAULT: Final = Choice(
             read=_read_pause,
             write=lambda pause: _write_target(pause.target),
         ),
-        word(
+        dataclass_key(
             "slow",
             Slow,
             "messages take longer",
@@ -582,7 +590,7 @@ FAULT: Final = Choice(
             Key("burst", Scalar("duration"), "losses come in bursts of this length"),
         ),
         _message_fault("garble", "a share of the messages arrives changed, and is refused"),
-        word(
+        dataclass_key(
             "clog",
             Clog,
             "messages stop on their way, and arrive all at once at the end",
@@ -594,7 +602,7 @@ FAULT: Final = Choice(
         ),
         _message_fault("duplicate", "a share of the messages arrives twice", _SPREAD),
         _message_fault("reorder", "a share of the messages is overtaken by later ones", _SPREAD),
-        word(
+        dataclass_key(
             "insist",
             Insist,
             "clients of an office keep resubmitting their requests",
@@ -608,7 +616,7 @@ FAULT: Final = Choice(
             ),
             Key("elsewhere", Scalar("yes-no"), "at all other offices too"),
         ),
-        word(
+        dataclass_key(
             "skew",
             Skew,
             "the clock of an office is wrong; legal dates are not",
@@ -659,7 +667,7 @@ FAULT: Final = Choice(
             ),
             "the disk of an office fails",
         ),
-        word(
+        dataclass_key(
             "byzantine",
             Byzantine,
             "an invented office is dishonest, until the end of the fault",
@@ -673,7 +681,7 @@ FAULT: Final = Choice(
             ),
             check=_check_byzantine,
         ),
-        word(
+        dataclass_key(
             "key",
             KeyFault,
             "a key is stolen, lost or revoked; replaced at the end, if the others can decide",
@@ -709,19 +717,19 @@ FAULT: Final = Choice(
 # ---- reading and writing ------------------------------------------------------------------------
 
 
-def parse_faults(top: Block, duration_us: Micros, context: Context) -> tuple[Fault, ...]:
+def parse_faults(top: ParsedMapping, duration_us: Micros, context: Context) -> tuple[Fault, ...]:
     """The valid faults in file order."""
     faults = []
     for name, block in with_ids([one for one in top.blocks("faults") if one.word != "chaos"], "fault"):
         if block.word not in block.fields:
             continue
-        what = read_word(FAULT, block, context)
+        what = read_chosen_key(FAULT, block, context)
         from_us, after = block.get("at", int), block.get("after", str)
-        if not {"at", "after"} & set(block.heads):
+        if not {"at", "after"} & set(block.key_positions):
             context.report.add(
                 "E203", block.spot, f"the fault '{name}' does not say when it begins", "write 'at: 2 min'"
             )
-        elif not {"at", "after", "for", "until"} & set(block.heads) - set(block.fields):
+        elif not {"at", "after", "for", "until"} & set(block.key_positions) - set(block.fields):
             for_us = _length(block, from_us, duration_us, context.report)
             if what is not None:
                 kind, say = cast("FaultKind", block.word), block.get("say", str) or ""
@@ -729,27 +737,27 @@ def parse_faults(top: Block, duration_us: Micros, context: Context) -> tuple[Fau
     return tuple(faults)
 
 
-def parse_chaos(top: Block, context: Context) -> tuple[Chaos, ...]:
+def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
     """The valid `chaos` entries in file order."""
     found = []
     for name, block in with_ids([one for one in top.blocks("faults") if one.word == "chaos"], "chaos"):
         for key in ("at", "after", "for", "until"):
-            if key in block.heads:
+            if key in block.key_positions:
                 said = f"'{key}' has no meaning beside 'chaos'"
-                context.report.add("E209", block.heads[key], said, "write 'between: [1 min, 8 min]' in it")
+                context.report.add("E209", block.key_positions[key], said, "write 'between: [1 min, 8 min]' in it")
         if details := block.block("chaos"):
             found.append(build(_CHAOS, details, context, id=name, kinds=ANY_KIND, line=block.spot.line))
     return tuple(filter(None, found))
 
 
-def _length(block: Block, from_us: Micros | None, duration_us: Micros, report: ProblemReport) -> Micros:
+def _length(block: ParsedMapping, from_us: Micros | None, duration_us: Micros, report: ProblemReport) -> Micros:
     """How long a fault lasts: `for`, or up to `until`, or to the end of the run."""
     begin = from_us or 0
     until, lasts = block.get("until", int), block.get("for", int)
     if lasts == 0:
         report.add("E302", block.fields["for"].spot, "a fault lasts longer than nothing", "write '2 s' or '2 min'")
     if until is not None and from_us is None:
-        report.add("E209", block.heads["until"], "'until' needs 'at'", "write 'for: ...' beside 'after'")
+        report.add("E209", block.key_positions["until"], "'until' needs 'at'", "write 'for: ...' beside 'after'")
     elif until is not None and until <= begin:
         report.add("E503", block.fields["until"].spot, "the fault ends before it begins", "write a later moment")
     if lasts is not None:
@@ -757,10 +765,10 @@ def _length(block: Block, from_us: Micros | None, duration_us: Micros, report: P
     return max(0, (duration_us if until is None else until) - begin)
 
 
-def check_behaviours(top: Block, model: str, report: ProblemReport) -> None:
+def check_behaviours(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report Byzantine behaviours for which the protocol has no message."""
     for fault in top.items("faults"):
-        value = fault.block("byzantine") if isinstance(fault, Block) else None
+        value = fault.block("byzantine") if isinstance(fault, ParsedMapping) else None
         for leaf in value.items("behaviour") if value else ():
             if isinstance(leaf, Leaf) and not is_possible_under(leaf.text, model):
                 able = listed([name for name in MODELS if is_possible_under(leaf.text, name)])

@@ -53,7 +53,7 @@ from ipchain.scenario.binding import (
 )
 from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.offices import OfficeProfile
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Value, leaves
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Value, leaves
 from ipchain.scenario.yaml.problems import Position
 from ipchain.scenario.yaml.writing import Line, flow, in_braces, quoted, yes_no
 
@@ -72,7 +72,7 @@ ALL_DECISIONS: Final = "all"
 NOBODY: Final = "none"
 
 DECISIONS: Final = OneOf("decision", {kind: said[:1].lower() + said[1:].rstrip(".") for kind, said in KINDS.items()})
-PROPOSABLE: Final = OneOf("decision", DECISIONS.words, later=frozenset({"revoke-entry"}))
+PROPOSABLE: Final = OneOf("decision", DECISIONS.words, unavailable=frozenset({"revoke-entry"}))
 
 GOVERNANCE_WORDS: Final = OneOf(
     "governance model",
@@ -241,7 +241,7 @@ PROPOSE: Final = Group(
 )
 
 
-def rule_from(block: Block, base: Rule, offices: tuple[OfficeId, ...], report: ProblemReport) -> Rule:
+def rule_from(block: ParsedMapping, base: Rule, offices: tuple[OfficeId, ...], report: ProblemReport) -> Rule:
     """The rule that a block states. Missing and invalid keys keep the value of `base`."""
     return replace(base, **read_fields(_RULE, block, Context(report, offices)))
 
@@ -266,22 +266,24 @@ MODEL: Final = "one-office-one-vote"
 _PLACEHOLDER: Final = (OfficeId("QM"),)
 
 
-def parse_governance(top: Block, profiles: Sequence[OfficeProfile], report: ProblemReport) -> Governance:
+def parse_governance(top: ParsedMapping, profiles: Sequence[OfficeProfile], report: ProblemReport) -> Governance:
     """The constitution of the file, or the default one after an error. `profiles` are the valid members."""
-    value, spot = top.fields.get("governance"), top.spot_of("governance")
-    block = value if isinstance(value, Block) else Block(spot)
+    value, spot = top.fields.get("governance"), top.position_of("governance")
+    block = value if isinstance(value, ParsedMapping) else ParsedMapping(spot)
     chosen = value if isinstance(value, Leaf) else block.leaf("model")
     model = chosen.text if chosen else MODEL
     # A constitution needs a member, so use a placeholder if the offices could not be read.
     offices = tuple(profile.code for profile in profiles) or _PLACEHOLDER
-    for key, head in block.heads.items():
+    for key, head in block.key_positions.items():
         field = GOVERNANCE.field(key)
         if field and field.models and model not in field.models:
             note = f"write 'model: {field.models[0]}', or take it away"
             report.add("E209", head, f"'{key}' has no meaning under '{model}'", note)
     own = {profile.code: profile.weight for profile in profiles}
-    details = (top.block("offices") or Block(spot)).fields.values()
-    has_weights = not profiles or any(isinstance(one, Block) and "weight" in one.heads for one in details)
+    details = (top.block("offices") or ParsedMapping(spot)).fields.values()
+    has_weights = not profiles or any(
+        isinstance(one, ParsedMapping) and "weight" in one.key_positions for one in details
+    )
     made = _ModelBuilder(block, chosen.spot if chosen else spot, offices, own if has_weights else None, report)
     decides = made.model(model)
     default = rule_from(block, Rule(), offices, report)
@@ -307,7 +309,7 @@ class _ModelBuilder:
 
     def __init__(
         self,
-        block: Block,
+        block: ParsedMapping,
         spot: Position,
         offices: tuple[OfficeId, ...],
         own: Mapping[OfficeId, int] | None,
@@ -335,7 +337,7 @@ class _ModelBuilder:
             case _:
                 return OneOfficeOneVote()
 
-    def is_possible(self, model: Model, rule: Rule, block: Block) -> bool:
+    def is_possible(self, model: Model, rule: Rule, block: ParsedMapping) -> bool:
         """True if the offices can meet the rule of this block. Otherwise reports why they cannot."""
         try:
             Constitution(self._offices, model, rule)
@@ -344,19 +346,19 @@ class _ModelBuilder:
             return False
         return True
 
-    def without_effect(self, model: Model, block: Block) -> None:
+    def without_effect(self, model: Model, block: ParsedMapping) -> None:
         """Report a quota of a rule that no chamber uses."""
         why = unused_quota(model)
         for key in ("quota", "more_than"):
-            if why and key in block.heads:
+            if why and key in block.key_positions:
                 said = f"'{key}' has no effect here: {why}"
-                self._report.add("E209", block.heads[key], said, "take it away")
+                self._report.add("E209", block.key_positions[key], said, "take it away")
 
     def _weights(self, model: str) -> Weights | None:
         stated = self._block.block("weights")
         if stated is not None:
             return self._votes(stated)
-        if "weights" in self._block.heads or self._own == {}:
+        if "weights" in self._block.key_positions or self._own == {}:
             return None  # the weights or the offices are invalid
         if self._own is None:
             said = f"'{model}' needs the key 'weights': votes of each office"
@@ -364,7 +366,7 @@ class _ModelBuilder:
             return None
         return votes(self._own)
 
-    def _votes(self, stated: Block) -> Weights | None:
+    def _votes(self, stated: ParsedMapping) -> Weights | None:
         """The votes of the participating offices; None if they are all 0."""
         found = {
             OfficeId(code): leaf.value
@@ -373,7 +375,7 @@ class _ModelBuilder:
         }
         if any(found.values()):
             return votes(found)
-        if set(stated.heads) <= set(self._offices) and stated.is_whole():
+        if set(stated.key_positions) <= set(self._offices) and stated.is_whole():
             said = "the quota can never be reached: nobody has a vote"
             self._report.add("E602", stated.spot, said, "give somebody a weight above 0")
         return None
@@ -381,30 +383,34 @@ class _ModelBuilder:
     def _two_chamber(self) -> Model | None:
         stated = self._block.block("chambers")
         if stated is None:
-            weights = None if "chambers" in self._block.heads else self._weights("two-chamber")
+            weights = None if "chambers" in self._block.key_positions else self._weights("two-chamber")
             offices = Chamber("offices", one_each(self._offices))
             return None if weights is None else TwoChamber(offices, Chamber("weights", weights))
-        if len(stated.heads) != 2:
-            said = f"'two-chamber' has two chambers, and {len(stated.heads)} stand here"
+        if len(stated.key_positions) != 2:
+            said = f"'two-chamber' has two chambers, and {len(stated.key_positions)} stand here"
             self._report.add("E206", stated.spot, said, "write 'chambers: {offices: {}, weights: {weights: {...}}}'")
             return None
-        chambers = [self._chamber(name, part) for name, part in stated.fields.items() if isinstance(part, Block)]
+        chambers = [
+            self._chamber(name, part) for name, part in stated.fields.items() if isinstance(part, ParsedMapping)
+        ]
         both = [chamber for chamber in chambers if chamber is not None]
         return TwoChamber(both[0], both[1]) if len(both) == 2 else None
 
-    def _chamber(self, name: str, part: Block) -> Chamber | None:
+    def _chamber(self, name: str, part: ParsedMapping) -> Chamber | None:
         fields = read_fields(_CHAMBER.fields, part, self._context)
         quota = fields.get("quota")
-        if "more_than" in part.heads and "quota" not in part.heads:
+        if "more_than" in part.key_positions and "quota" not in part.key_positions:
             said = "'more_than' here belongs to a 'quota' of this chamber"
-            self._report.add("E209", part.heads["more_than"], said, "write the 'quota' beside it, or take it away")
+            self._report.add(
+                "E209", part.key_positions["more_than"], said, "write the 'quota' beside it, or take it away"
+            )
         stated = part.block("weights")
         if stated is not None:
             weights = self._votes(stated)
-        elif "offices" in part.heads:
+        elif "offices" in part.key_positions:
             weights = one_each(fields.get("offices", ())) or None
         else:
-            weights = one_each(self._offices) if "weights" not in part.heads else None
+            weights = one_each(self._offices) if "weights" not in part.key_positions else None
         if weights is None:
             return None
         more_than = quota is not None and (part.get("more_than", bool) or False)
@@ -412,7 +418,7 @@ class _ModelBuilder:
 
     def _lead_office(self) -> Model | None:
         leaf = self._block.leaf("lead")
-        if "lead" not in self._block.heads:
+        if "lead" not in self._block.key_positions:
             said = "'lead-office' needs the key 'lead': the office that decides"
             self._report.add("E203", self._spot, said, f"write 'lead: {self._offices[0]}'")
         if leaf is None or leaf.text not in self._offices:
@@ -421,11 +427,11 @@ class _ModelBuilder:
 
     def _rotating_chair(self) -> Model | None:
         fields = read_fields(_ROTATING_CHAIR, self._block, self._context)
-        if "order" in self._block.heads and not fields.get("order"):
+        if "order" in self._block.key_positions and not fields.get("order"):
             return None
         return RotatingChair(fields.get("order", self._offices), fields.get("turn_us", TURN_US))
 
-    def _impossible(self, impossible: GovernanceError, block: Block) -> None:
+    def _impossible(self, impossible: GovernanceError, block: ParsedMapping) -> None:
         """Say at the key that would have to change why the rule of this block cannot be met."""
         where = block.spot
         note = "write a smaller quota"
@@ -433,17 +439,20 @@ class _ModelBuilder:
         if isinstance(impossible, QuotaUnreachable):
             chambers = self._block.block("chambers")
             part = chambers.block(impossible.chamber) if chambers else None
-            holder = part if part is not None and "quota" in part.heads else block
-            where = next((holder.heads[key] for key in ("more_than", "quota") if key in holder.heads), holder.spot)
+            holder = part if part is not None and "quota" in part.key_positions else block
+            where = next(
+                (holder.key_positions[key] for key in ("more_than", "quota") if key in holder.key_positions),
+                holder.spot,
+            )
             note = "write 'more_than: no', or a smaller quota"
             said = f"the quota can never be reached: {impossible.needed} votes are needed of {impossible.available}"
         self._report.add("E602", where, said, note)
 
 
-def _decisions(block: Block) -> Iterator[tuple[DecisionKind, Block]]:
+def _decisions(block: ParsedMapping) -> Iterator[tuple[DecisionKind, ParsedMapping]]:
     decisions = block.block("decisions")
     for kind, stated in decisions.fields.items() if decisions else ():
-        if isinstance(stated, Block):
+        if isinstance(stated, ParsedMapping):
             yield cast("DecisionKind", kind), stated
 
 

@@ -112,9 +112,9 @@ def _properties(fields: tuple[Key, ...]) -> Mapping[str, object]:
 
 def _described(field: Key) -> str:
     default = f" Default: {field.default}." if field.default else ""
-    later = " Not available yet." if field.later else ""
+    unavailable = " Not available yet." if field.unavailable else ""
     models = f" Only for {' and '.join(field.models)}." if field.models else ""
-    return f"{field.meaning[:1].upper()}{field.meaning[1:]}.{default}{models}{later}"
+    return f"{field.meaning[:1].upper()}{field.meaning[1:]}.{default}{models}{unavailable}"
 
 
 def _exclusive(groups: tuple[tuple[str, ...], ...]) -> list[Schema]:

@@ -16,9 +16,9 @@ from ipchain.scenario.binding import (
     Keyed,
     OneOf,
     Scalar,
-    word,
+    dataclass_key,
 )
-from ipchain.scenario.parsed import Block
+from ipchain.scenario.parsed import ParsedMapping
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 
@@ -77,7 +77,7 @@ LawCheckKind = Literal["legal_effect", "deal", "settles", "confidential"]
 """The words of these checks in a file."""
 
 
-def _check_legal_effect(fields: Fields, details: Block, context: Context) -> None:
+def _check_legal_effect(fields: Fields, details: ParsedMapping, context: Context) -> None:
     report, step = context.report, context.steps.get(fields.get("step", ""))
     if step is not None and step.verb not in {"assign", "license", "extend"}:
         said = f"'{fields['step']}' is a step with '{step.verb}', whose effect in law is not looked at"
@@ -88,12 +88,12 @@ def _check_legal_effect(fields: Fields, details: Block, context: Context) -> Non
         for office in details.values(key, str):
             if seen.setdefault(office, key) != key:
                 said = f"{office} stands under '{seen[office]}' and under '{key}'"
-                report.add("E209", details.heads[key], said, "one act has one answer at one office")
-    if not set(details.heads) - {"of"}:
+                report.add("E209", details.key_positions[key], said, "one act has one answer at one office")
+    if not set(details.key_positions) - {"of"}:
         report.add("E203", details.spot, "it does not say what effect it has", "write 'in: [...]' or 'not_in: [...]'")
 
 
-def _check_deal(fields: Fields, details: Block, context: Context) -> None:
+def _check_deal(fields: Fields, details: ParsedMapping, context: Context) -> None:
     name, known = fields.get("deal"), dict.fromkeys(step.deal for step in context.steps.values() if step.deal)
     if name is not None and name not in known:
         said = f"no step is part of a deal '{shortened(name)}'"
@@ -102,17 +102,17 @@ def _check_deal(fields: Fields, details: Block, context: Context) -> None:
         context.report.add("E404", details.fields["name"].spot, said, note, *advice)
 
 
-def _check_settles(fields: Fields, details: Block, context: Context) -> None:
-    if not {"days", "open_at"} & set(details.heads):
+def _check_settles(fields: Fields, details: ParsedMapping, context: Context) -> None:
+    if not {"days", "open_at"} & set(details.key_positions):
         said = "it does not say when it is settled"
         context.report.add("E203", details.spot, said, "write 'days: {EM: 90}' or 'open_at: [DE]'")
     for office, days in fields.get("days", ()):
         if office in fields.get("open_at", ()):
             said = f"{office} is settled after {days} days and open still"
-            context.report.add("E209", details.heads["open_at"], said, "take one of the two away")
+            context.report.add("E209", details.key_positions["open_at"], said, "take one of the two away")
 
 
-def _check_confidential(fields: Fields, details: Block, context: Context) -> None:
+def _check_confidential(fields: Fields, details: ParsedMapping, context: Context) -> None:
     step = context.steps.get(fields.get("step", ""))
     if step is not None and not step.readers:
         said = f"'{fields['step']}' enters no confidential text"
@@ -125,7 +125,7 @@ _OFFICES: Final = Items(Scalar("office"), unique=True)
 
 
 LAW_CHECKS: Final = (
-    word(
+    dataclass_key(
         "legal_effect",
         LegalEffect,
         "what a recorded act does in law, office by office",
@@ -143,7 +143,7 @@ LAW_CHECKS: Final = (
         Key("gap_days", Keyed(Scalar("office"), Scalar("whole")), "days from the contract to the effect"),
         check=_check_legal_effect,
     ),
-    word(
+    dataclass_key(
         "deal",
         DealEnds,
         "a deal of several steps ends in a certain way",
@@ -164,7 +164,7 @@ LAW_CHECKS: Final = (
         ),
         check=_check_deal,
     ),
-    word(
+    dataclass_key(
         "settles",
         Settles,
         "a right's status is settled: it can no longer be opposed",
@@ -173,7 +173,7 @@ LAW_CHECKS: Final = (
         Key("open_at", _OFFICES, "offices where it is still open at the end"),
         check=_check_settles,
     ),
-    word(
+    dataclass_key(
         "confidential",
         ReadBy,
         "a confidential text can be read by some offices and by no others",

@@ -36,7 +36,7 @@ class Entry:
     meaning: str
     write: str = ""
     default: str = ""
-    later: bool = False
+    unavailable: bool = False
     parts: tuple[tuple[str, str], ...] = ()
 
 
@@ -46,7 +46,7 @@ def written_as(shape: Shape) -> str:
         case Scalar():
             return SCALARS[shape.kind].description
         case OneOf():
-            words = (f"{word} (not available yet)" if word in shape.later else word for word in shape.words)
+            words = (f"{word} (not available yet)" if word in shape.unavailable else word for word in shape.words)
             return f"one of: {', '.join(words)}" if len(shape.words) <= MOST_LISTED else f"a {shape.noun}"
         case Items():
             return f"a list of {written_as(shape.of)}" if written_as(shape.of) else "a list of groups"
@@ -70,7 +70,7 @@ def written_as(shape: Shape) -> str:
 
 def is_later(field: Key) -> bool:
     """True for a key that cannot be used yet: its part does not exist, or none of the models it is a setting of."""
-    return field.later or (bool(field.models) and MODEL_WORDS.later.issuperset(field.models))
+    return field.unavailable or (bool(field.models) and MODEL_WORDS.unavailable.issuperset(field.models))
 
 
 def _entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
@@ -93,7 +93,7 @@ def _entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
                     ),
                 )
             for word, meaning in shape.words.items():
-                yield word, Entry(shape.noun, meaning, later=word in shape.later)
+                yield word, Entry(shape.noun, meaning, unavailable=word in shape.unavailable)
         case Items() | Pair():
             yield from _entries(shape.of, place)
         case Keyed():

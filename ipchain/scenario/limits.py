@@ -20,7 +20,7 @@ from ipchain.scenario.consensus import Consensus
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import delays_between
 from ipchain.scenario.offices import MOST_OFFICES
-from ipchain.scenario.parsed import Block, ProblemReport
+from ipchain.scenario.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.steps import Load
 
 
@@ -71,7 +71,7 @@ MOST_REQUESTS: Final = 200_000
 LONGEST_RUN_US: Final[Micros] = 30 * DAY
 
 
-def check_caps(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def check_caps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Report a scenario that needs `--allow-large` (E604)."""
     counted = (
         ("offices", len(scenario.offices), MOST_OFFICES, "offices"),
@@ -97,7 +97,7 @@ def requests_of(scenario: Scenario) -> int:
     return total
 
 
-def _too_much(top: Block, key: str, said: str, report: ProblemReport) -> None:
+def _too_much(top: ParsedMapping, key: str, said: str, report: ProblemReport) -> None:
     found = top.fields.get(key)
-    spot = found.spot if key == "duration" and found is not None else top.spot_of(key)
+    spot = found.spot if key == "duration" and found is not None else top.position_of(key)
     report.add("E604", spot, said, "write less, or run it with '--allow-large'")

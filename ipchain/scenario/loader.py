@@ -41,7 +41,7 @@ from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import parse_network_settings
 from ipchain.scenario.offices import parse_offices, parties_of
 from ipchain.scenario.overrides import extended, overridden
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
 from ipchain.scenario.reader import read
 from ipchain.scenario.references import check_comparison, check_references
 from ipchain.scenario.repair import repaired_tree
@@ -155,7 +155,7 @@ def _examined(
     tree = _tree(found, overrides, report, allow_large=allow_large)
     top = read(tree, TOP, report) if tree is not None else None
     scenario: Scenario | None = None
-    if isinstance(tree, MapNode) and top is not None and "compare" in top.heads:
+    if isinstance(tree, MapNode) and top is not None and "compare" in top.key_positions:
         scenario = _compared(tree, top, found, overrides, report, allow_large=allow_large)
     elif top is not None:
         check_comparison(top, report)
@@ -179,7 +179,13 @@ def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport, *, al
 
 
 def _compared(
-    tree: MapNode, top: Block, found: Found, overrides: tuple[str, ...], report: ProblemReport, *, allow_large: bool
+    tree: MapNode,
+    top: ParsedMapping,
+    found: Found,
+    overrides: tuple[str, ...],
+    report: ProblemReport,
+    *,
+    allow_large: bool,
 ) -> Scenario | None:
     """The baseline's scenario with the comparison plan. Reports the problems of every cell and variant."""
     check_comparison(top, report)
@@ -270,7 +276,7 @@ def _fetched(leaf: Leaf, found: Found, report: ProblemReport) -> bytes | None:
         return None
 
 
-def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: bool) -> Scenario:
+def _scenario(top: ParsedMapping, found: Found, report: ProblemReport, *, allow_large: bool) -> Scenario:
     """Build the scenario from the valid parts of the file, and report the rest."""
     profiles = parse_offices(top, report)
     # If one office is invalid, skip all checks of which offices take part.
@@ -283,8 +289,8 @@ def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: b
         governance = with_observers(governance, tuple(office for office in offices if office not in members))
     context = Context(report, offices, governance.constitution)
     steps = parse_steps(top, context)
-    budget = top.block("budget") or Block(top.spot)
-    measure = top.block("measure") or Block(top.spot)
+    budget = top.block("budget") or ParsedMapping(top.spot)
+    measure = top.block("measure") or ParsedMapping(top.spot)
     wall_time = budget.get("wall_time", int)
     scenario = Scenario(
         name=found.name,
@@ -294,7 +300,7 @@ def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: b
         duration_us=duration_us,
         offices=profiles,
         parties=parties,
-        consensus=parse_consensus(top.fields.get("consensus"), top.spot_of("consensus"), members, report),
+        consensus=parse_consensus(top.fields.get("consensus"), top.position_of("consensus"), members, report),
         governance=governance,
         network=parse_network_settings(top, lambda leaf: _fetched(leaf, found, report), context),
         steps=steps,
@@ -320,7 +326,7 @@ def _scenario(top: Block, found: Found, report: ProblemReport, *, allow_large: b
     return scenario
 
 
-def _with_law(scenario: Scenario, top: Block, report: ProblemReport) -> Scenario:
+def _with_law(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> Scenario:
     """Apply the law that the file names, or name that of the office files. Also checks each proposed law."""
     codes = [office.code for office in scenario.offices]
 
@@ -333,7 +339,7 @@ def _with_law(scenario: Scenario, top: Block, report: ProblemReport) -> Scenario
 
     steps = top.fields.get("steps")
     for step in steps.items if isinstance(steps, Row) else ():
-        motion = step.block("propose") if isinstance(step, Block) else None
+        motion = step.block("propose") if isinstance(step, ParsedMapping) else None
         if motion and (version := motion.leaf("version")) and (law := law_in(str(version.value))):
             checked(law, version.spot)
     named = top.leaf("law")
@@ -361,13 +367,13 @@ def _with_sentences(scenario: Scenario) -> Scenario:
     )
 
 
-def _written(top: Block) -> int:
+def _written(top: ParsedMapping) -> int:
     """How many offices the file names."""
     found = top.fields.get("offices")
     return (
         len(found.items) + found.unread
         if isinstance(found, Row)
-        else len(found.heads)
-        if isinstance(found, Block)
+        else len(found.key_positions)
+        if isinstance(found, ParsedMapping)
         else 0
     )

@@ -13,7 +13,7 @@ class Metric:
     """A figure that a run yields.
 
     `stat` is the statistic taken unless another is named; `by_verb` and `by_office` say whether `of` and
-    `at_office` can narrow it; `later` marks figures that are not available yet.
+    `at_office` can narrow it; `unavailable` marks figures that are not available yet.
     """
 
     meaning: str
@@ -21,7 +21,7 @@ class Metric:
     stat: str
     by_verb: bool = False
     by_office: bool = False
-    later: bool = False
+    unavailable: bool = False
 
 
 METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
@@ -47,7 +47,7 @@ METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
         "participation": Metric("share of the entitled votes that were cast", "share", "mean"),
         "deadlock_rate": Metric("share of proposals that lapsed without a result", "share", "mean"),
         "refused_share": Metric("share of requests that were refused", "share", "mean", by_verb=True, by_office=True),
-        "evidence_time": Metric("from a lie until it is on record", "time", "median", later=True),
+        "evidence_time": Metric("from a lie until it is on record", "time", "median", unavailable=True),
     }
 )  # fmt: skip
 

@@ -30,7 +30,7 @@ from ipchain.scenario.distances import one_way_delay_us
 from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.files import shipped
 from ipchain.scenario.offices import OfficeProfile
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
 from ipchain.scenario.yaml.forms import Form, Parse, Value, form, not_listed
 from ipchain.scenario.yaml.problems import Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.tree import read_tree
@@ -386,9 +386,9 @@ Fetch = Callable[[Leaf], bytes | None]
 """Reads a file that a scenario names, below the scenario's own folder; or reports why it cannot."""
 
 
-def parse_network_settings(top: Block, fetch: Fetch, context: Context) -> Network:
+def parse_network_settings(top: ParsedMapping, fetch: Fetch, context: Context) -> Network:
     """The profile with the file's changes. `fetch` reads the table of measured delays."""
-    block = top.block("network") or Block(top.spot_of("network"))
+    block = top.block("network") or ParsedMapping(top.position_of("network"))
     profile = block.get("profile", str) or "geographic"
     network = replace(
         load_network(profile),
@@ -396,36 +396,38 @@ def parse_network_settings(top: Block, fetch: Fetch, context: Context) -> Networ
         links=_links(block, context),
         delays_us=_measured(block, profile, context.offices, fetch, context.report),
     )
-    if network.topology == "links" and "links" not in block.heads:
-        context.report.add("E209", block.spot_of("topology"), "this network has no line at all", "write 'links: [...]'")
+    if network.topology == "links" and "links" not in block.key_positions:
+        context.report.add(
+            "E209", block.position_of("topology"), "this network has no line at all", "write 'links: [...]'"
+        )
     return network
 
 
-def _links(block: Block, context: Context) -> tuple[Link, ...]:
+def _links(block: ParsedMapping, context: Context) -> tuple[Link, ...]:
     links: dict[Pair, Link] = {}
     for item in block.blocks("links"):
         if link := build(_LINK, item, context):
             pairs = [(link.first, link.second), (link.second, link.first)][: 1 if link.one_way else 2]
             if twice := next((pair for pair in pairs if pair in links), None):
                 said = f"the line from {twice[0]} to {twice[1]} stands twice"
-                context.report.add("E408", item.spot_of("between"), said, "take one of the two away")
+                context.report.add("E408", item.position_of("between"), said, "take one of the two away")
             links |= dict.fromkeys(pairs, link)
     return tuple(dict.fromkeys(links.values()))
 
 
 def _measured(
-    block: Block, profile: str, offices: tuple[OfficeId, ...], fetch: Fetch, report: ProblemReport
+    block: ParsedMapping, profile: str, offices: tuple[OfficeId, ...], fetch: Fetch, report: ProblemReport
 ) -> Mapping[Pair, Micros]:
     leaf = block.leaf("delays")
     if profile != _MEASURED:
         if leaf is not None:
             said = f"'delays' have no meaning under '{profile}'"
-            report.add("E209", block.heads["delays"], said, "write 'profile: measured'")
+            report.add("E209", block.key_positions["delays"], said, "write 'profile: measured'")
         return {}
     if leaf is None:
-        if "delays" not in block.heads:
+        if "delays" not in block.key_positions:
             said = "'measured' needs the key 'delays': a CSV file beside this one"
-            report.add("E203", block.spot_of("profile"), said, "write 'delays: delays.csv'")
+            report.add("E203", block.position_of("profile"), said, "write 'delays: delays.csv'")
         return {}
     raw = fetch(leaf)
     if raw is None:

@@ -22,7 +22,7 @@ from ipchain.rights.legal_profile import (
 )
 from ipchain.scenario.files import shipped
 from ipchain.scenario.office_law import LAW_KEYS, legal_profile
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
 from ipchain.scenario.yaml.forms import Form, form, listed
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.suggestions import listed as joined
@@ -241,7 +241,7 @@ def _texts(node: Node | None) -> Iterator[str]:
 MOST_OFFICES: Final = 128
 
 
-def parse_offices(top: Block, report: ProblemReport) -> tuple[OfficeProfile, ...]:
+def parse_offices(top: ParsedMapping, report: ProblemReport) -> tuple[OfficeProfile, ...]:
     """The offices in the order of the file; those that are wrong are reported and left out."""
     found = top.fields.get("offices")
     profiles: dict[OfficeId, OfficeProfile] = {}
@@ -255,21 +255,25 @@ def parse_offices(top: Block, report: ProblemReport) -> tuple[OfficeProfile, ...
                     report.add("E408", item.spot, f"the office '{item.text}' stands twice", "take one of the two away")
                 elif item.text not in INVENTED_CODES and (profile := _listed(item.text, item.spot, report)):
                     profiles[profile.code] = profile
-    elif isinstance(found, Block):
+    elif isinstance(found, ParsedMapping):
         for code, details in found.fields.items():
-            if isinstance(details, Block) and (profile := _detailed(code, found.heads[code], details, report)):
+            if isinstance(details, ParsedMapping) and (
+                profile := _detailed(code, found.key_positions[code], details, report)
+            ):
                 profiles[profile.code] = profile
-        if not found.heads:
-            report.add("E206", top.spot_of("offices"), "'offices' needs at least one entry", "write 'offices: [EM]'")
+        if not found.key_positions:
+            report.add(
+                "E206", top.position_of("offices"), "'offices' needs at least one entry", "write 'offices: [EM]'"
+            )
     return tuple(profiles.values())
 
 
-def parties_of(top: Block) -> tuple[Party, ...]:
+def parties_of(top: ParsedMapping) -> tuple[Party, ...]:
     """The parties in the order of the file."""
     parties = []
     group = top.block("parties")
     for name, details in group.fields.items() if group else ():
-        if isinstance(details, Block):
+        if isinstance(details, ParsedMapping):
             called, home = details.get("name", str), details.get("home", str)
             if called is not None and home is not None:
                 parties.append(Party(PartyId(name), called, OfficeId(home)))
@@ -313,7 +317,7 @@ def _listed(code: str, spot: Position, report: ProblemReport) -> OfficeProfile |
     return load_profile(code)
 
 
-def _detailed(code: str, spot: Position, details: Block, report: ProblemReport) -> OfficeProfile | None:
+def _detailed(code: str, spot: Position, details: ParsedMapping, report: ProblemReport) -> OfficeProfile | None:
     weight = details.get("weight", int)
     if weight == 0:
         report.add("E302", details.fields["weight"].spot, "an office has a weight of at least 1", "write 1 or more")
@@ -321,12 +325,12 @@ def _detailed(code: str, spot: Position, details: Block, report: ProblemReport) 
     if code not in INVENTED_CODES:
         if profile := _listed(code, spot, report):
             for key in ("name", "near"):
-                if key in details.heads:
+                if key in details.key_positions:
                     said = f"'{key}' is for invented offices (QM to QY); {code} is {profile.name}"
-                    report.add("E209", details.heads[key], said, "take it away")
+                    report.add("E209", details.key_positions[key], said, "take it away")
             return replace(profile, weight=weight or 1, review_us=review_us)
         return None
-    missing = [key for key in ("name", "near") if key not in details.heads]
+    missing = [key for key in ("name", "near") if key not in details.key_positions]
     for key in missing:
         said = f"the invented office '{code}' needs the key '{key}'"
         report.add("E203", spot, said, "write 'name: Meridia'" if key == "name" else "write 'near: EM'")

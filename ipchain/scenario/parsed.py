@@ -30,15 +30,15 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True)
-class Block:
+class ParsedMapping:
     """A group of keys.
 
-    `heads` has the position of every written key, and `fields` the valid values. `word` is the verb of a step, fault or
-    check, and empty otherwise. Messages about the whole group point at `spot`.
+    `key_positions` has the position of every written key, and `fields` the valid values. `word` is the verb of a step,
+    fault or check, and empty otherwise. Messages about the whole group point at `spot`.
     """
 
     spot: Position
-    heads: Mapping[str, Position] = field(default_factory=dict)
+    key_positions: Mapping[str, Position] = field(default_factory=dict)
     fields: Mapping[str, "Value"] = field(default_factory=dict)
     word: str = ""
 
@@ -52,19 +52,19 @@ class Block:
         found = self.fields.get(key)
         return found if isinstance(found, Leaf) else None
 
-    def block(self, key: str) -> "Block | None":
+    def block(self, key: str) -> "ParsedMapping | None":
         """The group under a key."""
         found = self.fields.get(key)
-        return found if isinstance(found, Block) else None
+        return found if isinstance(found, ParsedMapping) else None
 
     def items(self, key: str) -> tuple["Value", ...]:
         """The entries of the list under a key; a single value counts as a list of one."""
         found = self.fields.get(key)
         return found.items if isinstance(found, Row) else (found,) if isinstance(found, Leaf) else ()
 
-    def blocks(self, key: str) -> list["Block"]:
+    def blocks(self, key: str) -> list["ParsedMapping"]:
         """The groups in the list under a key."""
-        return [item for item in self.items(key) if isinstance(item, Block)]
+        return [item for item in self.items(key) if isinstance(item, ParsedMapping)]
 
     def values(self, key: str, kind: type[Wanted]) -> tuple[Wanted, ...]:
         """The single values of this Python type in the list under a key."""
@@ -72,14 +72,14 @@ class Block:
 
     def is_whole(self) -> bool:
         """True when every key that is written could be read."""
-        return set(self.heads) <= set(self.fields)
+        return set(self.key_positions) <= set(self.fields)
 
-    def spot_of(self, key: str) -> Position:
+    def position_of(self, key: str) -> Position:
         """Where the key stands, or the group if it is not written."""
-        return self.heads.get(key, self.spot)
+        return self.key_positions.get(key, self.spot)
 
 
-Value = Leaf | Row | Block
+Value = Leaf | Row | ParsedMapping
 
 
 def leaves(value: Value) -> Iterator[Leaf]:
@@ -90,7 +90,7 @@ def leaves(value: Value) -> Iterator[Leaf]:
         case Row():
             for item in value.items:
                 yield from leaves(item)
-        case Block():
+        case ParsedMapping():
             for one in value.fields.values():
                 yield from leaves(one)
         case _:

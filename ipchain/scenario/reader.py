@@ -23,7 +23,7 @@ from ipchain.scenario.binding import (
     Shape,
     Variants,
 )
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value
 from ipchain.scenario.scalars import SCALARS
 from ipchain.scenario.yaml.problems import Position, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
@@ -101,7 +101,7 @@ class Reader:
             said = f"'{shortened(node.text)}' is not {article} {shape.noun}"
             self._report.add(shape.code, node.spot, said, note, known)
             return None
-        if node.text in shape.later:
+        if node.text in shape.unavailable:
             self._report.add(
                 _CODES_OF_LATER.get(shape.noun, "E690"),
                 node.spot,
@@ -140,17 +140,17 @@ class Reader:
 
     # ---- groups ----------------------------------------------------------------------------------
 
-    def _keyed(self, node: Node, shape: Keyed, what: str, spot: Position) -> Block | None:
+    def _keyed(self, node: Node, shape: Keyed, what: str, spot: Position) -> ParsedMapping | None:
         if not isinstance(node, MapNode):
             self._wrong_form(node, what, f"names with values: {{name: {_wanted(shape.value)}}}")
             return None
-        heads: dict[str, Position] = {}
+        key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
         for entry in node.entries:
             name = entry.key.text
             if name.startswith(NOTE_PREFIX):
                 continue
-            heads[name] = entry.key.spot
+            key_positions[name] = entry.key.spot
             key = self._single(entry.key, shape.key, what)
             value = entry.value
             if _is_nothing(value) and isinstance(shape.value, Group):
@@ -158,7 +158,7 @@ class Reader:
             read = self.value(value, shape.value, name, entry.key.spot)
             if key is not None and read is not None:
                 fields[name] = read
-        return Block(spot, heads, fields)
+        return ParsedMapping(spot, key_positions, fields)
 
     def _by_form(self, node: Node, shape: ByForm, what: str, spot: Position) -> Value | None:
         match node:
@@ -187,40 +187,40 @@ class Reader:
             self._wrong_form(node, what, _wanted(shape))
         return None
 
-    def _group(self, node: Node, shape: Group, what: str, spot: Position) -> Block | None:
+    def _group(self, node: Node, shape: Group, what: str, spot: Position) -> ParsedMapping | None:
         if not isinstance(node, MapNode):
             self._wrong_form(node, what, f"keys with values, such as '{shape.fields[0].key}: ...'")
             return None
-        heads, fields = self._fields(node, shape, what)
-        self._missing(shape.fields, heads, f"'{what}'" if shape is not self._top else "a scenario", spot)
-        self._exclusive(shape.exclusive, heads)
-        return Block(spot, heads, fields)
+        key_positions, fields = self._fields(node, shape, what)
+        self._missing(shape.fields, key_positions, f"'{what}'" if shape is not self._top else "a scenario", spot)
+        self._exclusive(shape.exclusive, key_positions)
+        return ParsedMapping(spot, key_positions, fields)
 
-    def _choice(self, node: Node, shape: Choice, what: str, spot: Position) -> Block | None:
+    def _choice(self, node: Node, shape: Choice, what: str, spot: Position) -> ParsedMapping | None:
         if not isinstance(node, MapNode):
             self._wrong_form(node, what, f"keys with values, such as '{shape.words[0].key}: ...'")
             return None
         before = len(self._report.problems)
-        heads, fields = self._fields(node, shape, what)
+        key_positions, fields = self._fields(node, shape, what)
         unknown = any(problem.code == "E202" for problem in self._report.problems[before:])
-        chosen = [word.key for word in shape.words if word.key in heads]
+        chosen = [word.key for word in shape.words if word.key in key_positions]
         article = "an" if shape.name[0] in "aeiou" else "a"
         if not chosen and not unknown:
             place = node.entries[0].key.spot if node.entries else node.spot
             self._report.add("E203", place, f"this {shape.name} has no {shape.noun}", "", shape.hint)
-        first, *more = sorted(chosen, key=lambda key: (heads[key].line, heads[key].column)) or ("",)
+        first, *more = sorted(chosen, key=lambda key: (key_positions[key].line, key_positions[key].column)) or ("",)
         for second in more:
             said = f"{article} {shape.name} with two {shape.noun}s: '{first}' and '{second}'"
             note = f"make it {article} {shape.name} of its own"
-            self._report.add("E204", heads[second], said, note, shape.hint)
-        self._exclusive(shape.exclusive, heads)
+            self._report.add("E204", key_positions[second], said, note, shape.hint)
+        self._exclusive(shape.exclusive, key_positions)
         if len(chosen) != 1:
             # Keep the other keys, so that references to its id still resolve.
-            return Block(node.entries[0].key.spot if node.entries else node.spot, heads, fields)
-        return Block(heads[chosen[0]], heads, fields, chosen[0])
+            return ParsedMapping(node.entries[0].key.spot if node.entries else node.spot, key_positions, fields)
+        return ParsedMapping(key_positions[chosen[0]], key_positions, fields, chosen[0])
 
     def _fields(self, node: MapNode, shape: Group | Choice, what: str) -> tuple[dict[str, Position], dict[str, Value]]:
-        heads: dict[str, Position] = {}
+        key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
         for entry in node.entries:
             key = entry.key.text
@@ -230,14 +230,14 @@ class Reader:
             if known is None:
                 self._unknown_key(entry.key, shape, what)
                 continue
-            heads[key] = entry.key.spot
-            if known.later:
+            key_positions[key] = entry.key.spot
+            if known.unavailable:
                 said = f"'{key}' is understood, and not available yet"
                 self._report.add(_code_of_later(shape), entry.key.spot, said, known.meaning)
             read = self.value(entry.value, known.shape, key, entry.key.spot)
             if read is not None:
                 fields[key] = read
-        return heads, fields
+        return key_positions, fields
 
     def _unknown_key(self, key: ScalarNode, shape: Group | Choice, what: str) -> None:
         if invalid := damaged(key.text):
@@ -254,24 +254,28 @@ class Reader:
         said = f"unknown key '{shortened(key.text)}' {where}"
         self._report.add("E201", key.spot, said, did_you_mean(key.text, words), f"Known here: {listed(words, 24)}.")
 
-    def _missing(self, fields: tuple[Key, ...], heads: Mapping[str, Position], what: str, spot: Position) -> None:
+    def _missing(
+        self, fields: tuple[Key, ...], key_positions: Mapping[str, Position], what: str, spot: Position
+    ) -> None:
         for one in fields:
-            if one.required and one.key not in heads:
+            if one.required and one.key not in key_positions:
                 said = f"{what} needs the key '{one.key}': {one.meaning}"
                 self._report.add("E203", spot, said, f"write '{one.key}: ...'")
 
-    def _exclusive(self, groups: tuple[tuple[str, ...], ...], heads: Mapping[str, Position]) -> None:
+    def _exclusive(self, groups: tuple[tuple[str, ...], ...], key_positions: Mapping[str, Position]) -> None:
         for group in groups:
-            written = sorted((heads[key].line, heads[key].column, key) for key in group if key in heads)
+            written = sorted(
+                (key_positions[key].line, key_positions[key].column, key) for key in group if key in key_positions
+            )
             for _, _, second in written[1:]:
                 said = f"'{written[0][2]}' and '{second}' exclude each other"
-                self._report.add("E208", heads[second], said, "take one of the two away")
+                self._report.add("E208", key_positions[second], said, "take one of the two away")
 
-    def _variants(self, node: Node, what: str, spot: Position) -> Block | None:
+    def _variants(self, node: Node, what: str, spot: Position) -> ParsedMapping | None:
         if not isinstance(node, MapNode):
             self._wrong_form(node, what, "a key of the scenario, then names with replacements")
             return None
-        heads: dict[str, Position] = {}
+        key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
         for entry in node.entries:
             key = entry.key.text
@@ -285,11 +289,11 @@ class Reader:
             if known is None:
                 self._unknown_key(entry.key, self._top, what)
                 continue
-            heads[key] = entry.key.spot
+            key_positions[key] = entry.key.spot
             read = self._keyed(entry.value, Keyed(Scalar("name"), known.shape), key, entry.key.spot)
             if read is not None:
                 fields[key] = read
-        return Block(spot, heads, fields)
+        return ParsedMapping(spot, key_positions, fields)
 
     def _group_for_list(self, node: ListNode, detailed: MapNode, what: str) -> None:
         """Report a list entry with details, and suggest the group form."""
@@ -308,7 +312,7 @@ class Reader:
         self._report.add("E206", node.spot, f"'{what}' is {form} here", f"write {wanted}")
 
 
-def read(tree: Node, top: Group, report: ProblemReport) -> Block | None:
+def read(tree: Node, top: Group, report: ProblemReport) -> ParsedMapping | None:
     """The typed values of a whole file; None if it is no group of keys at all."""
     if not isinstance(tree, MapNode):
         report.add("E206", tree.spot, "a scenario is a group of keys", "begin with 'ipchain: 1'")
@@ -316,7 +320,7 @@ def read(tree: Node, top: Group, report: ProblemReport) -> Block | None:
     value = Reader(report, top).value(
         tree, top, "a scenario", Position(tree.spot.source, tree.spot.line, tree.spot.column)
     )
-    return value if isinstance(value, Block) else None
+    return value if isinstance(value, ParsedMapping) else None
 
 
 _CODES_OF_LATER: Final = {"metric": "E693"}

@@ -98,7 +98,7 @@ def _type(shape: Shape) -> str:
         case OneOf() if len(shape.words) > MOST_LISTED:
             return f"see `ipchain explain '{shape.noun}'`"
         case OneOf():
-            return ", ".join(f"`{word}`{_LATER if word in shape.later else ''}" for word in shape.words)
+            return ", ".join(f"`{word}`{_LATER if word in shape.unavailable else ''}" for word in shape.words)
         case Items():
             return f"[{_type(shape.of)}]"
         case Pair():
@@ -123,7 +123,7 @@ def _checked_words() -> Iterator[str]:
     for name, metric in METRICS.items():
         narrowed = [key for key, can in (("`of`", metric.by_verb), ("`at_office`", metric.by_office)) if can]
         facts = ", ".join([metric.unit, metric.stat, *narrowed])
-        yield f"`{name}`{_LATER if metric.later else ''} | {facts} | {metric.meaning}"
+        yield f"`{name}`{_LATER if metric.unavailable else ''} | {facts} | {metric.meaning}"
     yield from ("", f"Statistics: {', '.join(f'`{name}` ({meaning})' for name, meaning in STATS.items())}.", "")
 
 

@@ -10,7 +10,7 @@ from dataclasses import replace
 from ipchain.names import OfficeId
 from ipchain.rights.actions import VERBS
 from ipchain.scenario.offices import known_codes, names_of, unknown_office
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row, Value, leaves
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Moment
 from ipchain.scenario.yaml.problems import MOST_PROBLEMS, Position, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
@@ -21,14 +21,14 @@ FORGED = frozenset({*VERBS, "propose"}) - {"answer", "unfreeze"}
 _ROLES = frozenset({"leader", "minority", "all"})
 
 
-def check_references(top: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
+def check_references(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Report every name that refers to nothing.
 
     `offices` is empty if the participants could not be read; then only codes that do not exist are reported.
     """
     written = {key: value for key, value in top.fields.items() if key != "offices"}
     ids = _ids(top, report)
-    parties = block.heads if (block := top.block("parties")) else {}
+    parties = block.key_positions if (block := top.block("parties")) else {}
     rights = dict.fromkeys(
         leaf.text for value in written.values() for leaf in leaves(value) if leaf.kind == "new-right"
     )
@@ -82,7 +82,7 @@ def _check_code(code: str, spot: Position, offices: tuple[OfficeId, ...], report
     unknown_office(code, spot, report)
 
 
-def _keyed_offices(top: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
+def _keyed_offices(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Office codes that stand as keys: weights, ballots, days. Names of chambers are free, even 'weights'."""
     blocks = list(_blocks(value for key, value in top.fields.items() if key != "offices"))
     chambers = [block.fields["chambers"] for block in blocks if "chambers" in block.fields]
@@ -91,12 +91,12 @@ def _keyed_offices(top: Block, offices: tuple[OfficeId, ...], report: ProblemRep
             continue
         for key in ("weights", "ballots", "gap_days", "days"):
             group = block.block(key)
-            for code, spot in group.heads.items() if group else ():
+            for code, spot in group.key_positions.items() if group else ():
                 if code not in offices:
                     _check_code(code, spot, offices, report)
 
 
-def _concerned_offices(top: Block, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
+def _concerned_offices(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """A motion concerns an office that takes part; only one to be admitted comes from outside."""
     for step in top.blocks("steps"):
         details = step.block("propose")
@@ -106,12 +106,12 @@ def _concerned_offices(top: Block, offices: tuple[OfficeId, ...], report: Proble
             _check_code(leaf.text, leaf.spot, () if joins else offices, report)
 
 
-def _thieves(top: Block, report: ProblemReport) -> None:
+def _thieves(top: ParsedMapping, report: ProblemReport) -> None:
     """Check that a step signed by a thief makes an entry, and that a fault steals the office's event key."""
     stolen = {
         key.get("office", str)
         for fault in top.items("faults")
-        if isinstance(fault, Block) and (key := fault.block("key")) and key.get("event", str) == "stolen"
+        if isinstance(fault, ParsedMapping) and (key := fault.block("key")) and key.get("event", str) == "stolen"
         if (key.get("role", str) or "event") == "event"
     }
     for step in top.blocks("steps"):
@@ -121,7 +121,7 @@ def _thieves(top: Block, report: ProblemReport) -> None:
         office = details.get("at_office", str)
         if step.word not in FORGED:
             report.add("E302", leaf.spot, f"a thief hands in nothing with '{step.word}'", "take 'signed_by' away")
-        elif "confidential" in step.heads:
+        elif "confidential" in step.key_positions:
             report.add("E302", leaf.spot, "a thief cannot seal a confidential text", "take 'confidential' away")
         elif office is not None and office not in stolen:
             said = f"nobody steals the event key of {office}"
@@ -142,14 +142,14 @@ def _known(names: Iterable[str]) -> tuple[str, ...]:
     return (f"Known here: {known}.",) if known else ()
 
 
-def _ids(top: Block, report: ProblemReport) -> Mapping[str, str]:
+def _ids(top: ParsedMapping, report: ProblemReport) -> Mapping[str, str]:
     """The ids of steps (with their verb) and faults (with the word `fault`); an id names one thing in a file."""
     ids: dict[str, str] = {}
     for sections in (("steps", "faults"), ("load",), ("expect",)):
         lines: dict[str, int] = {}
         for where, item in [(section, item) for section in sections for item in top.items(section)]:
-            leaf = item.leaf("id") if isinstance(item, Block) else None
-            if leaf is None or not isinstance(item, Block):
+            leaf = item.leaf("id") if isinstance(item, ParsedMapping) else None
+            if leaf is None or not isinstance(item, ParsedMapping):
                 continue
             if leaf.text in lines:
                 said = f"the id '{leaf.text}' stands twice; line {lines[leaf.text]} has it already"
@@ -160,10 +160,10 @@ def _ids(top: Block, report: ProblemReport) -> Mapping[str, str]:
     return ids
 
 
-def _roles_of_steps(top: Block, ids: Mapping[str, str], report: ProblemReport) -> None:
+def _roles_of_steps(top: ParsedMapping, ids: Mapping[str, str], report: ProblemReport) -> None:
     """A certificate comes from a certify step, a vote belongs to a proposal, a text that is shown was confidential."""
     confidential = [
-        name for step in top.blocks("steps") if "confidential" in step.heads and (name := step.get("id", str))
+        name for step in top.blocks("steps") if "confidential" in step.key_positions and (name := step.get("id", str))
     ]
     wanted = {"certificate_of": "certify", "proposal": "propose"}
     for block in _blocks(top.fields.values()):
@@ -179,7 +179,7 @@ def _roles_of_steps(top: Block, ids: Mapping[str, str], report: ProblemReport) -
             report.add("E404", leaf.spot, said, "write 'confidential: {to: [...], text: ...}' there")
 
 
-def _rights_in_order(top: Block, report: ProblemReport) -> None:
+def _rights_in_order(top: ParsedMapping, report: ProblemReport) -> None:
     """A right is used after it was filed (E403), and licensed where it has an entry or was extended to (E407)."""
     steps = top.blocks("steps")
     filed_later = {right: number for number, step in enumerate(steps) if (right := _filed(step))}
@@ -212,7 +212,7 @@ def _rights_in_order(top: Block, report: ProblemReport) -> None:
             _territory(details, right, reach, report)
 
 
-def _votes_in_order(top: Block, report: ProblemReport) -> None:
+def _votes_in_order(top: ParsedMapping, report: ProblemReport) -> None:
     """A motion is voted on after it was proposed (E403)."""
     steps = top.blocks("steps")
     proposed = {step.get("id", str): number for number, step in enumerate(steps) if step.word == "propose"}
@@ -225,18 +225,18 @@ def _votes_in_order(top: Block, report: ProblemReport) -> None:
             report.add("E403", leaf.spot, said, f"it is proposed in line {steps[made].spot.line}")
 
 
-def _filed(step: Block) -> str | None:
+def _filed(step: ParsedMapping) -> str | None:
     details = step.block("register")
     return details.get("right", str) if details else None
 
 
-def _earlier(step: Block, other: Block) -> bool:
+def _earlier(step: ParsedMapping, other: ParsedMapping) -> bool:
     """True when both moments are written and this one is the earlier."""
     mine, others = step.get("at", int), other.get("at", int)
     return mine is not None and others is not None and mine < others
 
 
-def _territory(details: Block, right: str, reach: Mapping[str, list[str]], report: ProblemReport) -> None:
+def _territory(details: ParsedMapping, right: str, reach: Mapping[str, list[str]], report: ProblemReport) -> None:
     covered = reach.get(right)
     for item in details.items("territory"):
         if covered and isinstance(item, Leaf) and item.text not in covered and "" not in covered:
@@ -244,26 +244,28 @@ def _territory(details: Block, right: str, reach: Mapping[str, list[str]], repor
             report.add("E407", item.spot, said, f"it reaches {listed(covered)}; extend it first")
 
 
-def check_comparison(top: Block, report: ProblemReport) -> None:
+def check_comparison(top: ParsedMapping, report: ProblemReport) -> None:
     """Axes are keys of `variants` (E406), and their values names of variants (E405)."""
     variants, compare = top.block("variants"), top.block("compare")
     known = (
-        {key: tuple(group.heads) for key, group in variants.fields.items() if isinstance(group, Block)}
+        {key: tuple(group.key_positions) for key, group in variants.fields.items() if isinstance(group, ParsedMapping)}
         if variants
         else {}
     )
-    cells: list[Block] = []
+    cells: list[ParsedMapping] = []
     if compare:
         cells += [block for key in ("axes", "baseline") if (block := compare.block(key))]
-        cells += [item for key in ("include", "exclude") for item in compare.items(key) if isinstance(item, Block)]
+        cells += [
+            item for key in ("include", "exclude") for item in compare.items(key) if isinstance(item, ParsedMapping)
+        ]
     for item in top.items("expect"):
-        if isinstance(item, Block) and (where := item.block("where")):
+        if isinstance(item, ParsedMapping) and (where := item.block("where")):
             cells.append(where)
     for cell in cells:
         for axis, value in cell.fields.items():
             if axis not in known:
                 said = f"no variants are given for '{shortened(axis)}'"
-                report.add("E406", cell.heads[axis], said, did_you_mean(axis, known), *_known(known))
+                report.add("E406", cell.key_positions[axis], said, did_you_mean(axis, known), *_known(known))
                 continue
             for leaf in leaves(value):
                 if leaf.text not in known[axis]:
@@ -271,9 +273,9 @@ def check_comparison(top: Block, report: ProblemReport) -> None:
                     report.add("E405", leaf.spot, said, did_you_mean(leaf.text, known[axis]), *_known(known[axis]))
 
 
-def _blocks(values: Iterable[Value]) -> Iterable[Block]:
+def _blocks(values: Iterable[Value]) -> Iterable[ParsedMapping]:
     for value in values:
-        if isinstance(value, Block):
+        if isinstance(value, ParsedMapping):
             yield value
             yield from _blocks(value.fields.values())
         elif isinstance(value, Row):

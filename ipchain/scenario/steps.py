@@ -42,17 +42,17 @@ from ipchain.scenario.binding import (
     OneOf,
     Scalar,
     build,
+    dataclass_key,
+    read_chosen_key,
     read_fields,
     read_offices,
     read_value,
-    read_word,
-    word,
     write_fields,
     write_value,
 )
 from ipchain.scenario.figures import term_text
 from ipchain.scenario.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, motion, rule_from
-from ipchain.scenario.parsed import Block, ProblemReport
+from ipchain.scenario.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
 
 
@@ -298,22 +298,22 @@ class Load:
 _MOST_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
 
 
-def confidential_of(step: Block, report: ProblemReport) -> Confidential | None:
+def confidential_of(step: ParsedMapping, report: ProblemReport) -> Confidential | None:
     """The confidential text of a step; None if it is absent or invalid."""
     block = step.block("confidential")
     if block is None:
         return None
     if _VERBS[step.word].action is None:
         said = f"a step with '{step.word}' enters nothing that could be confidential"
-        report.add("E209", step.heads["confidential"], said, "put it beside register, assign or license")
+        report.add("E209", step.key_positions["confidential"], said, "put it beside register, assign or license")
         return None
     if step.get("signed_by", str) == "thief":
         said = "a thief of the event key has no key for confidential texts"
-        report.add("E209", step.heads["confidential"], said, "take 'confidential' or 'signed_by' away")
+        report.add("E209", step.key_positions["confidential"], said, "take 'confidential' or 'signed_by' away")
         return None
     readers = tuple(OfficeId(code) for code in dict.fromkeys(block.values("to", str)))
     text, withheld = block.get("text", str), block.get("withheld", int)
-    if not {"text", "withheld"} & set(block.heads):
+    if not {"text", "withheld"} & set(block.key_positions):
         report.add("E203", block.spot, "it has no text", "write 'text: ...'")
     elif text is not None and (size := len(text.encode())) > MOST_TEXT_BYTES:
         said = f"this text has {size:,} bytes; {MOST_TEXT_BYTES:,} are allowed"
@@ -370,7 +370,7 @@ _ALSO: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
 _OF_ANY: Final = ("at_office", "decision", "open_for")
 
 
-def _read_propose(details: Block, context: Context) -> Propose | None:
+def _read_propose(details: ParsedMapping, context: Context) -> Propose | None:
     office, kind = details.get("at_office", str), details.get("decision", str)
     if office is None or kind is None:
         return None
@@ -381,29 +381,31 @@ def _read_propose(details: Block, context: Context) -> Propose | None:
     return Propose(OfficeId(office), content, open_for_us) if content is not None else None
 
 
-def _check_vote(fields: Fields, details: Block, context: Context) -> None:
+def _check_vote(fields: Fields, details: ParsedMapping, context: Context) -> None:
     ballots = details.block("ballots")
-    if ballots is not None and not ballots.heads:
+    if ballots is not None and not ballots.key_positions:
         context.report.add(
-            "E206", details.heads["ballots"], "'ballots' names nobody", "write 'ballots: {EM: yes, RU: no}'"
+            "E206", details.key_positions["ballots"], "'ballots' names nobody", "write 'ballots: {EM: yes, RU: no}'"
         )
     if not fields.get("ballots"):
         fields.pop("ballots", None)
 
 
-def _keys(details: Block, kind: str, report: ProblemReport) -> None:
+def _keys(details: ParsedMapping, kind: str, report: ProblemReport) -> None:
     """Report missing and irrelevant keys of a motion."""
     for key in _NEEDED[kind]:
-        if key not in details.heads:
+        if key not in details.key_positions:
             field = PROPOSE.field(key)
             meaning = field.meaning.removeprefix(f"for {kind}: ") if field else ""
             report.add("E203", details.fields["decision"].spot, f"'{kind}' needs the key '{key}': {meaning}")
-    for key, head in details.heads.items():
+    for key, head in details.key_positions.items():
         if key not in (*_OF_ANY, *_NEEDED[kind], *_ALSO.get(kind, ())):
             report.add("E209", head, f"'{key}' says nothing about '{kind}'", "take it away")
 
 
-def _content(details: Block, kind: DecisionKind, constitution: Constitution, report: ProblemReport) -> Content | None:
+def _content(
+    details: ParsedMapping, kind: DecisionKind, constitution: Constitution, report: ProblemReport
+) -> Content | None:
     if kind == "change-rules":
         return _change_of_rules(details, constitution, report)
     if kind == "upgrade":
@@ -429,11 +431,11 @@ def _content(details: Block, kind: DecisionKind, constitution: Constitution, rep
             return None  # not available yet, already reported
 
 
-def _change_of_rules(details: Block, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
+def _change_of_rules(details: ParsedMapping, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
     becomes = details.block("becomes")
     if becomes is None:
         return None
-    if not becomes.heads:
+    if not becomes.key_positions:
         report.add("E203", becomes.spot, "it does not say what the rule becomes", "write 'becomes: {quota: 3/4}'")
     named = details.get("rule", str) or ALL_DECISIONS
     kind = "" if named == ALL_DECISIONS else named
@@ -544,7 +546,7 @@ _SIGNED: Final = Key("signed", Scalar("date"), "the day of the contract", defaul
 _DEAL: Final = Key("deal", Scalar("name"), "the deal it is a part of: all its steps, or none", default="none")
 _GROUNDS: Final = Key("grounds", Scalar("text"), "the reasons given", default="none")
 _BY: Final = Key("by", Scalar("party"), "the party that asks for it", default="the owners of record")
-_FORMAT: Final = Key("format", Scalar("text"), "the format of the certificate", later=True)
+_FORMAT: Final = Key("format", Scalar("text"), "the format of the certificate", unavailable=True)
 _MEMBER: Final = (Key("office", Scalar("office"), "the office this is about", required=True),)
 
 _SIMPLE: Final = (_RIGHT, _AT_OFFICE, _GROUNDS, _BY)
@@ -565,7 +567,7 @@ class _Verb(NamedTuple):
 
 _TABLE: Final = (
     _Verb(
-        word(
+        dataclass_key(
             "register",
             Register,
             "a right is filed at an office",
@@ -583,7 +585,7 @@ _TABLE: Final = (
         action=_register,
     ),
     _Verb(
-        word(
+        dataclass_key(
             "extend",
             Extend,
             "a right is extended to further offices",
@@ -595,7 +597,7 @@ _TABLE: Final = (
         outcomes=("accepted", "refused", "partly", "pending"),
     ),
     _Verb(
-        word(
+        dataclass_key(
             "assign",
             Assign,
             "a right, or a part of it, gets a new owner",
@@ -612,7 +614,7 @@ _TABLE: Final = (
         action=_assign,
     ),
     _Verb(
-        word(
+        dataclass_key(
             "license",
             License,
             "the owner allows a party to use the right",
@@ -631,7 +633,7 @@ _TABLE: Final = (
         action=_license,
     ),
     _Verb(
-        word(
+        dataclass_key(
             "record",
             Simple,
             "an office notes in its own register who bought a right at another office",
@@ -641,27 +643,27 @@ _TABLE: Final = (
         action=lambda act: actions.Record(act.right),
     ),
     _Verb(
-        word("renew", Simple, "a right is kept up for a further term", *_SIMPLE),
+        dataclass_key("renew", Simple, "a right is kept up for a further term", *_SIMPLE),
         action=lambda act: actions.Renew(act.right),
     ),
     _Verb(
-        word("surrender", Simple, "a right is given up", *_SIMPLE),
+        dataclass_key("surrender", Simple, "a right is given up", *_SIMPLE),
         action=lambda act: actions.Surrender(act.right, PartyId(act.by or "")),
     ),
     _Verb(
-        word("correct", Simple, "an entry is corrected", *_SIMPLE),
+        dataclass_key("correct", Simple, "an entry is corrected", *_SIMPLE),
         action=lambda act: actions.Correct(act.right, "", "", "", act.grounds),
     ),
     _Verb(
-        word("oppose", Simple, "a party opposes a right", *_SIMPLE),
+        dataclass_key("oppose", Simple, "a party opposes a right", *_SIMPLE),
         action=lambda act: actions.Oppose(act.right, PartyId(act.by or ""), act.grounds),
     ),
     _Verb(
-        word("freeze", Simple, "dealings with a right are stopped, such as by a court", *_SIMPLE),
+        dataclass_key("freeze", Simple, "dealings with a right are stopped, such as by a court", *_SIMPLE),
         action=lambda act: actions.Freeze(act.right, PartyId(act.by or ""), act.grounds),
     ),
     _Verb(
-        word(
+        dataclass_key(
             "decide",
             Decide,
             "an office decides an opposition or an application",
@@ -673,11 +675,11 @@ _TABLE: Final = (
         action=lambda act: actions.Decide(act.right, act.upheld, act.grounds),
     ),
     _Verb(
-        word("certify", Certify, "an office issues a certificate of the entry", _RIGHT, _AT_OFFICE, _FORMAT),
+        dataclass_key("certify", Certify, "an office issues a certificate of the entry", _RIGHT, _AT_OFFICE, _FORMAT),
         outcomes=("issued", "refused"),
     ),
     _Verb(
-        word(
+        dataclass_key(
             "verify",
             Verify,
             "an office checks a certificate by itself",
@@ -688,7 +690,7 @@ _TABLE: Final = (
         outcomes=("valid", "invalid", "refused"),
     ),
     _Verb(
-        word(
+        dataclass_key(
             "disclose",
             Disclose,
             "an office shows a confidential text to others, who check that it is the right one",
@@ -701,7 +703,9 @@ _TABLE: Final = (
         outcomes=("valid", "invalid", "refused"),
     ),
     _Verb(
-        word("query", Query, "an office is asked what its copy of the ledger says", _RIGHT, _AT_OFFICE, _LATEST),
+        dataclass_key(
+            "query", Query, "an office is asked what its copy of the ledger says", _RIGHT, _AT_OFFICE, _LATEST
+        ),
         outcomes=("answered", "refused"),
     ),
     _Verb(
@@ -719,7 +723,7 @@ _TABLE: Final = (
         outcomes=("final", "refused"),
     ),
     _Verb(
-        word(
+        dataclass_key(
             "vote",
             Vote,
             "the offices vote on a proposal",
@@ -739,7 +743,7 @@ _TABLE: Final = (
             "join",
             Group("join", _MEMBER),
             "an office becomes a member; by a vote: 'propose' with 'admit-office'",
-            later=True,
+            unavailable=True,
         )
     ),
     _Verb(
@@ -747,15 +751,17 @@ _TABLE: Final = (
             "leave",
             Group("leave", _MEMBER),
             "an office leaves the consortium; by a vote: 'propose' with 'expel-office'",
-            later=True,
+            unavailable=True,
         )
     ),
     _Verb(
-        word("rotate-key", RotateKey, "an office gets a new key; the old one agrees", _AT_OFFICE, _CHANGED_ROLE),
+        dataclass_key(
+            "rotate-key", RotateKey, "an office gets a new key; the old one agrees", _AT_OFFICE, _CHANGED_ROLE
+        ),
         outcomes=("final", "refused"),
     ),
     _Verb(
-        word(
+        dataclass_key(
             "new-store",
             NewStore,
             "an office restarts with a new consensus key and an empty store (simulation only)",
@@ -763,12 +769,12 @@ _TABLE: Final = (
         ),
         outcomes=("restarted",),
     ),
-    _Verb(Key("upgrade", Group("upgrade", _MEMBER), "an office gets a new version", later=True)),
+    _Verb(Key("upgrade", Group("upgrade", _MEMBER), "an office gets a new version", unavailable=True)),
 )
 _VERBS: Final = {verb.word.key: verb for verb in _TABLE}
 
 OUTCOMES: Final[Mapping[str, tuple[str, ...]]] = {
-    name: verb.outcomes for name, verb in _VERBS.items() if not verb.word.later
+    name: verb.outcomes for name, verb in _VERBS.items() if not verb.word.unavailable
 }
 """How a step with this verb can end."""
 
@@ -879,7 +885,7 @@ LOAD: Final = Group(
 # ---- reading, writing, and requests -------------------------------------------------------------
 
 
-def with_ids(blocks: Sequence[Block], prefix: str) -> Iterator[tuple[str, Block]]:
+def with_ids(blocks: Sequence[ParsedMapping], prefix: str) -> Iterator[tuple[str, ParsedMapping]]:
     """Each block with its written id, or a generated one such as `step-3`."""
     taken = {written for block in blocks if (written := block.get("id", str)) is not None}
     for number, block in enumerate(blocks, 1):
@@ -895,11 +901,11 @@ def generated_id(prefix: str, number: int, taken: set[str]) -> str:
     return made
 
 
-def parse_steps(top: Block, context: Context) -> tuple[Step, ...]:
+def parse_steps(top: ParsedMapping, context: Context) -> tuple[Step, ...]:
     """The valid steps in file order. A step without `at` and `after` waits for the one before it."""
     steps: list[Step] = []
     for name, block in with_ids(top.blocks("steps"), "step"):
-        act = read_word(STEP, block, context)
+        act = read_chosen_key(STEP, block, context)
         if act is None:
             continue
         previous = steps[-1].id if steps and "at" not in block.fields else None
@@ -910,11 +916,11 @@ def parse_steps(top: Block, context: Context) -> tuple[Step, ...]:
     return tuple(steps)
 
 
-def parse_load(top: Block, duration_us: Micros, context: Context) -> tuple[Load, ...]:
+def parse_load(top: ParsedMapping, duration_us: Micros, context: Context) -> tuple[Load, ...]:
     """The valid entries of background load in file order."""
     defaults = {"at_offices": context.offices, "shared": False, "from_us": 0, "until_us": duration_us}
     loads = (
-        build(LOAD, block, context, id=name, line=block.spot_of("register").line, **defaults)
+        build(LOAD, block, context, id=name, line=block.position_of("register").line, **defaults)
         for name, block in with_ids(top.blocks("load"), "load")
     )
     return tuple(filter(None, loads))

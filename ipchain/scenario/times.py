@@ -14,7 +14,7 @@ from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.figures import span_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parsed import Block, Leaf, ProblemReport, Row
+from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
 from ipchain.scenario.scalars import Moment
 from ipchain.scenario.steps import Jump, Step
 
@@ -39,7 +39,7 @@ AFTER_THE_LAST: Final[Micros] = 2 * MINUTE
 """Without `duration`, a run continues this long after its last known event."""
 
 
-def duration_of(top: Block) -> Micros:
+def duration_of(top: ParsedMapping) -> Micros:
     """The written length of a run, or the last known moment and two minutes."""
     written = top.get("duration", int)
     if written is not None:
@@ -47,7 +47,7 @@ def duration_of(top: Block) -> Micros:
     moments: list[Micros] = [0]
     for section in ("steps", "faults", "load"):
         for item in top.items(section):
-            if isinstance(item, Block):
+            if isinstance(item, ParsedMapping):
                 begin = item.get("at", int) or item.get("from", int) or 0
                 lasts = item.get("for", int) or _open_for(top, item)
                 moments += [
@@ -58,21 +58,21 @@ def duration_of(top: Block) -> Micros:
     return max(moments) + AFTER_THE_LAST
 
 
-def _between(item: Block) -> list[Leaf]:
+def _between(item: ParsedMapping) -> list[Leaf]:
     """The two moments between which chaos is drawn; none for anything else."""
     inner = item.block("chaos")
     row = inner.fields.get("between") if inner is not None else None
     return [leaf for leaf in row.items if isinstance(leaf, Leaf)] if isinstance(row, Row) else []
 
 
-def _open_for(top: Block, step: Block) -> Micros:
+def _open_for(top: ParsedMapping, step: ParsedMapping) -> Micros:
     """How long votes can be cast on the motion of a step at most, so that its end is seen; 0 for other steps."""
     details = step.block("propose")
     if details is None:
         return 0
     governance = top.block("governance")
     decisions = governance.block("decisions") if governance else None
-    rules = [block for block in (decisions.fields.values() if decisions else ()) if isinstance(block, Block)]
+    rules = [block for block in (decisions.fields.values() if decisions else ()) if isinstance(block, ParsedMapping)]
     general = (governance.get("open_for", int) if governance else None) or Rule().period_us
     return details.get("open_for", int) or max([general, *(rule.get("open_for", int) or 0 for rule in rules)])
 
@@ -98,9 +98,9 @@ def earliest_moments(steps: tuple[Step, ...]) -> Mapping[str, Micros]:
     return known
 
 
-def check_times(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def check_times(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Report what ends too late (E501), cannot be over in time (E502) or ends too early (E503), and circles (E505)."""
-    if "duration" in top.heads and "duration" not in top.fields:
+    if "duration" in top.key_positions and "duration" not in top.fields:
         return
     if scenario.duration_us == 0:
         report.add("E302", top.fields["duration"].spot, "a run lasts longer than nothing", "write '5 min'")
@@ -110,11 +110,11 @@ def check_times(top: Block, scenario: Scenario, report: ProblemReport) -> None:
     _within(top, scenario, report)
 
 
-def _inside(top: Block, duration_us: Micros, report: ProblemReport) -> None:
+def _inside(top: ParsedMapping, duration_us: Micros, report: ProblemReport) -> None:
     end = f"the run ends at {span_text(duration_us)}"
     for section in ("steps", "faults", "load"):
         for item in top.items(section):
-            if not isinstance(item, Block):
+            if not isinstance(item, ParsedMapping):
                 continue
             begin = item.get("at", int) or item.get("from", int) or 0
             for key in ("at", "from", "until"):
@@ -135,9 +135,9 @@ def _inside(top: Block, duration_us: Micros, report: ProblemReport) -> None:
                 report.add("E501", item.fields["for"].spot, f"this fault ends at {span_text(begin + lasts)}", note)
 
 
-def _circles(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _circles(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     sound = earliest_moments(scenario.steps)
-    by_line = {item.spot.line: item for item in top.items("steps") if isinstance(item, Block)}
+    by_line = {item.spot.line: item for item in top.items("steps") if isinstance(item, ParsedMapping)}
     for step in scenario.steps:
         if step.id not in sound and step.after in {other.id for other in scenario.steps}:
             block = by_line[step.line]
@@ -148,13 +148,13 @@ def _circles(top: Block, scenario: Scenario, report: ProblemReport) -> None:
             return
 
 
-def _within(top: Block, scenario: Scenario, report: ProblemReport) -> None:
+def _within(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """`within` counts from the step or from `after`; its end lies inside the run."""
     earliest = earliest_moments(scenario.steps)
     faults = {fault.id: fault for fault in scenario.faults}
     for item in top.items("expect"):
-        within = item.get("within", int) if isinstance(item, Block) else None
-        if within is None or not isinstance(item, Block):
+        within = item.get("within", int) if isinstance(item, ParsedMapping) else None
+        if within is None or not isinstance(item, ParsedMapping):
             continue
         begin: Micros | None = None
         moment, outcome, entry = item.get("after", Moment), item.block("outcome"), item.block("eventually")

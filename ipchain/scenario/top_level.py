@@ -23,7 +23,7 @@ from ipchain.scenario.governance import GOVERNANCE
 from ipchain.scenario.governance import GOVERNANCE_WORDS as GOVERNANCE_MODELS
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import NETWORK
-from ipchain.scenario.parsed import Block, Leaf, Row
+from ipchain.scenario.parsed import Leaf, ParsedMapping, Row
 from ipchain.scenario.steps import LOAD, STEP
 from ipchain.scenario.yaml.writing import flow
 
@@ -33,7 +33,7 @@ OFFICE: Final = Group(
         Key("name", Scalar("text"), "the name of an invented office"),
         Key("near", Scalar("office"), "the real office whose location it shares"),
         Key("weight", Scalar("whole"), "its weight", default="1"),
-        Key("keys", OneOf("kind of keys", {"own": "it keeps its own key"}), "who keeps its key", later=True),
+        Key("keys", OneOf("kind of keys", {"own": "it keeps its own key"}), "who keeps its key", unavailable=True),
         Key("review", Scalar("duration"), "how long a clerk takes for each request", default="0 s"),
     ),
 )
@@ -60,7 +60,7 @@ BUDGET: Final = Group(
 
 
 def _read_authors(authors: Row, _context: Context) -> tuple[str, ...]:
-    names = (item.leaf("name") if isinstance(item, Block) else item for item in authors.items)
+    names = (item.leaf("name") if isinstance(item, ParsedMapping) else item for item in authors.items)
     return tuple(str(name.value) for name in names if isinstance(name, Leaf))
 
 

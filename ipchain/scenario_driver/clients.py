@@ -20,7 +20,7 @@ from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.obligations import answer_reference
 from ipchain.office.queries import Answer as Reply
 from ipchain.office.queries import CertificateCheck, CertificateQuery, Question, RightQuery
-from ipchain.office.state import Inquiry, Request
+from ipchain.office.state import ReadBarrier, Request
 from ipchain.rights.actions import Answer, decode_action
 from ipchain.scenario.guarantees import changes_keys
 from ipchain.scenario.steps import (
@@ -154,7 +154,7 @@ class Clients:
             office.code: {} for office in scenario.offices
         }
         self._certificates: dict[str, Certificate] = {}
-        self._awaited: dict[str, tuple[Extension, OfficeId]] = {}
+        self._awaited_answers: dict[str, tuple[Extension, OfficeId]] = {}
         self._motions: dict[str, MotionStatus] = {}
         self._votes: dict[str, VoteStep] = {}
         """The `vote` steps in progress, by id."""
@@ -168,9 +168,9 @@ class Clients:
             self._world.record(0, DealAnnounced(deal, steps))
         for step in self._world.scenario.steps:
             if step.at_us is not None:
-                self._due_at(step.at_us, step)
+                self._schedule_step(step.at_us, step)
             elif step.after is None:
-                self._due_at(0, step)
+                self._schedule_step(0, step)
         for load in self._world.scenario.load:
             plan_load(self._world, load, self.submit)
 
@@ -196,9 +196,9 @@ class Clients:
         """React to executed entries, restarts, confirmed reads and motions."""
         if type(event) is EntryExecuted:
             if event.office == event.signer:
-                self._executed(now, event)
+                self._on_executed(now, event)
             elif event.verb == "answer":
-                self._answered(now, event)
+                self._on_extension_answer(now, event)
         elif type(event) is OfficeStarted and event.again:
             self._world.at(now, lambda then: self._resubmit_lost(then, event.office))
         elif type(event) is CopyConfirmed:
@@ -210,10 +210,10 @@ class Clients:
 
     # ---- steps -----------------------------------------------------------------------------------
 
-    def _due_at(self, due: Micros, step: Step) -> None:
-        self._world.at(due, lambda now: self._due(now, step, due))
+    def _schedule_step(self, due: Micros, step: Step) -> None:
+        self._world.at(due, lambda now: self._run_step(now, step, due))
 
-    def _due(self, now: Micros, step: Step, due: Micros) -> None:
+    def _run_step(self, now: Micros, step: Step, due: Micros) -> None:
         act = step.act
         if isinstance(act, Jump):
             self._calendar.jump(act.by)
@@ -225,9 +225,9 @@ class Clients:
             return
         right = self._right_of(step)
         self._world.record(now, Requested(step.id, True, act.at_office, step.verb, right, due))
-        self._reached(now, step.id, "submitted")
+        self._start_dependents(now, step.id, "submitted")
         if isinstance(act, Query) and act.latest:
-            self.submit(now, act.at_office, step.id, Inquiry())
+            self.submit(now, act.at_office, step.id, ReadBarrier())
         elif isinstance(act, Certify | Verify | Query):
             self._query(now, step)
         elif isinstance(act, Disclose):
@@ -333,15 +333,15 @@ class Clients:
     ) -> None:
         """Record the outcome of a step and start the steps that wait for it."""
         self._world.record(now, StepDecided(step.id, outcome, reason, by_office))
-        self._reached(now, step.id, "final")
+        self._start_dependents(now, step.id, "final")
 
-    def _reached(self, now: Micros, step_id: str, milestone: str) -> None:
+    def _start_dependents(self, now: Micros, step_id: str, milestone: str) -> None:
         """Start the steps that wait for this milestone, once, even if a lost request is accepted again."""
         if (step_id, milestone) in self._milestones:
             return
         self._milestones.add((step_id, milestone))
         for dependent in self._dependents.get((step_id, milestone), ()):
-            self._due_at(now, dependent)
+            self._schedule_step(now, dependent)
 
     # ---- ballots ---------------------------------------------------------------------------------
 
@@ -350,7 +350,7 @@ class Clients:
         self._votes[step.id] = VoteStep(step, act)
         for office, _ in act.ballots:
             self._world.record(now, Requested(step.id, True, office, step.verb, act.proposal, due))
-        self._reached(now, step.id, "submitted")
+        self._start_dependents(now, step.id, "submitted")
         for office, choice in act.ballots:
             self.submit(now, office, step.id, Ballot(act.proposal, choice))
 
@@ -390,7 +390,7 @@ class Clients:
     def _accepted(self, now: Micros, office_id: OfficeId, reference: str) -> None:
         ballots = self._votes.get(reference)
         if reference in self._steps and (ballots is None or ballots.accept(office_id)):
-            self._reached(now, reference, "accepted")
+            self._start_dependents(now, reference, "accepted")
 
     def _resubmit(self, now: Micros, office_id: OfficeId, reference: str) -> None:
         request = self._open[office_id].get(reference)
@@ -405,7 +405,7 @@ class Clients:
 
     # ---- outcomes --------------------------------------------------------------------------------
 
-    def _executed(self, now: Micros, event: EntryExecuted) -> None:
+    def _on_executed(self, now: Micros, event: EntryExecuted) -> None:
         if event.outcome == "repeated" or event.reason in KEY_FAULTS:
             return  # its key has ended meanwhile, so the office signs the entry again
         if self._open[event.office].pop(event.reference, None) is None:
@@ -416,7 +416,10 @@ class Clients:
         if isinstance(step.act, Extend) and event.outcome != "refused":
             extension = Extension(step, step.act)
             for office in step.act.to:
-                self._awaited[answer_reference(Digest(bytes.fromhex(event.entry)), office)] = (extension, office)
+                self._awaited_answers[answer_reference(Digest(bytes.fromhex(event.entry)), office)] = (
+                    extension,
+                    office,
+                )
             return
         ballots = self._votes.get(step.id)
         if ballots is not None:
@@ -425,9 +428,9 @@ class Clients:
         elif not isinstance(step.act, Vote):
             self.decide(now, step, event.outcome, event.reason)
 
-    def _answered(self, now: Micros, event: EntryExecuted) -> None:
+    def _on_extension_answer(self, now: Micros, event: EntryExecuted) -> None:
         """Count an answer to an extension once the requesting office has executed it."""
-        awaited = self._awaited.get(event.reference)
+        awaited = self._awaited_answers.get(event.reference)
         if awaited is None:
             return
         extension, designated = awaited

@@ -20,7 +20,7 @@ from unittest.mock import patch
 from closed_loop import ClosedLoop
 
 from ipchain.consensus.catalogue import core_factory
-from ipchain.consensus.core import Commit, Observe, Seat
+from ipchain.consensus.core import Commit, CoreContext, Observe
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.experiment.generated_scenarios import generated_scenario, uniform_network
@@ -193,7 +193,7 @@ class BareOffice:
         self._ready = deque()
         self._blocks = []
         self._core = core_factory(scenario.consensus.settings)(
-            Seat(me, Roster(members), self, self, Unsigned(me), Unsigned(), RandomStream(1, f"bench:{me}"), ())
+            CoreContext(me, Roster(members), self, self, Unsigned(me), Unsigned(), RandomStream(1, f"bench:{me}"), ())
         )
 
     def start(self, now):

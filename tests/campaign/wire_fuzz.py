@@ -40,7 +40,7 @@ from wire_harness import EPOCH, INSTANCE, KIND_OF, LIAR, ME, OFFICES, PEER, Wire
 from wire_samples import SAMPLES, frame_of, plain
 
 from ipchain.consensus.catalogue import MODELS, core_factory
-from ipchain.consensus.core import Seat
+from ipchain.consensus.core import CoreContext
 from ipchain.encoding import encode
 from ipchain.identity.roster import Roster
 from ipchain.node.wire.fields import FIELDS, Code, Fields, Flag, Many, Number, Octets
@@ -218,7 +218,7 @@ class Target:
         wire = self.wire
         verifier = wire.epoch_members.verifier.inner
         self.mempool = Mempool(ME, verifier)
-        seat = Seat(
+        seat = CoreContext(
             me=ME,
             roster=Roster(wire.epoch_members.membership),
             pending=self.mempool,

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from typing import Self
 
-from ipchain.consensus.core import Broadcast, CancelTimer, Commit, Observe, Persist, Seat, Send, SetTimer
+from ipchain.consensus.core import Broadcast, CancelTimer, Commit, CoreContext, Observe, Persist, Send, SetTimer
 from ipchain.errors import invariant
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership, Roster
@@ -82,9 +82,9 @@ class Cluster:
         self.now = 0
         self.filed = 0
 
-    def seat(self, office: str) -> Seat:
+    def seat(self, office: str) -> CoreContext:
         place = self.places[office]
-        return Seat(
+        return CoreContext(
             me=office,
             roster=self.roster,
             pending=place.pending,

@@ -17,12 +17,12 @@ from ipchain.consensus.catalogue import core_factory, next_epoch_of
 from ipchain.consensus.core import (
     Broadcast,
     Commit,
+    CoreContext,
     Effect,
     Message,
     Observe,
     Persist,
     Record,
-    Seat,
     Send,
     SetTimer,
     with_fast_path,
@@ -147,8 +147,8 @@ class TimedCluster(Cluster):
         """Receive through the fast path, as an office does."""
         return self.receivers[place.office](self.now, sender, message)
 
-    def seat(self, office) -> Seat:
-        return Seat(
+    def seat(self, office) -> CoreContext:
+        return CoreContext(
             me=office,
             roster=self.seatings[office].roster,
             pending=self.places[office].pending,

@@ -32,7 +32,7 @@ def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_li
 
     def forgets_when_it_asked(self):
         honest(self)
-        self.old_beat = 0
+        self.previous_checked_beat = 0
 
     monkeypatch.setattr(Leadership, "reset_quorum_check", forgets_when_it_asked)
     assert "core-goes-on-is-final" in play(schedule).broken

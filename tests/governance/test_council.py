@@ -126,7 +126,7 @@ def test_an_amendment_that_others_made_impossible_is_enacted_without_effect_and_
     assert dict(ledger.council.constitution.model.weights) == {A: 0, B: 1}
     assert second.obstacle in REASONS
     ledger.block(after=2)
-    assert ledger.council.rests, "what was enacted without effect does not wait for ever"
+    assert ledger.council.is_idle, "what was enacted without effect does not wait for ever"
 
 
 def test_a_decision_on_record_only_changes_neither_law_nor_writing():
@@ -146,7 +146,7 @@ def test_what_is_rejected_or_lapses_is_not_enacted():
 
     assert kinds(rejected) == ["Opened", "Taken", "Taken", "Decided", "Taken"]
     assert [one.poll.status for one in (rejected[-2], *lapsed)] == ["rejected", "lapsed"]
-    assert ledger.council.rests
+    assert ledger.council.is_idle
 
 
 # ---- the end of a vote --------------------------------------------------------------------------
@@ -187,11 +187,11 @@ def test_a_closing_after_an_early_decision_decides_nothing_again():
 
 def test_the_council_rests_while_no_vote_is_open_and_nothing_waits():
     ledger = Ledger()
-    assert ledger.council.rests
+    assert ledger.council.is_idle
     ledger.adopt(OUT)
-    assert not ledger.council.rests, "decided, but ballots are still taken"
+    assert not ledger.council.is_idle, "decided, but ballots are still taken"
     ledger.block(after=10)
-    assert ledger.council.rests
+    assert ledger.council.is_idle
 
 
 def test_two_votes_that_end_together_end_in_the_order_of_their_proposal():

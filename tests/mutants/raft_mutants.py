@@ -76,8 +76,8 @@ def _repeated_votes_count(honest):
     """A vote that comes twice is taken for somebody else's."""
 
     def on_reply(r, now, sender, message):
-        if message.granted and r.votes_granted & 1 << r.seat_of[sender]:
-            sender = next((other for other, seat in r.seat_of.items() if not r.votes_granted & 1 << seat), sender)
+        if message.granted and r.votes_granted & 1 << r.index_of[sender]:
+            sender = next((other for other, seat in r.index_of.items() if not r.votes_granted & 1 << seat), sender)
         return honest(r, now, sender, message)
 
     return on_reply
@@ -98,9 +98,9 @@ def _keep_tail(honest):
 
 def _verified_for_ever(honest):
     def set_hard_state(self, effects, *about):
-        held = self.verified
+        held = self.leader_match_index
         honest(self, effects, *about)
-        self.verified = max(held, self.verified)
+        self.leader_match_index = max(held, self.leader_match_index)
 
     return set_hard_state
 
@@ -150,7 +150,7 @@ def _match_of_a_refusal(honest):
 
 def _answers_alone(_honest):
     def take_in(r, leadership, office, number, effects):
-        read_index._send_index(r, office, number, rules.read_index(r.commit, leadership.first), effects)
+        read_index._send_index(r, office, number, rules.read_index(r.commit, leadership.first_index_of_term), effects)
 
     return take_in
 
@@ -172,7 +172,7 @@ def _trusts_a_lease(patches):
     def on_reply(r, now, sender, message):
         if r.leadership is not None and message.term == r.term:
             left, heard = lease_of(r.leadership, r.me)
-            heard[r.seat_of[sender]] = max(heard.get(r.seat_of[sender], 0), left.get(message.beat, 0))
+            heard[r.index_of[sender]] = max(heard.get(r.index_of[sender], 0), left.get(message.beat, 0))
         return replied(r, now, sender, message)
 
     def send_heartbeats(r, leadership, now, effects):

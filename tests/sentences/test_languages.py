@@ -97,7 +97,7 @@ def test_every_closed_list_has_its_chinese():
     assert chinese("breaches") == set(NEVER)
     assert chinese("behaviours") == set(DECEITS)
     for metric in METRICS:
-        if not METRICS[metric].later:
+        if not METRICS[metric].unavailable:
             assert f"metric-{metric}" in chinese("required")
     for model in MODELS:
         assert model_promise("English", model, 7).is_in("zh")

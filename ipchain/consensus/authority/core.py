@@ -24,7 +24,7 @@ from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.signing import BlockSigner
 from ipchain.consensus.backoff import TimeoutStep, next_step
 from ipchain.consensus.block_timing import BATCH
-from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Effect, Message, Seat, SetTimer
+from ipchain.consensus.core import NOTHING, Broadcast, CoreContext, CoreStatus, Effect, Message, SetTimer
 from ipchain.consensus.safety_kernel import drop_effects_after_halt
 from ipchain.names import Micros, OfficeId
 
@@ -47,7 +47,7 @@ class AuthorityCore:
         "_turn_timer_runs",
     )  # fmt: skip
 
-    def __init__(self, seat: Seat, settings: AuthoritySettings) -> None:
+    def __init__(self, seat: CoreContext, settings: AuthoritySettings) -> None:
         self._replica = replica = Replica(seat, settings)
         self._safety = SafetyRecord(seat.signer)
         self._finalizer = Finalizer(replica)

@@ -13,7 +13,7 @@ from ipchain.consensus.authority.messages import Built, CatchUp, Decided, GiveUp
 from ipchain.consensus.authority.rotation import committee_name
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, statement_of
-from ipchain.consensus.core import Message, Seat
+from ipchain.consensus.core import CoreContext, Message
 from ipchain.consensus.learner import Decision, LearnerMessages, ProofLearner
 from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable, Question
 from ipchain.consensus.model import Certificate, Model
@@ -35,7 +35,7 @@ LEARNER_MESSAGES: Final = LearnerMessages(CatchUp, _first_of, Decided, _decision
 class AuthorityLearner(ProofLearner):
     """A learner (`consensus.learner`) that uses the messages of authority rotation."""
 
-    def __init__(self, seat: Seat) -> None:
+    def __init__(self, seat: CoreContext) -> None:
         super().__init__(seat, LEARNER_MESSAGES)
 
 

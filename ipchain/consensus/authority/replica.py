@@ -12,7 +12,7 @@ from ipchain.consensus.authority.fork_choice import ForkChoice
 from ipchain.consensus.authority.messages import Header, Signed
 from ipchain.consensus.authority.rotation import Committee, first_of, lap_of, turn_after
 from ipchain.consensus.authority.settings import AuthoritySettings
-from ipchain.consensus.core import Effect, Message, Observe, Seat
+from ipchain.consensus.core import CoreContext, Effect, Message, Observe
 from ipchain.encoding import digest_of
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.trace import OfficeHalted, Rejected, RoundEntered
@@ -54,7 +54,7 @@ class Replica:
         "wants_help_of",
     )  # fmt: skip
 
-    def __init__(self, seat: Seat, settings: AuthoritySettings) -> None:
+    def __init__(self, seat: CoreContext, settings: AuthoritySettings) -> None:
         self.seat = seat
         self.settings = settings
         self.me = seat.me

@@ -17,7 +17,7 @@ from collections.abc import Callable, Sequence
 from ipchain.consensus.anti_entropy import STATUS, next_status
 from ipchain.consensus.backoff import TimeoutStep, next_step
 from ipchain.consensus.block_timing import BATCH
-from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Effect, Message, Receive, Seat, SetTimer
+from ipchain.consensus.core import NOTHING, Broadcast, CoreContext, CoreStatus, Effect, Message, Receive, SetTimer
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff import settings as timing
 from ipchain.consensus.hotstuff.catch_up import CatchUpSession, lacks_nodes
@@ -60,7 +60,7 @@ class HotStuffCore:
         "_voting",
     )
 
-    def __init__(self, seat: Seat, settings: HotStuffSettings) -> None:
+    def __init__(self, seat: CoreContext, settings: HotStuffSettings) -> None:
         replica = Replica(seat, settings)
         self._replica = replica
         self._chaining = Chaining(replica)

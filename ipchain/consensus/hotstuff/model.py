@@ -7,7 +7,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.consensus.core import Message, Seat
+from ipchain.consensus.core import CoreContext, Message
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of, verify_commit_proof
 from ipchain.consensus.hotstuff.committee import committee_name
 from ipchain.consensus.hotstuff.core import HotStuffCore
@@ -52,7 +52,7 @@ LEARNER_MESSAGES: Final = LearnerMessages(_question, _first_of, Decided, _decisi
 class HotStuffLearner(ProofLearner):
     """A learner (`consensus.learner`) that uses HotStuff's messages."""
 
-    def __init__(self, seat: Seat) -> None:
+    def __init__(self, seat: CoreContext) -> None:
         super().__init__(seat, LEARNER_MESSAGES)
 
 

@@ -5,7 +5,7 @@ commits, proposes, asks for help or times out.
 Source: HotStuff paper, algorithm 4: `vheight`, `block_lock`, `block_exec`, `qc_high`.
 """
 
-from ipchain.consensus.core import Effect, Message, Observe, Seat
+from ipchain.consensus.core import CoreContext, Effect, Message, Observe
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of, quorum_certificate_holds
 from ipchain.consensus.hotstuff.committee import Committee
 from ipchain.consensus.hotstuff.messages import CommitProof, QuorumCertificate, TimeoutCertificate
@@ -51,7 +51,7 @@ class Replica:
         "wants_help_of",
     )
 
-    def __init__(self, seat: Seat, settings: HotStuffSettings) -> None:
+    def __init__(self, seat: CoreContext, settings: HotStuffSettings) -> None:
         self.seat = seat
         self.settings = settings
         self.me = seat.me

@@ -5,7 +5,7 @@ The hub is named in the settings, or is the first founding member. It never chan
 Not here: the hub (`orderer`) and the other offices (`follower`).
 """
 
-from ipchain.consensus.core import Core, Seat
+from ipchain.consensus.core import Core, CoreContext
 from ipchain.consensus.hub.follower import HubFollower
 from ipchain.consensus.hub.orderer import Orderer
 from ipchain.consensus.hub.settings import HubSettings
@@ -21,12 +21,12 @@ def hub_of(founders: Membership, settings: HubSettings) -> OfficeId:
     return founders.offices[0] if named is None else named
 
 
-def core_for(seat: Seat, settings: HubSettings) -> Core:
+def core_for(seat: CoreContext, settings: HubSettings) -> Core:
     """The core of this office: the one that orders, or one that copies."""
     hub = hub_of(seat.roster.at(0), settings)
     return Orderer(seat, settings) if seat.me == hub else HubFollower(seat, settings, hub)
 
 
-def learner_core(seat: Seat) -> Core:
+def learner_core(seat: CoreContext) -> Core:
     """The core of an office that has lost its safety records. It only copies, even if it was the hub."""
     return HubFollower(seat, HubSettings(), None)

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe, Seat, Send, SetTimer
+from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Observe, Send, SetTimer
 from ipchain.consensus.hub import orderer, refusals
 from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Standing
 from ipchain.consensus.hub.orderer import ROUND
@@ -35,7 +35,7 @@ class HubFollower:
         "_ask_timer_runs", "_asked_up_to", "_early", "_hub", "_known", "_me", "_seat", "_settings", "_turn",
     )  # fmt: skip
 
-    def __init__(self, seat: Seat, settings: HubSettings, hub: OfficeId | None) -> None:
+    def __init__(self, seat: CoreContext, settings: HubSettings, hub: OfficeId | None) -> None:
         self._seat = seat
         self._settings = settings
         self._me = seat.me

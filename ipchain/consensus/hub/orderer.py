@@ -18,13 +18,13 @@ from ipchain.consensus.core import (
     NOTHING,
     Broadcast,
     Commit,
+    CoreContext,
     CoreStatus,
     Effect,
     Message,
     Observe,
     Persist,
     Record,
-    Seat,
     Send,
     SetTimer,
 )
@@ -38,7 +38,7 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import LeaderChosen, QuorumReached, RoundEntered, VoteCast
 
 
-def send_decisions(seat: Seat, to: OfficeId, question: Missed) -> Sequence[Effect]:
+def send_decisions(seat: CoreContext, to: OfficeId, question: Missed) -> Sequence[Effect]:
     """A page of decisions from the height that was asked for; nothing when there are none."""
     if not 1 <= question.first <= LARGEST:
         return refused(seat.me, to, question, MALFORMED)
@@ -60,7 +60,7 @@ class Orderer:
 
     __slots__ = ("_batch_timer_runs", "_held", "_me", "_ordered_at", "_reminder_runs", "_seat", "_settings")
 
-    def __init__(self, seat: Seat, settings: HubSettings) -> None:
+    def __init__(self, seat: CoreContext, settings: HubSettings) -> None:
         self._seat = seat
         self._settings = settings
         self._me = seat.me

@@ -10,7 +10,16 @@ Not here: when an epoch ends (`epochs`), tentative execution, proactive recovery
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ipchain.consensus.core import CancelTimer, CoreStatus, Effect, Message, Receive, Record, Seat, with_fast_path
+from ipchain.consensus.core import (
+    CancelTimer,
+    CoreContext,
+    CoreStatus,
+    Effect,
+    Message,
+    Receive,
+    Record,
+    with_fast_path,
+)
 from ipchain.consensus.pbft.certificates import state_digest_at
 from ipchain.consensus.pbft.committee import NO_CHECKPOINT, Committee
 from ipchain.consensus.pbft.epochs import interval_for
@@ -34,7 +43,7 @@ class PbftCore:
 
     __slots__ = ("_base", "_dispatch", "_reads", "_safety", "_seat", "_settings", "part", "receive")
 
-    def __init__(self, seat: Seat, settings: PbftSettings) -> None:
+    def __init__(self, seat: CoreContext, settings: PbftSettings) -> None:
         offices = len(seat.roster.at(0).everyone)
         self._seat = seat
         self._settings = replace(settings, checkpoint_interval=interval_for(settings, offices))

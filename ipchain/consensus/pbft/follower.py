@@ -11,7 +11,7 @@ Not here: how an observer becomes a member (`core`).
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe, Seat, SetTimer
+from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Observe, SetTimer
 from ipchain.consensus.learner import ASK, ASK_AGAIN_US, GO_ON
 from ipchain.consensus.pbft.learner import PbftLearner
 from ipchain.consensus.pbft.messages import (
@@ -52,7 +52,7 @@ class PbftFollower:
     is_behind: Final = False
     ends: Final = True
 
-    def __init__(self, seat: Seat, reads: ReadOnlyRequests, answer_wait_us: Micros) -> None:
+    def __init__(self, seat: CoreContext, reads: ReadOnlyRequests, answer_wait_us: Micros) -> None:
         self._seat = seat
         self._reads = reads
         self._answer_wait_us = answer_wait_us

@@ -6,7 +6,7 @@ Not here: the logic shared with other protocols (`consensus.learner`).
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.consensus.core import NOTHING, Effect, Message, Seat, Send
+from ipchain.consensus.core import NOTHING, CoreContext, Effect, Message, Send
 from ipchain.consensus.learner import Decision, LearnerMessages, ProofLearner
 from ipchain.consensus.pbft.certificates import proves_decision
 from ipchain.consensus.pbft.messages import LARGEST, CatchUp, Decided, Status
@@ -32,7 +32,7 @@ LEARNER_MESSAGES: Final = LearnerMessages(_question, _first_of, Decided, _decisi
 class PbftLearner(ProofLearner):
     """A learner that uses PBFT's messages."""
 
-    def __init__(self, seat: Seat) -> None:
+    def __init__(self, seat: CoreContext) -> None:
         super().__init__(seat, LEARNER_MESSAGES)
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:

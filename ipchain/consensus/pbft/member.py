@@ -22,13 +22,13 @@ from ipchain.consensus.block_timing import BATCH
 from ipchain.consensus.core import (
     NOTHING,
     Broadcast,
+    CoreContext,
     CoreStatus,
     Effect,
     Message,
     Observe,
     Receive,
     Record,
-    Seat,
     Send,
     SetTimer,
 )
@@ -102,7 +102,7 @@ class PbftMember:
 
     def __init__(
         self,
-        seat: Seat,
+        seat: CoreContext,
         settings: PbftSettings,
         committee: Committee,
         safety: SafetyKernel[int],

@@ -13,7 +13,7 @@ Not here: the data that is read (`ipchain.office`).
 
 from typing import Final
 
-from ipchain.consensus.core import Broadcast, Effect, Observe, Seat, SetTimer
+from ipchain.consensus.core import Broadcast, CoreContext, Effect, Observe, SetTimer
 from ipchain.consensus.pbft.messages import ReadReply, ReadRequest
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.names import Height, Micros, OfficeId
@@ -37,7 +37,7 @@ class ReadOnlyRequests:
 
     __slots__ = ("_again_us", "_newest", "_seat", "questions")
 
-    def __init__(self, seat: Seat, again_us: Micros) -> None:
+    def __init__(self, seat: CoreContext, again_us: Micros) -> None:
         self._seat = seat
         self._again_us = again_us
         self._newest = -1

@@ -4,7 +4,7 @@ The parts (`normal_case`, `execution`, `view_changer`, `catch_up`) change the st
 then executes, proposes, asks for help or leaves the view.
 """
 
-from ipchain.consensus.core import Broadcast, Effect, Message, Observe, Seat, Send
+from ipchain.consensus.core import Broadcast, CoreContext, Effect, Message, Observe, Send
 from ipchain.consensus.pbft.certificates import CachingVerifier
 from ipchain.consensus.pbft.committee import Committee
 from ipchain.consensus.pbft.epochs import settled_up_to
@@ -75,7 +75,9 @@ class Replica:
         "wants_help",
     )
 
-    def __init__(self, seat: Seat, settings: PbftSettings, committee: Committee, safety: SafetyKernel[int]) -> None:
+    def __init__(
+        self, seat: CoreContext, settings: PbftSettings, committee: Committee, safety: SafetyKernel[int]
+    ) -> None:
         self.seat = seat
         self.me = seat.me
         self.executed: Height = seat.history.height

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 from ipchain.consensus.block_timing import BATCH
-from ipchain.consensus.core import NOTHING, CoreStatus, Effect, Message, Seat
+from ipchain.consensus.core import NOTHING, CoreContext, CoreStatus, Effect, Message
 from ipchain.consensus.raft import (
     election,
     following,
@@ -58,8 +58,8 @@ class RaftCore:
 
     __slots__ = ("_replica",)
 
-    def __init__(self, seat: Seat, settings: RaftSettings) -> None:
-        self._replica = Replica(seat, settings)
+    def __init__(self, context: CoreContext, settings: RaftSettings) -> None:
+        self._replica = Replica(context, settings)
 
     @property
     def status(self) -> CoreStatus:
@@ -101,7 +101,7 @@ class RaftCore:
         known = _HANDLERS.get(type(message))
         if known is None:
             return (r.rejected(sender, message, reasons.UNKNOWN_KIND),)
-        if sender == r.me or sender not in r.seat_of:
+        if sender == r.me or sender not in r.index_of:
             return (r.rejected(sender, message, reasons.STRANGER),)
         check, handle = known
         reason = check(message)

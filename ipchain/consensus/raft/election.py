@@ -96,7 +96,7 @@ def on_pre_vote_reply(r: Replica, now: Micros, sender: OfficeId, message: PreVot
     if r.role != "pre-candidate" or message.term != r.term + 1:
         reason = reasons.VOTE_NOT_ASKED if message.term > r.term + 1 else reasons.POLL_CLOSED
         return (r.rejected(sender, message, reason),)
-    r.votes_granted |= 1 << r.seat_of[sender]
+    r.votes_granted |= 1 << r.index_of[sender]
     if not rules.is_quorum(r.votes_granted, r.voters):
         return NOTHING
     effects: list[Effect] = []
@@ -111,7 +111,7 @@ def on_request_vote_reply(r: Replica, now: Micros, sender: OfficeId, message: Re
     if message.term != r.term or r.role != "candidate":
         reason = reasons.VOTE_NOT_ASKED if message.term > r.term else reasons.POLL_CLOSED
         return (r.rejected(sender, message, reason),)
-    r.votes_granted |= 1 << r.seat_of[sender]
+    r.votes_granted |= 1 << r.index_of[sender]
     if not rules.is_quorum(r.votes_granted, r.voters):
         return NOTHING
     effects: list[Effect] = []

@@ -32,19 +32,21 @@ def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: Append
     if rules.contradicts_committed(r.log, r.commit, message):
         return (r.rejected(sender, message, reasons.CONTRADICTS_COMMITTED),)
     for entry in message.entries:
-        if type(entry) is ChangeEntry and not r.seat_of.keys() >= {*entry.voters, *entry.outgoing}:
+        if type(entry) is ChangeEntry and not r.index_of.keys() >= {*entry.voters, *entry.outgoing}:
             return (r.rejected(sender, message, reasons.MALFORMED_ENTRIES),)
     effects: list[Effect] = []
     _follow_leader(r, now, effects, sender, message.term)
     if r.log.holds(message.previous_index, message.previous_term):
         _accept(r, effects, sender, message)
-        if r.early:
+        if r.out_of_order_appends:
             _accept_early(r, effects, sender)
-    elif 0 < r.verified < message.previous_index and len(r.early) < r.settings.max_early_appends:
-        held = r.early.get(message.previous_index)
+    elif (
+        0 < r.leader_match_index < message.previous_index and len(r.out_of_order_appends) < r.settings.max_early_appends
+    ):
+        held = r.out_of_order_appends.get(message.previous_index)
         # A late commit notice must not replace a newer message with the same previous index.
         if held is None or message.entries or message.commit > held.commit:
-            r.early[message.previous_index] = message
+            r.out_of_order_appends[message.previous_index] = message
     else:
         index, term = rules.refusal_hint(r.log, message.previous_index, message.previous_term)
         effects.append(Send(sender, AppendRefused(r.term, message.previous_index, index, term)))
@@ -63,7 +65,7 @@ def on_heartbeat(r: Replica, now: Micros, sender: OfficeId, message: Heartbeat) 
         return (r.rejected(sender, message, reasons.COMMIT_BEYOND_LOG),)
     effects: list[Effect] = []
     _follow_leader(r, now, effects, sender, message.term)
-    effects.append(Send(sender, HeartbeatReply(r.term, message.beat, message.expected, r.verified)))
+    effects.append(Send(sender, HeartbeatReply(r.term, message.beat, message.expected, r.leader_match_index)))
     r.commit_up_to(effects, message.commit)
     if r.reads_awaiting_commit:
         read_index.complete_reads(r, effects)
@@ -94,8 +96,8 @@ def _accept(r: Replica, effects: list[Effect], leader: OfficeId, message: Append
     shown = previous + len(entries)
     match = rules.acknowledged_index(previous, len(entries), r.commit)
     # A commit notice needs no reply unless it verifies more of the log.
-    if entries or match > r.verified:
-        r.verified = max(r.verified, match)
+    if entries or match > r.leader_match_index:
+        r.leader_match_index = max(r.leader_match_index, match)
         # The reply follows the Persist above, so it acknowledges durable entries only.
         effects.append(Send(leader, AppendAccepted(r.term, match)))
     r.commit_up_to(effects, rules.follower_commit(r.commit, message.commit, shown))
@@ -105,9 +107,9 @@ def _accept(r: Replica, effects: list[Effect], leader: OfficeId, message: Append
 
 def _accept_early(r: Replica, effects: list[Effect], leader: OfficeId) -> None:
     """Accept, in order, the buffered appends that now match the log."""
-    for previous in sorted(r.early):
-        if previous > r.verified:
+    for previous in sorted(r.out_of_order_appends):
+        if previous > r.leader_match_index:
             return
-        message = r.early.pop(previous)
+        message = r.out_of_order_appends.pop(previous)
         if r.log.holds(previous, message.previous_term) and not rules.contradicts_committed(r.log, r.commit, message):
             _accept(r, effects, leader, message)

@@ -47,7 +47,7 @@ def notify_transferee(r: Replica, leadership: Leadership, effects: list[Effect])
     if (
         leadership.transferee is None
         or leadership.transferee_notified
-        or leadership.matches[r.seat_of[leadership.transferee]] < r.log.last
+        or leadership.matches[r.index_of[leadership.transferee]] < r.log.last
     ):
         return
     leadership.transferee_notified = True
@@ -69,7 +69,7 @@ def transfer_leadership(r: Replica, leadership: Leadership, now: Micros, effects
     """
     ahead = max(
         (follower for follower in leadership.progress.values() if follower.bit & r.voters.mask),
-        key=lambda follower: (leadership.matches[follower.seat], bool(follower.bit & leadership.active)),
+        key=lambda follower: (leadership.matches[follower.office_index], bool(follower.bit & leadership.active)),
     )
     effects.append(Send(ahead.office, StandNow(r.term)))
     roles.step_down(r, now, effects, why)

@@ -49,13 +49,13 @@ def on_append_refused(r: Replica, now: Micros, sender: OfficeId, message: Append
         return _not_for_this_leadership(r, now, sender, message)
     follower = leadership.progress[sender]
     leadership.active |= follower.bit
-    match, refused = leadership.matches[follower.seat], message.previous_index
+    match, refused = leadership.matches[follower.office_index], message.previous_index
     late = refused >= follower.next if follower.replicating else refused != follower.next - 1
     if late or refused <= match:
         return (r.rejected(sender, message, reasons.STALE_REFUSAL),)
     follower.replicating = False
     follower.waiting = False
-    follower.due = 0
+    follower.sent_at_last_heartbeat = 0
     follower.next = rules.next_after_refusal(r.log, match, refused, message.hint_index, message.hint_term)
     effects: list[Effect] = []
     replication.replicate(r, leadership, follower, effects)
@@ -71,13 +71,13 @@ def on_heartbeat_reply(r: Replica, now: Micros, sender: OfficeId, message: Heart
         return (r.rejected(sender, message, reasons.MATCH_BEYOND_LOG),)
     follower = leadership.progress[sender]
     leadership.active |= follower.bit
-    if message.beat > leadership.old_beat:
-        leadership.prompt |= follower.bit
+    if message.beat > leadership.previous_checked_beat:
+        leadership.replied_in_time |= follower.bit
     effects = _on_match(r, leadership, now, follower, message.verified)
     if leadership.rounds and r.leadership is leadership:
         effects = list(effects)
         read_index.on_heartbeat_reply(r, leadership, message.beat, follower.bit, effects)
-    lost = rules.append_was_lost(message.expected, message.verified, leadership.matches[follower.seat])
+    lost = rules.append_was_lost(message.expected, message.verified, leadership.matches[follower.office_index])
     if r.leadership is not leadership or not lost or message.beat <= follower.resent_at:
         return effects
     repeated: list[Effect] = list(effects)
@@ -94,7 +94,7 @@ def on_ledger_wanted(r: Replica, now: Micros, sender: OfficeId, message: LedgerW
     if leadership is None or message.term != r.term:
         return _not_for_this_leadership(r, now, sender, message)
     follower = leadership.progress[sender]
-    leadership.matches[follower.seat] = 0
+    leadership.matches[follower.office_index] = 0
     follower.replicating = False
     height = message.height
     if height >= r.commit:
@@ -112,21 +112,26 @@ def send_heartbeats(r: Replica, leadership: Leadership, now: Micros, effects: li
     read_index.begin_round(r, leadership)
     beats: list[tuple[int, int]] = []
     for follower in leadership.progress.values():
-        beats.append((rules.heartbeat_commit(leadership.matches[follower.seat], r.commit), follower.due))
-        follower.due = follower.sent
+        beats.append(
+            (
+                rules.heartbeat_commit(leadership.matches[follower.office_index], r.commit),
+                follower.sent_at_last_heartbeat,
+            )
+        )
+        follower.sent_at_last_heartbeat = follower.sent
     if beats.count(beats[0]) == len(beats):
-        commit, due = beats[0]
-        effects.append(Broadcast(Heartbeat(r.term, leadership.beat, commit, due)))
+        commit, expected = beats[0]
+        effects.append(Broadcast(Heartbeat(r.term, leadership.beat, commit, expected)))
     else:
-        for office, (commit, due) in zip(leadership.progress, beats, strict=True):
-            effects.append(Send(office, Heartbeat(r.term, leadership.beat, commit, due)))
+        for office, (commit, expected) in zip(leadership.progress, beats, strict=True):
+            effects.append(Send(office, Heartbeat(r.term, leadership.beat, commit, expected)))
     effects.append(SetTimer(HEARTBEAT, r.settings.heartbeat_us))
     for follower in leadership.progress.values():
         if follower.next < r.log.first and not follower.waiting:
             replication.replicate(r, leadership, follower, effects)
     leadership_transfer.transfer_to_first_leader(r, leadership, now, effects)
     membership_change.advance_membership_change(r, leadership, now, effects)
-    leadership.ends.append(r.log.last)
+    leadership.recent_last_indexes.append(r.log.last)
 
 
 def check_quorum(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
@@ -139,7 +144,7 @@ def check_quorum(r: Replica, leadership: Leadership, now: Micros, effects: list[
     """
     if not rules.is_quorum(leadership.active, r.voters):
         roles.step_down(r, now, effects, reasons.NO_QUORUM)
-    elif leadership.old_beat and not rules.is_quorum(leadership.prompt, r.voters):
+    elif leadership.previous_checked_beat and not rules.is_quorum(leadership.replied_in_time, r.voters):
         leadership_transfer.transfer_leadership(r, leadership, now, effects, reasons.LATE_QUORUM)
     else:
         leadership.reset_quorum_check()
@@ -162,7 +167,7 @@ def _on_match(r: Replica, leadership: Leadership, now: Micros, follower: Progres
         leadership_transfer.notify_transferee(r, leadership, effects)
     if follower.next <= r.log.last:
         replication.replicate(r, leadership, follower, effects)
-    elif was_behind and r.commit == before >= leadership.first:
+    elif was_behind and r.commit == before >= leadership.first_index_of_term:
         # The follower has just caught up, and got no commit notice while it was behind.
         replication.announce_commit(r, r.commit, (follower,), effects)
     return effects or NOTHING

@@ -9,7 +9,7 @@ Not here: when an office becomes a learner (`ipchain.recovery`).
 
 from collections.abc import Sequence
 
-from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Seat, Send
+from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Send
 from ipchain.consensus.raft import validation
 from ipchain.consensus.raft.messages import AppendEntries, Heartbeat, LedgerWanted
 from ipchain.names import Micros, OfficeId
@@ -21,8 +21,8 @@ class RaftLearner:
     The index of an entry is the height of its block (`raft.messages`).
     """
 
-    def __init__(self, seat: Seat) -> None:
-        self._seat = seat
+    def __init__(self, context: CoreContext) -> None:
+        self._context = context
         self._term = 0
         self._leader: OfficeId | None = None
 
@@ -40,7 +40,7 @@ class RaftLearner:
             case Heartbeat() if validation.check_heartbeat(message) is None and self._accept_leader(
                 sender, message.term
             ):
-                return (Send(sender, LedgerWanted(message.term, self._seat.history.height)),)
+                return (Send(sender, LedgerWanted(message.term, self._context.history.height)),)
             case AppendEntries() if validation.check_append_entries(message) is None and self._accept_leader(
                 sender, message.term
             ):
@@ -55,7 +55,7 @@ class RaftLearner:
     @property
     def status(self) -> CoreStatus:
         """The term, the leader and the ledger's height."""
-        return CoreStatus("quarantined", self._term, self._leader, self._seat.history.height)
+        return CoreStatus("quarantined", self._term, self._leader, self._context.history.height)
 
     def _accept_leader(self, leader: OfficeId, term: int) -> bool:
         if term < self._term:
@@ -65,7 +65,7 @@ class RaftLearner:
 
     def _follow(self, leader: OfficeId, message: AppendEntries) -> Sequence[Effect]:
         """Apply the committed entries if they leave no gap, then request the next ones."""
-        height, previous = self._seat.history.height, message.previous_index
+        height, previous = self._context.history.height, message.previous_index
         final = message.entries[height - previous : max(0, message.commit - previous)] if previous <= height else ()
         if not final:
             return NOTHING

@@ -21,7 +21,7 @@ from ipchain.names import Micros
 
 def advance_membership_change(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
     """Take the next step of a change of members, if one is due."""
-    membership = r.seat.roster.at(r.seat.history.height)
+    membership = r.context.roster.at(r.context.history.height)
     if membership is leadership.settled:
         return
     voters, members = r.voters, membership.offices

@@ -13,23 +13,33 @@ from ipchain.names import Micros, OfficeId
 
 
 class Progress:
-    """The leader's view of one follower. Its match index is in `Leadership.matches`, at position `seat`.
+    """The leader's view of one follower. Its match index is in `Leadership.matches`, at position `office_index`.
 
     While `replicating`, the leader pipelines messages. Otherwise it probes for the index where the logs match, one
     message at a time; `waiting` is True while that message is in flight.
-    `sent` is the last index sent, and `due` its value at the last heartbeat. `resent_at` is the beat of the last
-    retransmission, so that one loss causes only one.
+    `sent` is the last index sent, and `sent_at_last_heartbeat` its value at the last heartbeat. `resent_at` is the beat
+    of the last retransmission, so that one loss causes only one.
     """
 
-    __slots__ = ("bit", "due", "next", "office", "replicating", "resent_at", "seat", "sent", "waiting")
+    __slots__ = (
+        "bit",
+        "next",
+        "office",
+        "office_index",
+        "replicating",
+        "resent_at",
+        "sent",
+        "sent_at_last_heartbeat",
+        "waiting",
+    )
 
-    def __init__(self, office: OfficeId, seat: int, next_index: int) -> None:
+    def __init__(self, office: OfficeId, office_index: int, next_index: int) -> None:
         self.office = office
-        self.seat = seat
-        self.bit = 1 << seat
+        self.office_index = office_index
+        self.bit = 1 << office_index
         self.next = next_index
         self.sent = 0
-        self.due = 0
+        self.sent_at_last_heartbeat = 0
         self.resent_at = 0
         self.replicating = False
         self.waiting = False
@@ -51,11 +61,14 @@ class Round:
 class Leadership:
     """The state of a leader during one term. All other offices, including observers, are its followers.
 
-    - `matches`: the match index of each office by seat number, including the leader's.
-    - `first`: the index of this leader's first entry. `ends`: the last log index at recent heartbeats, oldest first.
+    - `matches`: the match index of each office by office index, including the leader's.
+    - `first_index_of_term`: the index of this leader's first entry. `recent_last_indexes`: the last log index at recent
+      heartbeats, oldest first.
     - `proposed_at`: the time of the last proposal with entries. `batch_timer`: True while that timer runs.
-    - `beat`, `checked_beat`, `old_beat`: the newest heartbeat now, at the last quorum check, and at the one before.
-    - `active`: one bit per office that replied since the last check; `prompt`: to a heartbeat after `old_beat`.
+    - `beat`, `checked_beat`, `previous_checked_beat`: the newest heartbeat now, at the last quorum check, and at the
+      one before.
+    - `active`: one bit per office that replied since the last check; `replied_in_time`: to a heartbeat after
+      `previous_checked_beat`.
     - `queued_reads` wait for the next heartbeat, `rounds` for its replies (`read_index`).
     - `transferee`, `transferee_notified`, `next_transfer_at`: see `leadership_transfer`.
     - `settled`: the membership that is known to equal the voters.
@@ -66,16 +79,16 @@ class Leadership:
         "batch_timer",
         "beat",
         "checked_beat",
-        "ends",
-        "first",
+        "first_index_of_term",
         "matches",
-        "my_seat",
+        "my_index",
         "next_transfer_at",
-        "old_beat",
+        "previous_checked_beat",
         "progress",
-        "prompt",
         "proposed_at",
         "queued_reads",
+        "recent_last_indexes",
+        "replied_in_time",
         "rounds",
         "settled",
         "transferee",
@@ -85,24 +98,24 @@ class Leadership:
     def __init__(
         self,
         peers: Sequence[OfficeId],
-        seat_of: dict[OfficeId, int],
-        my_seat: int,
+        index_of: dict[OfficeId, int],
+        my_index: int,
         last_index: int,
         remembered_beats: int,
     ) -> None:
-        self.my_seat = my_seat
+        self.my_index = my_index
         self.progress: dict[OfficeId, Progress] = {
-            office: Progress(office, seat_of[office], last_index + 1) for office in peers
+            office: Progress(office, index_of[office], last_index + 1) for office in peers
         }
         self.matches: list[int] = [0] * (len(peers) + 1)
-        self.matches[my_seat] = last_index
-        self.active = self.prompt = 1 << my_seat
-        self.beat = self.checked_beat = self.old_beat = 0
+        self.matches[my_index] = last_index
+        self.active = self.replied_in_time = 1 << my_index
+        self.beat = self.checked_beat = self.previous_checked_beat = 0
         self.proposed_at: Micros | None = None
         self.batch_timer = False
-        self.ends: deque[int] = deque((last_index,), remembered_beats)
+        self.recent_last_indexes: deque[int] = deque((last_index,), remembered_beats)
         self.settled: Membership | None = None
-        self.first = last_index + 1
+        self.first_index_of_term = last_index + 1
         self.queued_reads: list[tuple[OfficeId, int]] = []
         self.rounds: list[Round] = []
         self.transferee: OfficeId | None = None
@@ -111,9 +124,9 @@ class Leadership:
 
     def reset_quorum_check(self) -> None:
         """Reset the count of replies for the next quorum check."""
-        self.active = self.prompt = 1 << self.my_seat
-        self.old_beat, self.checked_beat = self.checked_beat, self.beat
+        self.active = self.replied_in_time = 1 << self.my_index
+        self.previous_checked_beat, self.checked_beat = self.checked_beat, self.beat
 
     def is_caught_up(self, follower: Progress) -> bool:
         """True if the follower lags by at most one election timeout (dissertation 4.2.1)."""
-        return follower.replicating and self.matches[follower.seat] >= self.ends[0]
+        return follower.replicating and self.matches[follower.office_index] >= self.recent_last_indexes[0]

@@ -70,7 +70,10 @@ def begin_round(r: Replica, leadership: Leadership) -> None:
     if leadership.queued_reads:
         leadership.rounds.append(
             Round(
-                leadership.beat, rules.read_index(r.commit, leadership.first), tuple(leadership.queued_reads), r.my_bit
+                leadership.beat,
+                rules.read_index(r.commit, leadership.first_index_of_term),
+                tuple(leadership.queued_reads),
+                r.my_bit,
             )
         )
         leadership.queued_reads.clear()
@@ -96,7 +99,7 @@ def complete_reads(r: Replica, effects: list[Effect]) -> None:
 def _queue_read(r: Replica, leadership: Leadership, office: OfficeId, number: int, effects: list[Effect]) -> None:
     """Queue a read for the next heartbeat. A sole voter answers at once."""
     if rules.is_quorum(r.my_bit, r.voters):
-        _send_index(r, office, number, rules.read_index(r.commit, leadership.first), effects)
+        _send_index(r, office, number, rules.read_index(r.commit, leadership.first_index_of_term), effects)
     elif (office, number) not in leadership.queued_reads:
         leadership.queued_reads.append((office, number))
 

@@ -36,7 +36,7 @@ def append_no_op(r: Replica, leadership: Leadership, now: Micros, effects: list[
     6.4). The limit on uncommitted bytes does not apply to the no-op.
     """
     invariant(
-        r.log.last == leadership.matches[leadership.my_seat], "raft.leader-begins-with-whole-log", last=r.log.last
+        r.log.last == leadership.matches[leadership.my_index], "raft.leader-begins-with-whole-log", last=r.log.last
     )
     before = r.log.last
     r.log.extend(before, (Entry(r.term, Batch(proposer=r.me, proposed_at=now, entries=())),), r.commit)
@@ -91,7 +91,7 @@ def replicate(r: Replica, leadership: Leadership, follower: Progress, effects: l
             if follower.waiting or (reads_ledger and not _may_read_ledger(r, leadership, follower)):
                 return
             follower.waiting = True
-        elif not _window_open(r, leadership.matches[follower.seat], follower.next):
+        elif not _window_open(r, leadership.matches[follower.office_index], follower.next):
             return
         entries = r.log.entries_from(follower.next, settings.max_append_bytes)
         effects.append(Send(follower.office, _append_entries(r, follower.next - 1, entries)))
@@ -106,10 +106,10 @@ def retransmit(r: Replica, leadership: Leadership, follower: Progress, effects: 
 
     If no match is known yet, repeat the probe.
     """
-    match = leadership.matches[follower.seat]
+    match = leadership.matches[follower.office_index]
     invariant(match <= r.log.last, "raft.match-within-log", match=match, last=r.log.last)
     follower.resent_at = leadership.beat
-    follower.due = 0
+    follower.sent_at_last_heartbeat = 0
     follower.waiting = False
     if match > 0 or follower.replicating:
         follower.replicating = True
@@ -132,9 +132,9 @@ def acknowledge(r: Replica, leadership: Leadership, follower: Progress, match: i
         follower.replicating = True
     if follower.waiting and (found or match >= follower.sent):
         follower.waiting = False
-    if match <= leadership.matches[follower.seat]:
+    if match <= leadership.matches[follower.office_index]:
         return found
-    leadership.matches[follower.seat] = match
+    leadership.matches[follower.office_index] = match
     if match >= follower.next:
         follower.next = match + 1
     return True
@@ -148,7 +148,9 @@ def advance_commit(r: Replica, leadership: Leadership, now: Micros, effects: lis
     was_full = _uncommitted_bytes(r) >= r.settings.max_uncommitted_bytes
     counted = r.log.term_at(index)
     for height in range(r.commit + 1, index + 1):
-        members = tuple([office for office, seat in r.voters.seats if leadership.matches[seat] >= height])
+        members = tuple(
+            [office for office, position in r.voters.office_indexes if leadership.matches[position] >= height]
+        )
         batch = r.log.batch_at(height)
         effects.append(Observe(QuorumReached(r.me, r.term, height, batch.digest.hex(), members, counted)))
     # The notice leaves first: the followers need not wait until the leader has written the block.
@@ -180,7 +182,7 @@ def _take_batches(r: Replica, leadership: Leadership, now: Micros, effects: list
     """Take batches from the mempool into the log: one per block interval, or all there are when it is 0."""
     settings = r.settings
     while _uncommitted_bytes(r) < settings.max_uncommitted_bytes:
-        batch = r.seat.pending.next_batch(now, settings.block_size)
+        batch = r.context.pending.next_batch(now, settings.block_size)
         if batch is None:
             return
         r.log.extend(r.log.last, (Entry(r.term, batch),), r.commit)
@@ -223,7 +225,7 @@ def _persist_own_copy(r: Replica, leadership: Leadership, before: int, now: Micr
     """Persist the new entries, then update the leader's own match index. A sole voter commits at once."""
     entries = tuple(r.log.entry_at(index) for index in range(before + 1, r.log.last + 1))
     effects.append(Persist(LogRecord(before, entries)))
-    leadership.matches[leadership.my_seat] = r.log.last
+    leadership.matches[leadership.my_index] = r.log.last
     if rules.is_quorum(r.my_bit, r.voters):
         advance_commit(r, leadership, now, effects)
 

@@ -37,14 +37,14 @@ def become_leader(r: Replica, now: Micros, effects: list[Effect]) -> None:
     """Become the leader after winning the election (paper, 5.2)."""
     invariant(r.role == "candidate" and r.voted_for == r.me, "raft.leader-was-candidate", role=r.role, term=r.term)
     beats = r.settings.election_timeout_us[0] // r.settings.heartbeat_us
-    leadership = Leadership(r.peers, r.seat_of, r.seat_of[r.me], r.log.last, beats)
+    leadership = Leadership(r.peers, r.index_of, r.index_of[r.me], r.log.last, beats)
     r.role = "leader"
     r.leader = r.me
     r.leadership = leadership
     # Uncommitted entries in the log are already proposed; all others in the mempool are available again.
-    r.seat.pending.take_back()
+    r.context.pending.take_back()
     for index in range(r.commit + 1, r.log.last + 1):
-        r.seat.pending.hand_out(r.log.batch_at(index))
+        r.context.pending.hand_out(r.log.batch_at(index))
     r.election_timer.stop(effects)
     effects.append(Observe(LeaderChosen(r.me, r.term)))
     if r.peers:
@@ -63,7 +63,7 @@ def step_down(r: Replica, now: Micros, effects: list[Effect], why: str) -> None:
     r.role = "follower"
     r.leader = None
     r.leadership = None
-    r.seat.pending.take_back()
+    r.context.pending.take_back()
     effects.append(Observe(SteppedDown(r.me, r.term, why)))
     effects.extend((CancelTimer(HEARTBEAT), CancelTimer(BATCH), CancelTimer(QUORUM)))
     r.election_timer.restart(now, effects)

@@ -9,7 +9,7 @@ Not here: when the state changes (`roles`, `election`, `following`, `leading`).
 from collections.abc import Sequence
 from typing import Final, Literal
 
-from ipchain.consensus.core import Commit, Effect, Message, Observe, Persist, Record, Seat
+from ipchain.consensus.core import Commit, CoreContext, Effect, Message, Observe, Persist, Record
 from ipchain.consensus.raft.election_timer import ElectionTimer
 from ipchain.consensus.raft.log import Log
 from ipchain.consensus.raft.messages import AppendEntries, ChangeEntry, HardState, LogEntry, LogRecord
@@ -39,12 +39,12 @@ def _evict_after(settings: RaftSettings) -> int:
 class Replica:
     """The state of one office. `term`, `voted_for` and `log` are durable; a crash loses the rest.
 
-    - `seat`: the core's environment, with mempool and ledger.
-    - `offices`: all offices, including observers. `seat_of` gives each its position in lists and bit sets.
+    - `context`: the core's environment, with mempool and ledger.
+    - `offices`: all offices, including observers. `index_of` gives each its position in lists and bit sets.
     - `leadership`: the leader's state; None in other roles.
     - `votes_granted`: one bit per office that supports the current campaign.
-    - `verified`: the index up to which the log is known to match the leader's in this term.
-    - `early`: appends that arrived out of order, by their previous index.
+    - `leader_match_index`: the index up to which the log is known to match the leader's in this term.
+    - `out_of_order_appends`: appends that arrived out of order, by their previous index.
     - `pending_reads`: references of open reads, by number. `reads_awaiting_commit`: those with a read index.
     """
 
@@ -52,59 +52,59 @@ class Replica:
         "_compact_after",
         "_evict_after",
         "commit",
-        "early",
+        "context",
         "election_timer",
         "heard_at",
+        "index_of",
         "last_read_number",
         "leader",
+        "leader_match_index",
         "leadership",
         "log",
         "me",
         "my_bit",
         "offices",
+        "out_of_order_appends",
         "peers",
         "pending_reads",
         "reads_awaiting_commit",
         "role",
-        "seat",
-        "seat_of",
         "settings",
         "term",
-        "verified",
         "voted_for",
         "voters",
         "votes_granted",
     )
 
-    def __init__(self, seat: Seat, settings: RaftSettings) -> None:
-        membership = seat.roster.at(0)
+    def __init__(self, context: CoreContext, settings: RaftSettings) -> None:
+        membership = context.roster.at(0)
         offices = membership.everyone
-        invariant(seat.me in offices, "raft.office-has-a-seat", me=seat.me, offices=offices)
-        self.seat = seat
+        invariant(context.me in offices, "raft.office-has-a-seat", me=context.me, offices=offices)
+        self.context = context
         self.settings = settings
-        self.me: OfficeId = seat.me
+        self.me: OfficeId = context.me
         self.offices: tuple[OfficeId, ...] = offices
-        self.peers: tuple[OfficeId, ...] = tuple(office for office in offices if office != seat.me)
-        self.seat_of: dict[OfficeId, int] = {office: place for place, office in enumerate(offices)}
-        self.my_bit: int = 1 << self.seat_of[seat.me]
-        self.voters: Voters = Voters(membership.offices, (), self.seat_of)
+        self.peers: tuple[OfficeId, ...] = tuple(office for office in offices if office != context.me)
+        self.index_of: dict[OfficeId, int] = {office: place for place, office in enumerate(offices)}
+        self.my_bit: int = 1 << self.index_of[context.me]
+        self.voters: Voters = Voters(membership.offices, (), self.index_of)
         self.role: Role = "follower"
         self.leader: OfficeId | None = None
         self.leadership: Leadership | None = None
         self.heard_at: Micros = 0
-        self.election_timer: ElectionTimer = ElectionTimer(settings.election_timeout_us, seat.dice)
+        self.election_timer: ElectionTimer = ElectionTimer(settings.election_timeout_us, context.dice)
         self.votes_granted: int = 0
-        self.verified: int = 0
-        self.early: dict[int, AppendEntries] = {}
+        self.leader_match_index: int = 0
+        self.out_of_order_appends: dict[int, AppendEntries] = {}
         self.pending_reads: dict[int, str] = {}
         self.last_read_number: int = -1
         self.reads_awaiting_commit: list[tuple[Height, int]] = []
         self.term: int = 0
         self.voted_for: OfficeId | None = None
-        self.log: Log = Log(lambda height: seat.history.decision(height)[0])
-        self._recover(seat.recovered)
+        self.log: Log = Log(lambda height: context.history.decision(height)[0])
+        self._recover(context.recovered)
         # The ledger is never ahead of the log, because an entry is persisted before it is committed.
-        self.commit: Height = seat.history.height
+        self.commit: Height = context.history.height
         invariant(self.commit <= self.log.last, "raft.log-covers-ledger", ledger=self.commit, log=self.log.last)
         self._compact_after: Final = 2 * settings.kept_entries
         self._evict_after: Final = _evict_after(settings)
@@ -142,8 +142,8 @@ class Replica:
         # Term and vote must survive a crash, together, or we could vote twice (Raft paper, 5.1 and 5.2).
         effects.append(Persist(HardState(term, voted_for)))
         if entered:
-            self.verified = 0
-            self.early.clear()
+            self.leader_match_index = 0
+            self.out_of_order_appends.clear()
             effects.append(Observe(RoundEntered(self.me, term, leader, why)))
 
     def persist_entries(self, effects: list[Effect], previous_index: int, entries: tuple[LogEntry, ...]) -> None:
@@ -185,15 +185,15 @@ class Replica:
 
     def _voters_since(self, since: int, change: ChangeEntry | None) -> Voters:
         if change is None:
-            return Voters(self.seat.roster.at(0).offices, (), self.seat_of)
-        return Voters(change.voters, change.outgoing, self.seat_of, since)
+            return Voters(self.context.roster.at(0).offices, (), self.index_of)
+        return Voters(change.voters, change.outgoing, self.index_of, since)
 
     def _compact_log(self) -> None:
         """Evict and compact old entries that are on the durable ledger, in large steps.
 
         Followers that keep up need only the entries that can be in flight, so only those stay in memory.
         """
-        kept, on_ledger = self.settings.kept_entries, min(self.commit, self.seat.history.height)
+        kept, on_ledger = self.settings.kept_entries, min(self.commit, self.context.history.height)
         self.log.evict(on_ledger - self.settings.max_in_flight_entries)
         if on_ledger - self.log.first >= 2 * kept:
             self.log.compact(on_ledger - kept)
@@ -209,7 +209,7 @@ class Replica:
                 case LogRecord():
                     self.log.extend(record.previous_index, record.entries, floor=0)
                     if self.log.last - self.log.evicted >= after:
-                        self.log.evict(min(self.log.last, self.seat.history.height) - in_flight)
+                        self.log.evict(min(self.log.last, self.context.history.height) - in_flight)
                 case _:
                     invariant(holds=False, code="raft.known-record", kind=type(record).__name__)
         invariant(self.log.last_term <= self.term, "raft.log-within-term", log=self.log.last_term, term=self.term)

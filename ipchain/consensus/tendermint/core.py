@@ -16,7 +16,7 @@ Not here: evidence as a transaction of the ledger, slashing, membership changes 
 from collections.abc import Callable, Sequence
 
 from ipchain.consensus.anti_entropy import STATUS, next_status
-from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Effect, Message, Receive, Seat
+from ipchain.consensus.core import NOTHING, Broadcast, CoreContext, CoreStatus, Effect, Message, Receive
 from ipchain.consensus.tendermint import refusals, timeouts
 from ipchain.consensus.tendermint.algorithm import Algorithm, cast
 from ipchain.consensus.tendermint.catch_up import CatchUpSession, OfHeight
@@ -45,7 +45,7 @@ class TendermintCore:
 
     __slots__ = ("_algorithm", "_catch_up", "_message_log", "_of_height", "_others", "_state")
 
-    def __init__(self, seat: Seat, settings: TendermintSettings) -> None:
+    def __init__(self, seat: CoreContext, settings: TendermintSettings) -> None:
         state = State(seat, settings)
         recover(state, seat.recovered)
         self._state = state

@@ -7,7 +7,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.consensus.core import Message, Seat
+from ipchain.consensus.core import CoreContext, Message
 from ipchain.consensus.learner import Decision, LearnerMessages, ProofLearner
 from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable, Question, with_field
 from ipchain.consensus.model import Certificate, Model
@@ -53,7 +53,7 @@ LEARNER_MESSAGES: Final = LearnerMessages(CatchUp, _first_of, Decided, _decision
 class TendermintLearner(ProofLearner):
     """A learner (`consensus.learner`) that uses Tendermint's messages."""
 
-    def __init__(self, seat: Seat) -> None:
+    def __init__(self, seat: CoreContext) -> None:
         super().__init__(seat, LEARNER_MESSAGES)
 
 

@@ -10,7 +10,7 @@ Not here: the rules (`algorithm`).
 from dataclasses import dataclass
 from enum import StrEnum
 
-from ipchain.consensus.core import Effect, Message, Observe, Seat
+from ipchain.consensus.core import CoreContext, Effect, Message, Observe
 from ipchain.consensus.safety_kernel import SafetyKernel
 from ipchain.consensus.tendermint.messages import CommitCertificate, Polka
 from ipchain.consensus.tendermint.proposer_rotation import ProposerRotation
@@ -98,7 +98,7 @@ class State:
         "wanted",
     )
 
-    def __init__(self, seat: Seat, settings: TendermintSettings) -> None:
+    def __init__(self, seat: CoreContext, settings: TendermintSettings) -> None:
         executed = seat.history.height
         self.seat = seat
         self.settings = settings

@@ -10,7 +10,7 @@ from itertools import islice
 from typing import Final
 
 from ipchain.consensus.catalogue import Settings, core_factory
-from ipchain.consensus.core import Commit, Core, Proof, Record, Seat
+from ipchain.consensus.core import Commit, Core, CoreContext, Proof, Record
 from ipchain.experiment.generated_scenarios import office_codes
 from ipchain.identity.keys import IdealSignatures, Signer
 from ipchain.identity.roster import Member, Membership, Roster
@@ -161,7 +161,7 @@ class Seats:
         office = self.office_at(place)
         mine = papers or Papers(office)
         return core_factory(settings)(
-            Seat(
+            CoreContext(
                 me=office,
                 roster=self._roster,
                 pending=mine,

@@ -6,7 +6,7 @@ from dataclasses import replace
 from stepped_cluster import Ledger, OfficeState
 from timed_cluster import TimedCluster
 
-from ipchain.consensus.core import Broadcast, Effect, Message, Observe, Persist, Record, Seat, Send
+from ipchain.consensus.core import Broadcast, CoreContext, Effect, Message, Observe, Persist, Record, Send
 from ipchain.consensus.raft.core import RaftCore
 from ipchain.consensus.raft.election_timer import _DRAWN
 from ipchain.consensus.raft.messages import Entry, HardState, LogRecord, RequestVoteReply
@@ -83,11 +83,11 @@ def seat(
     recovered: Sequence[Record] = (),
     history: Ledger | None = None,
     pending: FakePending | None = None,
-) -> Seat:
+) -> CoreContext:
     """A seat with fakes for everything that was not given."""
     notary = IdealSignatures("test")
     office = OfficeId(me)
-    return Seat(
+    return CoreContext(
         me=office,
         roster=Roster(Membership(tuple(Member(one) for one in members))),
         pending=pending or FakePending(office),
@@ -136,7 +136,7 @@ class Network(TimedCluster):
             super().start(name)
         return self
 
-    def seat(self, office: str) -> Seat:
+    def seat(self, office: str) -> CoreContext:
         return replace(
             super().seat(office), dice=RandomStream(self.seed * 1000 + self.lives[office], f"election:{office}")
         )
@@ -306,10 +306,10 @@ def memory_of(core: RaftCore) -> tuple[object, ...]:
         r.role,
         r.leader,
         r.commit,
-        r.verified,
+        r.leader_match_index,
         r.heard_at,
         r.votes_granted,
         tuple(r.log.entry_at(index) for index in range(1, r.log.last + 1)),
-        tuple(r.early),
+        tuple(r.out_of_order_appends),
         None if r.leadership is None else tuple(r.leadership.matches),
     )

@@ -147,7 +147,7 @@ class TestOvertaking:
         assert sends(core.receive(0, AB, self.message(3))) == []
         effects = core.receive(0, AB, self.message(2))
         assert sends(effects) == [(AB, AppendAccepted(5, match)) for match in (3, 4, 5)]
-        assert core._replica.early == {}
+        assert core._replica.out_of_order_appends == {}
         order = [type(effect) for effect in effects]
         assert order == [Persist, Send, Persist, Send, Persist, Send]
 
@@ -160,14 +160,14 @@ class TestOvertaking:
         for previous in (5, 6):
             assert sends(core.receive(0, AB, self.message(previous))) == []
         assert sends(core.receive(0, AB, self.message(7))) == [(AB, AppendRefused(5, 7, 2, 5))]
-        assert len(core._replica.early) == 2
+        assert len(core._replica.out_of_order_appends) == 2
 
     def test_a_new_term_forgets_what_was_set_aside(self):
         core = follower(1)
         core.receive(0, AB, self.message(1, 1))
         core.receive(0, AB, self.message(5))
         core.receive(0, AB, Heartbeat(6, 1, 0, 0))
-        assert core._replica.early == {}
+        assert core._replica.out_of_order_appends == {}
 
     def test_one_that_does_not_fit_when_its_turn_comes_is_dropped(self):
         core = follower(1)

@@ -226,7 +226,7 @@ class TestWindow:
         ask(core, pending, "a", "b", "c")
         for beat in (1, 2):
             core.timeout(beat * SECOND, "heartbeat")
-        due = core._replica.leadership.progress[AB].due
+        due = core._replica.leadership.progress[AB].sent_at_last_heartbeat
         ((to, message),) = sends(core.receive(0, AB, HeartbeatReply(6, 2, due, 1)))
         assert (to, message.previous_index) == (AB, 1)
 
@@ -236,7 +236,7 @@ class TestWindow:
         ask(core, pending, "a", "b", "c")
         for beat in (1, 2):
             core.timeout(beat * SECOND, "heartbeat")
-        due = core._replica.leadership.progress[AB].due
+        due = core._replica.leadership.progress[AB].sent_at_last_heartbeat
         sent = sends(core.receive(0, AB, HeartbeatReply(6, 2, due, 0)))
         assert [(to, message.previous_index) for to, message in sent] == [(AB, 0)]
 

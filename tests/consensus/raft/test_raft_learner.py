@@ -63,7 +63,7 @@ def test_a_leader_sends_an_office_that_forgot_page_by_page_what_is_final():
         for effect in core.receive(0, AA, said.pop()):
             if isinstance(effect, Commit):
                 held.append(effect.batch)
-                core._seat.history.decisions.append((effect.batch, None))
+                core._context.history.decisions.append((effect.batch, None))
             else:
                 said += [answer.message for answer in leader.receive(0, AC, effect.message)]
     assert [entry.body for batch in held for entry in batch.entries] == [b"a", b"b", b"c"]

@@ -174,10 +174,10 @@ def test_batches_of_the_same_entries_have_equal_digests():
 
 def test_one_step_at_a_time_and_none_before_an_own_entry_is_committed():
     """Raft paper, section 6."""
-    seat_of = {office: seat for seat, office in enumerate((AU, EM, RU))}
+    index_of = {office: seat for seat, office in enumerate((AU, EM, RU))}
     all_of_them = (AU, EM, RU)
-    begun = Voters((AU, EM), (), seat_of, since=4)
-    joint = Voters((AU, EM, RU), (AU, EM), seat_of, since=6)
+    begun = Voters((AU, EM), (), index_of, since=4)
+    joint = Voters((AU, EM, RU), (AU, EM), index_of, since=6)
 
     assert rules.next_voters(begun, 5, 2, 2, all_of_them, {RU}) == (all_of_them, (AU, EM))
     assert rules.next_voters(begun, 5, 1, 2, all_of_them, {RU}) is None, "nothing of the own term is committed"
@@ -188,8 +188,8 @@ def test_one_step_at_a_time_and_none_before_an_own_entry_is_committed():
 
 
 def test_a_change_waits_as_long_as_most_new_members_lag():
-    seat_of = {office: seat for seat, office in enumerate((AU, EM, RU))}
-    alone = Voters((AU,), (), seat_of)
+    index_of = {office: seat for seat, office in enumerate((AU, EM, RU))}
+    alone = Voters((AU,), (), index_of)
     assert rules.next_voters(alone, 5, 2, 2, (AU, EM, RU), {}) is None
     assert rules.next_voters(alone, 5, 2, 2, (EM, RU), {}) is None
     assert rules.next_voters(alone, 5, 2, 2, (AU, EM, RU), {EM}) == ((AU, EM), (AU,))
