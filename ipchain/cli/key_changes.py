@@ -18,7 +18,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
 from ipchain.cli.passphrases import ASKED, Passphrase
 from ipchain.cli.running_office import connect_when_ready
-from ipchain.cli.scenarios import write_files
+from ipchain.cli.scenarios import check_absent, write_files
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import digest_of
 from ipchain.errors import ComputerError, UsageError
@@ -229,6 +229,9 @@ def rotate(
         _check_changes(which, file)
         secret_or_none = None if test_keys else passphrase.read()
         return rotate_at(at_window, file.network, member, which, folder, secret_or_none, MODERATE, recovery)
+    if not force:
+        # Before the new key is made: left behind, it would block the next attempt.
+        check_absent(out or _change_file(member, which))
     secret = passphrase.read()
     agreeing = _held(recovery or folder, file, member, KeyRole.RECOVERY if recovery is not None else which, secret)
     if which is KeyRole.RECOVERY:
@@ -366,6 +369,10 @@ def _named(file: ConsortiumFile, office: str, role: str) -> tuple[OfficeId, KeyR
     return OfficeId(office), which, tenures[-1].key
 
 
+def _change_file(office: OfficeId, role: KeyRole) -> Path:
+    return Path(f"{office}-{role.value}-change.yaml")
+
+
 def _written(
     file: ConsortiumFile,
     signed: SignedChange,
@@ -376,7 +383,7 @@ def _written(
     more: str = "--after BLOCK",
 ) -> Exit:
     change = signed.change
-    path = out or Path(f"{change.office}-{change.role.value}-change.yaml")
+    path = out or _change_file(change.office, change.role)
     write_files({path: change_text(file.network, signed).encode()}, force=force)
     print(visible_text(f"made {path}, which contains the signed change"))
     if isinstance(change, RevokeKey) and not signed.by_recovery:

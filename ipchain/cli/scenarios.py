@@ -27,11 +27,17 @@ def example(name: str) -> tuple[str, bytes]:
     return where.rpartition("/")[2] + SUFFIX, file.read_bytes()
 
 
+def check_absent(target: Path) -> None:
+    """Raises UsageError if the file exists."""
+    if os.path.lexists(target):
+        raise UsageError(f"{target} is already there; choose another folder, or --force to replace it")
+
+
 def write_files(files: Mapping[Path, bytes], *, force: bool) -> None:
     """Write the files; existing ones are replaced only with `force`. Raises UsageError or ComputerError."""
-    for target in files:
-        if not force and os.path.lexists(target):
-            raise UsageError(f"{target} is already there; choose another folder, or --force to replace it")
+    if not force:
+        for target in files:
+            check_absent(target)
     for target, content in files.items():
         try:
             target.parent.mkdir(parents=True, exist_ok=True)

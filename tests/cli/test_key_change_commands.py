@@ -232,6 +232,13 @@ def test_a_second_new_key_does_not_push_the_first_aside(network):
     assert "waits already" in said.err
 
 
+def test_a_rotation_refused_for_an_old_change_file_can_be_forced(network):
+    (network / "EM-event-change.yaml").touch()
+
+    assert "--force" in node(network, "rotate", "EM", "event").err
+    assert node(network, "rotate", "EM", "event", "--force").code == 0
+
+
 def test_a_change_that_was_altered_in_the_file_is_found(network):
     node(network, "rotate", "EM", "event")
     renew(network, "EM-event-change.yaml")
