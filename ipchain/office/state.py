@@ -35,7 +35,7 @@ from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, Confidential
 from ipchain.rights.law import OfficeLaw, law_in, laws_of
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.receipt import Outcome, Receipt
-from ipchain.rights.register import ExecutionMemory, Registers
+from ipchain.rights.register import ExecutionCache, Registers
 
 MOTION: Final = "motion"
 """`Receipt.kind` of an entry of governance, beside the kinds of rights."""
@@ -80,7 +80,7 @@ StateEvent = Happening | KeyChangeApplied
 class SharedExecutions:
     """Cached executions and laws that the offices of one simulation share."""
 
-    rights: ExecutionMemory = field(default_factory=dict)
+    rights: ExecutionCache = field(default_factory=dict)
     council: CouncilMemory = field(default_factory=dict)
     laws: dict[OfficeId, OfficeLaw] = field(default_factory=dict)
 

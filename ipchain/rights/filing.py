@@ -11,7 +11,7 @@ from ipchain.rights.actions import Answer, Extend, Register
 from ipchain.rights.calendar import add_term
 from ipchain.rights.law import PRIORITY_MONTHS, TABLES, OfficeLaw
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term
-from ipchain.rights.parts import Part, declined_part, opened_part
+from ipchain.rights.parts import Part, declined_part, new_office_record
 from ipchain.rights.reasons import REASONS
 from ipchain.rights.right import Designation, Right
 from ipchain.rights.ruling import Case, Entered, Refused, Ruling
@@ -28,7 +28,7 @@ def register(act: Register, case: Case) -> Ruling:
         return Refused("kind-not-kept")
     if reason := case.law.refusal_of(kind) or _filing_refusal(act, kind, case):
         return Refused(reason)
-    part = opened_part(case.office, case.law.kinds[kind], act.number, case.today, case.today)
+    part = new_office_record(case.office, case.law.kinds[kind], act.number, case.today, case.today)
     right = Right(
         id=act.right,
         kind=kind,
@@ -97,7 +97,7 @@ def _answered_part(act: Answer, case: Case, right: Right, asked: Designation) ->
         assert held is not None, (right.id, case.office)
         return replace(held, number="")
     # The filing date is the day of the extension; publication is today.
-    return opened_part(case.office, case.law.kinds[right.kind], "", asked.asked_on, case.today)
+    return new_office_record(case.office, case.law.kinds[right.kind], "", asked.asked_on, case.today)
 
 
 def _filing_refusal(act: Register, kind: Kind, case: Case) -> str:

@@ -61,7 +61,7 @@ class Part(Struct, frozen=True):
         return self.cycle.row(self.state, event) is not None
 
 
-def opened_part(office: OfficeId, law: KindLaw, number: str, filed_on: date, today: date) -> Part:
+def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: date, today: date) -> Part:
     """The part of a right that its office takes into the register today."""
     cycle = law.cycle
     state = cycle.opened

@@ -55,7 +55,7 @@ class CachedExecution:
     root: Digest
 
 
-ExecutionMemory = dict[ExecutionKey, CachedExecution]
+ExecutionCache = dict[ExecutionKey, CachedExecution]
 """A cache of executions that the offices of one simulation share.
 
 Execution is pure and the root covers the whole history, so equal keys give equal results.
@@ -115,7 +115,7 @@ class Registers:
     def __init__(
         self,
         profiles: Mapping[OfficeId, LegalProfile],
-        memory: ExecutionMemory | None = None,
+        memory: ExecutionCache | None = None,
         laws: Mapping[OfficeId, OfficeLaw] | None = None,
     ) -> None:
         """`laws` is `laws_of(profiles)`, if the caller has it cached."""

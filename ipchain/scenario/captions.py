@@ -40,7 +40,6 @@ from ipchain.scenario.faults import (
 )
 from ipchain.scenario.figures import decimal_text, share_text, span_text, term_text
 from ipchain.scenario.steps import (
-    Act,
     Assign,
     Certify,
     Decide,
@@ -54,6 +53,7 @@ from ipchain.scenario.steps import (
     Register,
     RotateKey,
     Simple,
+    StepAction,
     Verify,
     Vote,
 )
@@ -62,7 +62,7 @@ from ipchain.sentences.sentence import Sentence, sentence, translate
 _say: Final = partial(sentence, "caption")
 
 
-def step_caption(verb: str, act: Act, names: Names, readers: Sequence[OfficeId] = ()) -> str:
+def step_caption(verb: str, act: StepAction, names: Names, readers: Sequence[OfficeId] = ()) -> str:
     """One sentence without a full stop, in the language of `names`. `readers` may read the confidential text."""
     caption = _step(verb, act, names)
     if readers:
@@ -75,7 +75,7 @@ def fault_caption(fault: Fault, names: Names) -> str:
     return translate(_fault(fault, names), names.language)
 
 
-def _step(verb: str, act: Act, names: Names) -> Sentence:
+def _step(verb: str, act: StepAction, names: Names) -> Sentence:
     office = names.office(getattr(act, "at_office", ""))
     match act:
         case Register():

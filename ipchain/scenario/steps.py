@@ -215,7 +215,7 @@ class NewStore:
     at_office: OfficeId
 
 
-Act = (
+StepAction = (
     Register
     | Extend
     | Assign
@@ -257,7 +257,7 @@ class Step:
 
     id: str
     verb: Verb
-    act: Act
+    act: StepAction
     at_us: Micros | None
     after: str | None
     reaches: Reaches
@@ -926,7 +926,7 @@ def parse_load(top: ParsedMapping, duration_us: Micros, context: Context) -> tup
     return tuple(filter(None, loads))
 
 
-def request_of(step: Step, act: Act) -> Request | ConfidentialRequest:
+def request_of(step: Step, act: StepAction) -> Request | ConfidentialRequest:
     """The request that a step submits to its office: an action on a right, or a motion named after the step."""
     if isinstance(act, Propose):
         return Motion(step.id, act.content, act.open_for_us)

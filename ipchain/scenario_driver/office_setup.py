@@ -27,11 +27,11 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.times import latest_start
 from ipchain.scenario_driver.office_keys import simulated_keys, simulated_network
 
-WrappedOffice = Office | EquivocationDetector | ByzantineOffice
+InputHandler = Office | EquivocationDetector | ByzantineOffice
 """An office or a wrapper around it. All take the same inputs."""
 
 
-def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> WrappedOffice:
+def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> InputHandler:
     """Wrap the office in a detector if the scenario has Byzantine offices and the protocol signs its messages."""
     settings = scenario.consensus.settings
     if not byzantine_offices(scenario) or not model_of(settings).message_table.questions:

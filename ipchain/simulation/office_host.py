@@ -21,7 +21,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.network import Network
 from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.scenario_driver.office_setup import (
-    WrappedOffice,
+    InputHandler,
     config_at_start,
     make_byzantine,
     with_equivocation_detector,
@@ -63,6 +63,7 @@ class OfficeHost:
         "crash_point",
         "disk",
         "inbox",
+        "input_handler",
         "is_paused",
         "office",
         "office_id",
@@ -70,7 +71,6 @@ class OfficeHost:
         "receive",
         "sent",
         "start_number",
-        "wrapped",
     )  # fmt: skip
 
     def __init__(
@@ -89,7 +89,7 @@ class OfficeHost:
         self.disk = Disk(scenario.network.disk_us)
         self.office: Office | None = None
         """None while the office is down."""
-        self.wrapped: WrappedOffice | None = None
+        self.input_handler: InputHandler | None = None
         """Takes the inputs: the office itself, or its wrapper in a scenario with Byzantine offices."""
         self.start_number = 0
         """Counts the starts. Callbacks from before a restart compare it and do nothing."""
@@ -139,7 +139,7 @@ class OfficeHost:
         self.clock = OfficeClock(now, self.clock.errors) if self.clock is not None and self.clock.errors else None
         config = config_at_start(self.config, self._scenario.seed, self.start_number, self.disk.durable)
         office = self.office = make_office(config)
-        self.wrapped = None if office is None else with_equivocation_detector(self._scenario, config, office)
+        self.input_handler = None if office is None else with_equivocation_detector(self._scenario, config, office)
         self.update_receiver()
 
     def cancel_pending(self) -> None:
@@ -152,8 +152,8 @@ class OfficeHost:
 
     def start(self, now: Micros) -> None:
         """Start the office that `open` has built."""
-        wrapped = self._wrapped()
-        self.enqueue(now, lambda then: wrapped.start(self.local_time(then)))
+        input_handler = self._input_handler()
+        self.enqueue(now, lambda then: input_handler.start(self.local_time(then)))
         if self._behaviours:
             self.behave(now, self._behaviours)
 
@@ -161,7 +161,7 @@ class OfficeHost:
         """Stop the office. It loses its memory and unsynced records."""
         if self.office is None:
             return
-        self.office = self.wrapped = None
+        self.office = self.input_handler = None
         self.inbox.clear()
         self.update_receiver()
         self._trace.record(now, OfficeStopped(self.office_id, self.disk.crash()))
@@ -178,9 +178,9 @@ class OfficeHost:
         self.update_receiver()
         self._trace.record(now, OfficeResumed(self.office_id, len(self.inbox)))
         if self._suspended is not None and self.office is not None:
-            effects, place = self._suspended
+            effects, effect_index = self._suspended
             self._suspended = None
-            self._finish(now, effects, place)
+            self._finish(now, effects, effect_index)
         self._drain(now)
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
@@ -195,11 +195,11 @@ class OfficeHost:
         self._behaviours = behaviours
         if self.office is None:
             return
-        if not isinstance(self.wrapped, ByzantineOffice):
-            self.wrapped = make_byzantine(self._scenario, self.config, self.office, lambda: self.disk.durable)
+        if not isinstance(self.input_handler, ByzantineOffice):
+            self.input_handler = make_byzantine(self._scenario, self.config, self.office, lambda: self.disk.durable)
             self.update_receiver()
-        wrapped = self.wrapped
-        self.enqueue(now, lambda then: wrapped.behave(self.local_time(then), behaviours))
+        input_handler = self.input_handler
+        self.enqueue(now, lambda then: input_handler.behave(self.local_time(then), behaviours))
 
     def enqueue(self, now: Micros, call: Input) -> None:
         """Give an input to a running office as soon as it is free."""
@@ -208,14 +208,14 @@ class OfficeHost:
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def carry_out(self, now: Micros, effects: Effects, place: int = 0) -> None:
-        """Carry out the effects in order from index `place`. After a `Persist`, continue when the disk has synced."""
-        if self.crash_point is not None and not place:
+    def carry_out(self, now: Micros, effects: Effects, effect_index: int = 0) -> None:
+        """Carry out the effects from `effect_index` on. After a `Persist`, continue when the disk has synced."""
+        if self.crash_point is not None and not effect_index:
             cut = cut_at(self.crash_point, effects, self.peer_ids)
             if cut is not None:
                 self.crash_point, effects = None, cut
-        for effect in effects[place:] if place else effects:
-            place += 1
+        for effect in effects[effect_index:] if effect_index else effects:
+            effect_index += 1
             # The most frequent effects come first.
             if type(effect) is Observe:
                 self._trace.record(now, effect.event)
@@ -233,8 +233,8 @@ class OfficeHost:
                     continue
                 self.disk.write(effect.record)
                 # Consecutive records share one sync.
-                if place == len(effects) or type(effects[place]) is not Persist:
-                    self._wait_for_disk(now, effects, place)
+                if effect_index == len(effects) or type(effects[effect_index]) is not Persist:
+                    self._wait_for_disk(now, effects, effect_index)
                     return
             elif type(effect) is Broadcast:
                 self._broadcast(now, effect.message)
@@ -247,7 +247,7 @@ class OfficeHost:
             else:
                 invariant(False, "office.commit-stays-inside", effect=effect)
 
-    def _wait_for_disk(self, now: Micros, effects: Effects, place: int) -> None:
+    def _wait_for_disk(self, now: Micros, effects: Effects, effect_index: int) -> None:
         start_number = self.start_number
         self.busy = True
         self.update_receiver()
@@ -257,18 +257,18 @@ class OfficeHost:
                 return
             if self.is_paused:
                 # A paused office does not see the sync finish, so a crash may still lose the record.
-                self._suspended = (effects, place)
+                self._suspended = (effects, effect_index)
                 return
-            self._finish(then, effects, place)
+            self._finish(then, effects, effect_index)
             self._drain(then)
 
         self._scheduler.at(now + self.disk.sync_us, durable)
 
-    def _finish(self, now: Micros, effects: Effects, place: int) -> None:
+    def _finish(self, now: Micros, effects: Effects, effect_index: int) -> None:
         """Finish the sync and carry out the remaining effects, which may need another sync."""
         self.disk.sync()
         self.busy = False
-        self.carry_out(now, effects, place)
+        self.carry_out(now, effects, effect_index)
         self.update_receiver()
 
     def _drain(self, now: Micros) -> None:
@@ -332,10 +332,10 @@ class OfficeHost:
         elif self.clock is not None:
             self.receive = self._receive_in_local_time
         else:
-            self.receive = self._wrapped().receive
+            self.receive = self._input_handler().receive
 
     def _receive_in_local_time(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        return self._wrapped().receive(self.local_time(now), sender, message)
+        return self._input_handler().receive(self.local_time(now), sender, message)
 
     def _queue(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         self.inbox.append(lambda now: self._receive_in_local_time(now, sender, message))
@@ -345,9 +345,9 @@ class OfficeHost:
         self._trace.record_message(now, Lost(sender, self.office_id, type(message).__name__, "stopped"))
         return NOTHING
 
-    def _wrapped(self) -> WrappedOffice:
-        assert self.wrapped is not None
-        return self.wrapped
+    def _input_handler(self) -> InputHandler:
+        assert self.input_handler is not None
+        return self.input_handler
 
 
 class _Timers:
@@ -376,7 +376,7 @@ class _Timers:
 
     def _expire(self, now: Micros, timer: str, serial: int) -> Sequence[Effect]:
         host = self._host
-        if self.running.get(timer) != serial or host.wrapped is None:
+        if self.running.get(timer) != serial or host.input_handler is None:
             return NOTHING
         del self.running[timer]
-        return host.wrapped.timeout(now if host.clock is None else host.clock.reads(now), timer)
+        return host.input_handler.timeout(now if host.clock is None else host.clock.reads(now), timer)

@@ -233,10 +233,10 @@ class SimulatedWorld:
         host, cipher = self.hosts[office], self.ciphers[office]
 
         def call(then: Micros) -> Sequence[Effect]:
-            assert host.wrapped is not None
+            assert host.input_handler is not None
             assert host.office is not None
             filed = sealed(request, reference, cipher) if isinstance(request, ConfidentialRequest) else request
-            effects = host.wrapped.submit(host.local_time(then), legal_date(then), reference, filed)
+            effects = host.input_handler.submit(host.local_time(then), legal_date(then), reference, filed)
             on_accepted(then, host.office.knows(reference))
             return effects
 

@@ -16,7 +16,7 @@ from ipchain.rights.law import TABLES, office_law
 from ipchain.rights.legal_profile import Confidence, Fact, Kind, OppositionMode
 from ipchain.rights.licences import Licence
 from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import opened_part
+from ipchain.rights.parts import new_office_record
 from ipchain.rights.right import Right
 from ipchain.rights.title import Title, Token, sole_title
 from ipchain.rights.view import EntryAt
@@ -109,7 +109,7 @@ class TestForms:
 class TestRecords:
     def right(self, office="EM", owners=None, licences=()):
         law = office_law(legal(office)).kinds[MARK]
-        part = opened_part(office, law, "018000001", DAY, DAY)
+        part = new_office_record(office, law, "018000001", DAY, DAY)
         return Right(
             id="aurora", kind=MARK, origin=office, filed_on=DAY, words="AURORA", scope=(9, 42), ipc=(), documents=(),
             priority_of="", title=owners or sole_title("north"), parts=(part,),

@@ -10,7 +10,7 @@ from rights_harness import DAY, RightsHarness, fact, filing, licence, profile, s
 from ipchain.rights.actions import Decide, Extend, Freeze, Oppose, Record, Surrender
 from ipchain.rights.legal_effect import Route
 from ipchain.rights.legal_profile import Effect, Kind, MadridRules, OppositionMode
-from ipchain.rights.register import ExecutionMemory, Registers
+from ipchain.rights.register import ExecutionCache, Registers
 
 OPTED_OUT = MadridRules(ib_licence_effect=fact(False))
 COUNTS = MadridRules(ib_licence_effect=fact(True))
@@ -194,7 +194,7 @@ def test_a_register_that_looks_up_what_another_executed_says_the_same():
     made = international()
     made.must("IB", licence("aurora", "borealis", ("EM", "RU", "KR")))
     made.do("IB", licence("nobody", "borealis", ("EM",)))
-    shared: ExecutionMemory = {}
+    shared: ExecutionCache = {}
     for _ in range(2):
         copy = Registers(made.profiles, shared)
         for height, batch in enumerate(made.batches, 1):

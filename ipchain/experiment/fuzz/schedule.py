@@ -33,7 +33,7 @@ from ipchain.scenario.faults import Byzantine, Crash, Fault, FaultKind, MessageF
 from ipchain.scenario.guarantees import byzantine_offices
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.offices import INVENTED_CODES, Party, invented_profile
-from ipchain.scenario.steps import Act, Assign, Extend, Query, Register, Step, Verb
+from ipchain.scenario.steps import Assign, Extend, Query, Register, Step, StepAction, Verb
 
 CONTESTED: Final = RightId("contested")
 _PARTIES: Final = (PartyId("first"), PartyId("second"))
@@ -66,7 +66,7 @@ def with_contested_right(scenario: Scenario, chance: RandomStream, until_us: Mic
     return replace(scenario, parties=(*scenario.parties, *parties), steps=(*scenario.steps, *steps))
 
 
-def _step(name: str, verb: Verb, act: Act, at_us: Micros) -> Step:
+def _step(name: str, verb: Verb, act: StepAction, at_us: Micros) -> Step:
     return Step(name, verb, act, at_us, None, "final", "", "", 0)
 
 
