@@ -10,6 +10,7 @@ import recoveries
 from recoveries import Schedule, mosquitto, play_for_real, simulate
 
 from ipchain.cli.filing import action_of
+from ipchain.names import DAY
 from ipchain.node.control_client import connect
 from ipchain.node.status_page import ailment
 from ipchain.node.wire.last_heard import Recalled
@@ -38,6 +39,30 @@ def test_real_processes_survive_a_copy_a_restore_and_a_lost_disk(tmp_path):
 
     with mosquitto(tmp_path) as broker:
         assert asyncio.run(play_for_real(1, broker, incidents, "raft")).counts["repeated"]
+
+
+async def lose_disk_after_two_filings(schedule):
+    """With one filing, repeating its reference would use up number 1 and hide numbering that starts again."""
+    schedule.file("EM")
+    await schedule.settle()
+    await schedule.lose_disk("EM")
+
+
+async def restore_after_many_starts(schedule):
+    """Each start adds up to an hour to the instance number. No chance restart makes up for a day."""
+    await schedule.kill("EM")
+    number = schedule.data("EM") / "life"
+    number.write_text(str(int(number.read_text()) + DAY))
+    schedule.start("EM")
+    await schedule.settle()
+    await RESTORE(schedule)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("incident", [lose_disk_after_two_filings, restore_after_many_starts])
+def test_a_real_office_continues_above_the_numbers_that_it_lost(tmp_path, incident):
+    with mosquitto(tmp_path) as broker:
+        assert asyncio.run(play_for_real(1, broker, incident, "raft")).counts["repeated"]
 
 
 async def roll_back(schedule, *, power_cut=True):
