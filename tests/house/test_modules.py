@@ -3,7 +3,7 @@
 import importlib
 import pkgutil
 import typing
-from collections import defaultdict
+from collections import Counter, defaultdict
 from functools import cache
 
 import msgspec
@@ -70,6 +70,13 @@ def test_no_module_has_a_name_that_says_nothing():
     empty = {"utils", "util", "helpers", "common", "base", "manager", "misc"}
 
     assert not [name_of(path) for path in MODULES if path.stem in empty or path.parent.name in empty]
+
+
+def test_no_two_files_of_the_tests_share_a_name():
+    """Test folders are no packages: the first file imported would hide the other, but only in a full run."""
+    names = Counter(path.name for path in (PACKAGE.parent / "tests").rglob("*.py") if path.name != "conftest.py")
+
+    assert [name for name, count in names.items() if count > 1] == []
 
 
 # ---- structs ------------------------------------------------------------------------------------

@@ -10,7 +10,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).parents[1] / "consensus"))
 
 from stepped_cluster import Cluster, OfficeState
-from wording import Wording
+from transcript import Wording
 
 from ipchain.consensus.catalogue import MODELS, core_factory
 from ipchain.consensus.core import Broadcast, Send, SetTimer
