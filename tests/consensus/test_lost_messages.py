@@ -49,20 +49,20 @@ def is_decided_by_those_who_are_left(model, seed):
     quick = pace(dice)
     tuned = settings(model, quick, dice)
     size = dice.choose((4, 4, 5, 7) if MODELS[model].smallest >= 4 else (3, 3, 5))
-    until_us = dice.between(10, 60) * quick.patience_us
+    until_us = dice.between(10, 60) * quick.timeout_us
     cluster = TimedCluster(size, tuned, seed=seed)
-    lines = LossyLinks(dice, quick.delay_us, cluster.offices, until_us, quick.patience_us)
+    lines = LossyLinks(dice, quick.delay_us, cluster.offices, until_us, quick.timeout_us)
     lines.cluster, cluster.fate = cluster, lines.fate
     cluster.start()
     filed = 0
     while cluster.now < until_us:
         filed += 1
         cluster.submit(filed)
-        cluster.run(dice.between(1, 8) * quick.patience_us // 2)
+        cluster.run(dice.between(1, 8) * quick.timeout_us // 2)
         if dice.happens(1, 4):
             office = dice.choose(cluster.offices)
             cluster.crash(office)
-            cluster.run(dice.below(quick.patience_us) + 1)
+            cluster.run(dice.below(quick.timeout_us) + 1)
             cluster.start(office)
     spared = cluster.offices[:1] if model == "hub" else ()
     able = [office for office in cluster.offices if office not in spared]
@@ -80,7 +80,7 @@ def is_decided_by_those_who_are_left(model, seed):
             for office in left
         )
 
-    return cluster.run(TIMEOUTS * quick.patience_us, until=is_everywhere)
+    return cluster.run(TIMEOUTS * quick.timeout_us, until=is_everywhere)
 
 
 @pytest.mark.parametrize("model", MODELS)

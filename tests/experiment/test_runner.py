@@ -8,12 +8,12 @@ import pytest
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.errors import InvariantViolation
-from ipchain.experiment import transports
 from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
 from ipchain.experiment.runner import run
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.expectations import Always, Eventually, Expectation
 from ipchain.scenario.model import Budget
+from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import RunEnded
 
 
@@ -117,16 +117,15 @@ def test_a_broken_invariant_passes_through(monkeypatch):
     def broken(*_args, **_kwargs):
         raise InvariantViolation("planted", value=1)
 
-    monkeypatch.setattr(transports.SimulatedWorld, "run", broken)
+    monkeypatch.setattr(SimulatedWorld, "run", broken)
     with pytest.raises(InvariantViolation, match="planted"):
         run(scenario())
 
 
 def test_a_broken_guarantee_is_found_and_dated(monkeypatch):
     """Planted: one office's trace shows another block at one height."""
-    world = transports.SimulatedWorld
 
-    class Forked(world):
+    class Forked(SimulatedWorld):
         def run(self, progress=None):
             super().run(progress)
             from ipchain.trace import BlockCommitted
@@ -139,7 +138,7 @@ def test_a_broken_guarantee_is_found_and_dated(monkeypatch):
             self.trace.record(now, forked)
             self.trace.record(*ended)
 
-    monkeypatch.setattr(transports, "SimulatedWorld", Forked)
+    monkeypatch.setattr("ipchain.simulation.world.SimulatedWorld", Forked)
     result = run(scenario(expect=[always("same-ledger")]))
     assert result.finding is Finding.DOES_NOT_HOLD
     assert result.verdicts[0].first_bad_at is not None

@@ -187,11 +187,11 @@ def test_more_confidence_and_widening_make_wider_intervals():
 
 def test_the_same_runs_and_stream_give_the_same_interval_under_two_hash_seeds():
     told = f"""\
-from ipchain.random_streams import Stream
+from ipchain.random_streams import RandomStream
 from ipchain.metrics.bootstrap import estimate
 from ipchain.metrics.paired_difference import compare
-print(estimate({EVEN!r}, Stream(1, "x")))
-print(compare(dict(enumerate({SKEWED!r})), {{seed: 20.1 for seed in range(30)}}, Stream(1, "y")))
+print(estimate({EVEN!r}, RandomStream(1, "x")))
+print(compare(dict(enumerate({SKEWED!r})), {{seed: 20.1 for seed in range(30)}}, RandomStream(1, "y")))
 """
     one, other = (
         subprocess.run(

@@ -30,7 +30,7 @@ def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, m
     """The queue limit is lowered to sixteen messages, and the time limit to almost nothing."""
     monkeypatch.setattr(inbox, "MOST_QUEUED", 16)
     monkeypatch.setattr(overload, "LONG_US", 1)
-    monkeypatch.setattr(inside, "LOOKS_AT_BACKLOG_EVERY_S", 0.02)
+    monkeypatch.setattr(inside, "BACKLOG_CHECK_EVERY_S", 0.02)
 
     async def play(network):
         async with AsyncExitStack() as tasks:

@@ -255,7 +255,7 @@ def test_a_request_that_was_lost_and_taken_in_again_starts_its_followers_once():
 def forged(made, signer=B, named=A, motion="out"):
     """A ballot in one office's name, signed with another's key."""
     kind, payload = encode_request(Ballot(motion, "yes"))
-    hand = made._configs[signer].signer
+    hand = made.hosts[signer].config.signer
     return sign(Transaction(named, 77, 739_000, "forged", kind, payload), hand)
 
 
@@ -268,7 +268,7 @@ def test_a_ballot_signed_by_another_key_is_never_admitted_nor_executed(model, si
     def relay(now):
         for office in OFFICES:
             host = made.hosts[office]
-            made.feed(now, host, lambda then, host=host: host.office.receive(then, B, Relay((entry,))))
+            host.enqueue(now, lambda then, host=host: host.office.receive(then, B, Relay((entry,))))
 
     made.scheduler.at(8 * SECOND, relay)
     made.run()
