@@ -17,7 +17,7 @@ from unittest.mock import patch
 from bench_throughput import cpu_of
 from own_offices import over_broker
 
-from ipchain.node.control_server import _Asker
+from ipchain.node.control_server import _Client
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.node.record_writer import StoreWriter
 
@@ -63,9 +63,9 @@ class Notes:
 
 def watched(notes):
     """Patches that let the offices take notes."""
-    keep, arrived, asked = StoreWriter.keep, MqttPort._arrived, _Asker.data_received
+    write, arrived, asked = StoreWriter.write, MqttPort._arrived, _Client.data_received
 
-    def noting_keep(self, records, kept):
+    def noting_write(self, records, kept):
         kinds = {type(record).__name__ for record in records}
         kind = "requests" if "SubmissionRecord" in kinds else "log" if "LogRecord" in kinds else "block"
 
@@ -74,7 +74,7 @@ def watched(notes):
             kept(error)
 
         notes.add(kind)
-        keep(self, records, done)
+        write(self, records, done)
 
     def noting_arrived(self, topic, publish, was_kept):
         if len(publish) > FEW_BYTES:
@@ -87,9 +87,9 @@ def watched(notes):
         asked(self, data)
 
     return (
-        patch.object(StoreWriter, "keep", noting_keep),
+        patch.object(StoreWriter, "write", noting_write),
         patch.object(MqttPort, "_arrived", noting_arrived),
-        patch.object(_Asker, "data_received", noting_asked),
+        patch.object(_Client, "data_received", noting_asked),
     )
 
 

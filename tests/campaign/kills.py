@@ -140,10 +140,10 @@ def play(scenario, *, with_broker=False):
 
     def look(now):
         if lost:
-            world.do(world.regain_broker())
+            world.start_broker(now)
             lost.clear()
         elif with_broker and now < last_us and next(looks) % BROKER_EVERY == 0:
-            world.lose_broker()
+            world.stop_broker(now)
             lost.append(now)
         taken_in = {(office, reference) for office, remote in world.remotes.items() for reference in remote.known}
         if now > last_us and all(entered[office] >= taken_in for office in world.remotes):
