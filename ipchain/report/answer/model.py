@@ -1,0 +1,52 @@
+"""The answer of a run as a value, in every language. `summary.json` and the page's data store it."""
+
+from typing import Annotated, Literal
+
+from msgspec import Meta, Struct
+
+from ipchain.report.data.localized import LocalizedText
+from ipchain.sentences.catalogue import ENGLISH, Language, template
+
+RegisterState = Literal["whole", "split", "broken", "stalled"]
+Topic = Literal[
+    "split", "break", "stall", "check", "effect", "deal", "conflict", "priority", "status", "secret", "key",
+    "motion", "right", "fault", "requests",
+]  # fmt: skip
+
+
+class StepLine(Struct, frozen=True, kw_only=True):
+    """What became of one step."""
+
+    step: str
+    when: Annotated[LocalizedText, Meta(description="time of the run; the legal date if the calendar jumps")]
+    became: LocalizedText
+    tone: Annotated[
+        Literal["done", "doubt", "refused", "open"],
+        Meta(description="doubt: entered, but in conflict, contestable or without effect; open: no result"),
+    ]
+
+
+class Answer(Struct, frozen=True, kw_only=True):
+    """What happened, what the law makes of it, and whether the file expected it."""
+
+    sentences: Annotated[tuple[LocalizedText, ...], Meta(description="what happened: one or two sentences")]
+    register: Annotated[
+        RegisterState,
+        Meta(description="split: ledgers differ; broken: another guarantee broke; stalled: requests stay undecided"),
+    ]
+    law: Annotated[LocalizedText, Meta(description="what the law of the offices makes of it")]
+    remarks: Annotated[tuple[LocalizedText, ...], Meta(description="identical marks; refusals of the load")]
+    expected: Annotated[LocalizedText, Meta(description="whether the file expected this")]
+    steps: tuple[StepLine, ...]
+    topic: Annotated[Topic, Meta(description="what the first sentence is about")]
+    step: Annotated[str, Meta(description="the step that it is about; else empty")]
+    at_us: Annotated[int | None, Meta(description="the moment that it is about; null: the whole run")]
+    source: Annotated[str, Meta(description="the events of data/events.jsonl that the sentences come from")]
+
+    def text(self, language: Language = ENGLISH) -> str:
+        """The sentences as one text."""
+        return template(language, "language", "space").join(one.in_language(language) for one in self.sentences)
+
+    def tab(self, language: Language = ENGLISH) -> str:
+        """The text for a browser's tab. A cross in front says that the register is not whole."""
+        return self.text(language) if self.register == "whole" else f"\N{MULTIPLICATION X} {self.text(language)}"
