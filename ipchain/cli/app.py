@@ -34,7 +34,7 @@ class Verb:
 
 
 VERBS: Final = (
-    Verb("init", "ipchain.cli.init:init", "Start here", "Create a folder with a commented example scenario."),
+    Verb("init", "ipchain.cli.init:init", "Start here", "Create a folder with a short scenario to change."),
     Verb(
         "check", "ipchain.cli.check:check", "Start here", "Report errors and advice for scenarios without running them."
     ),

@@ -6,12 +6,14 @@ What is not measured is null there, with the reason beside it.
 Not here: how the figures are made (`ipchain.interop`), and the figures of a run (its report).
 """
 
-from collections.abc import Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+from functools import cache
 from typing import Final
 
-from ipchain.interop.office_pairs import Agreed, all_pairs
+from ipchain.interop.office_pairs import Agreed, Pair, all_pairs
 from ipchain.interop.round_trip import Trip
 from ipchain.interop.status import NO_COMMON_CODE, ONE_WORD_ONLY, Basis, Codes, Kappa, Word, codes_of, conflicts
 from ipchain.rights.law import TABLES
@@ -21,6 +23,7 @@ from ipchain.scenario.standards import load_standards
 
 Plain = str | int | None | list[str] | dict[str, "Plain"]
 
+_MOST_NAMED: Final = 4
 _WHY: Final = {
     NO_COMMON_CODE: "no code in common whose word is known at both",
     ONE_WORD_ONLY: "both give one and the same word to everything",
@@ -53,9 +56,7 @@ def mappings() -> Iterator[Line]:
 
 def pairs() -> Iterator[Line]:
     """Every ordered pair of the complete offices: mapping coverage, kappa and round-trip loss."""
-    standards = load_standards()
-    profiles = [load_profile(code).legal for code in standards.table.complete.value]
-    for pair in all_pairs(profiles, standards.model, standards.table):
+    for pair in _complete_pairs():
         trip = pair.trip
         yield Line(
             f"{pair.sender}->{pair.receiver}",
@@ -74,6 +75,45 @@ def pairs() -> Iterator[Line]:
                 "lost_fields": list(trip.gone),
             },
         )
+
+
+def remarkable_pairs() -> Iterator[str]:
+    """What stands out among the pairs: the greatest loss, the fields that get lost, the worst agreement, the gaps."""
+    every = _complete_pairs()
+    by_loss = sorted(((pair.trip.least, pair) for pair in every if pair.trip.least), key=lambda one: -one[0])
+    if by_loss:
+        most, least = by_loss[0][0], by_loss[-1][0]
+        worst = [pair for loss, pair in by_loss if loss == most]
+        yield f"A record loses most on the way {_among(worst)}: at least {float(100 * most):.1f} % there and back."
+        yield f"{len(by_loss)} of {len(every)} pairs lose something; the least of them {float(100 * least):.1f} %."
+    for field, count in Counter(field for pair in every for field in pair.trip.gone).most_common():
+        losing = [pair for pair in every if field in pair.trip.gone]
+        where = "in every pair" if count == len(every) else f"in {count} pairs, {_among(losing)}"
+        yield f"The field '{field.replace('_', ' ')}' can get lost {where}."
+    read = [(pair.sources.kappa.value, pair) for pair in every if pair.sources.kappa.value is not None]
+    by_chance = dict.fromkeys("-".join(sorted((pair.sender, pair.receiver))) for kappa, pair in read if kappa <= 0)
+    if by_chance:
+        yield f"By published sources, status codes agree no better than by chance between {', '.join(by_chance)}."
+    if len(read) < len(every):
+        yield f"Not known from published sources: how well {len(every) - len(read)} of {len(every)} pairs agree."
+
+
+@cache
+def _complete_pairs() -> tuple[Pair, ...]:
+    standards = load_standards()
+    profiles = [load_profile(code).legal for code in standards.table.complete.value]
+    return tuple(all_pairs(profiles, standards.model, standards.table))
+
+
+def _among(some: Sequence[Pair]) -> str:
+    """Pairs by their receivers: `to IB from EM, AU`, or `to RU from 12 offices`."""
+    senders: dict[str, list[str]] = {}
+    for pair in some:
+        senders.setdefault(pair.receiver, []).append(pair.sender)
+    return " and ".join(
+        f"to {receiver} from {', '.join(codes) if len(codes) <= _MOST_NAMED else f'{len(codes)} offices'}"
+        for receiver, codes in senders.items()
+    )
 
 
 def conflicting() -> Iterator[Line]:

@@ -7,7 +7,7 @@ import msgspec
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.interop_lists import Line, conflicting, mappings, pairs
+from ipchain.cli.interop_lists import Line, conflicting, mappings, pairs, remarkable_pairs
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output
 from ipchain.consensus.catalogue import MODELS
@@ -62,6 +62,8 @@ def show(
     if output.json:
         print_json(msgspec.json.encode([{"name": name, "meaning": meaning} for name, meaning in rows]))
         return Exit.HELD
+    if what == "pairs":
+        print(*remarkable_pairs(), sep="\n", end="\n\n")
     width = max((len(name) for name, _ in rows), default=0)
     for name, meaning in rows:
         print(visible_text(f"{name:<{width}}  {meaning}"))

@@ -25,7 +25,7 @@ from ipchain.errors import UsageError
 from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun, Selection, is_stored_run, plan, seeds_of
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import BY_PROCESSES, Speed, Transport
-from ipchain.report.folder import point_latest, ready, writable, write_whole
+from ipchain.report.folder import PAGE, point_latest, ready, writable, write_whole
 from ipchain.report.github import append_job_summary, is_github
 from ipchain.report.junit import Suite, junit, merged_junit
 from ipchain.report.markdown import sheets
@@ -197,6 +197,9 @@ class FileFlags:
     junit: Annotated[Path | None, flag("--junit", help="Also write a JUnit file here.")] = None
     lang: Annotated[str, flag("--lang", help="The language of the page: en or zh; else the scenario's.")] = ""
     summary_md: Annotated[Path | None, flag("--summary-md", help="Also write a Markdown summary here.")] = None
+    open_page: Annotated[
+        bool, flag("--open", help="Open the page; of several, the first that does not hold, else the last.")
+    ] = False
 
 
 _CHOICE: Final = Choice()
@@ -254,7 +257,22 @@ def run(
             print_json(as_json(summaries[0] if len(planned) == 1 else together(summaries)))
         for comparison in compared:
             print_json(comparison.json)
+    if files.open_page and code is not Exit.INTERRUPTED:
+        _open_page([*((done.shown.folder, done.code) for done in finished), *((c.folder, c.code) for c in compared)])
     return code
+
+
+def _open_page(results: Sequence[tuple[Path, Exit]]) -> None:
+    """Open one page. A computer without a browser does not change the exit code, which is the verdict."""
+    from ipchain.cli.report import show  # noqa: PLC0415 - loads the code of comparisons
+
+    if not results:
+        return
+    folder = next((folder for folder, code in results if code is not Exit.HELD), results[-1][0])
+    try:
+        show(folder / PAGE)
+    except UsageError as error:
+        print(visible_text(str(error)), file=sys.stderr)
 
 
 def _batches(named: Sequence[str], choice: Choice, settings: RunSettings) -> Iterator[Batch]:

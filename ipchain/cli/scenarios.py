@@ -1,10 +1,13 @@
-"""`ipchain scenarios copy`: copy a shipped scenario for editing."""
+"""`ipchain scenarios copy`: copy a shipped scenario for editing, with the schema that editors read."""
 
+import json
 import os
+import re
+import shlex
 from collections.abc import Mapping
 from difflib import get_close_matches
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Final
 
 from cyclopts import App, Parameter
 
@@ -13,6 +16,12 @@ from ipchain.cli.options import Force
 from ipchain.errors import ComputerError, UsageError
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.files import SUFFIX, shipped_scenarios
+from ipchain.scenario.json_schema import SCHEMA_ID, scenario_schema
+
+SCHEMA_FILE: Final = "ipchain.schema.json"
+
+_NAMES_SCHEMA: Final = f"# yaml-language-server: $schema=./{SCHEMA_FILE}\n".encode()
+_HOW_TO_COPY: Final = re.compile(rb"\A# To change this scenario: .*\n")
 
 
 def example(name: str) -> tuple[str, bytes]:
@@ -27,6 +36,20 @@ def example(name: str) -> tuple[str, bytes]:
     return where.rpartition("/")[2] + SUFFIX, file.read_bytes()
 
 
+def with_schema(target: Path, scenario: bytes) -> dict[Path, bytes]:
+    """The scenario, whose first line names the schema, and the schema beside it."""
+    schema = json.dumps(scenario_schema(), ensure_ascii=False, indent=1) + "\n"
+    return {target: _NAMES_SCHEMA + _HOW_TO_COPY.sub(b"", scenario), target.with_name(SCHEMA_FILE): schema.encode()}
+
+
+def _is_our_schema(path: Path) -> bool:
+    """True for a schema that an earlier copy left: all scenarios of a folder share it, and each copy renews it."""
+    try:
+        return path.name == SCHEMA_FILE and path.is_file() and f'"$id": "{SCHEMA_ID}"'.encode() in path.read_bytes()
+    except OSError:
+        return False
+
+
 def check_absent(target: Path) -> None:
     """Raises UsageError if the file exists."""
     if os.path.lexists(target):
@@ -37,7 +60,8 @@ def write_files(files: Mapping[Path, bytes], *, force: bool) -> None:
     """Write the files; existing ones are replaced only with `force`. Raises UsageError or ComputerError."""
     if not force:
         for target in files:
-            check_absent(target)
+            if not _is_our_schema(target):
+                check_absent(target)
     for target, content in files.items():
         try:
             target.parent.mkdir(parents=True, exist_ok=True)
@@ -64,9 +88,9 @@ def copy(
     *,
     force: Force = False,
 ) -> Exit:
-    """Copy a shipped scenario into a folder or to a file, byte for byte."""
+    """Copy a shipped scenario into a folder or to a file, with the schema for editors beside it."""
     file, content = example(name)
     target = where if where.suffix in {".yaml", ".yml"} and not where.is_dir() else where / file
-    write_files({target: content}, force=force)
-    print(visible_text(f"{target} is yours to change. Run it: ipchain run {target}"))
+    write_files(with_schema(target, content), force=force)
+    print(visible_text(f"{target} is yours to change. Run it: ipchain run {shlex.quote(str(target))}"))
     return Exit.HELD

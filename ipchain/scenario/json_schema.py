@@ -13,7 +13,7 @@ from ipchain.scenario.reader import NOT_VARIED, NOTE_PREFIX
 from ipchain.scenario.scalars import SCALARS
 from ipchain.scenario.top_level import TOP
 
-SCHEMA_ID: Final = "https://ipchain.example/schema/1.json"
+SCHEMA_ID: Final = "ipchain.scenario/1"
 _NOTES: Final = {f"^{NOTE_PREFIX}": {"description": "a note of the author; the program ignores it"}}
 # Editors parse unquoted values as numbers and booleans; the loader reads all values as text.
 _UNQUOTED: Final = {"integer": "1", "number": "1.5", "boolean": "true"}

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy ailing-computers
 ipchain: 1
 title: Does a register survive offices whose disk is full or whose clock is wrong?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy broker-outage
 ipchain: 1
 title: Does a register survive when the broker between the offices fails?
 description: >

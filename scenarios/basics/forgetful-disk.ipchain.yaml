@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy forgetful-disk
 ipchain: 1
 title: May an office vote again when its disk has forgotten what it said?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy healthy
 ipchain: 1
 title: Does one register stay one when nothing goes wrong?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy leader-crash
 ipchain: 1
 title: What is lost when the leading office stops?
 description: >

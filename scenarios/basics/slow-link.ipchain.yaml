@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy slow-link
 ipchain: 1
 title: Does one slow line hold up everybody?
 description: >

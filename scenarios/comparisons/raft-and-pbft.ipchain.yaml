@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy raft-and-pbft
 ipchain: 1
 title: What does it cost to withstand lies, and who may suspend whom?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy two-stories
 ipchain: 1
 title: Three ways to agree, two ways to vote, one dishonest office
 description: >

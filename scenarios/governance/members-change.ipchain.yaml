@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy members-change
 ipchain: 1
 title: Can offices join and leave while one register goes on?
 description: >

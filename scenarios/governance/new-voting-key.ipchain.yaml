@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy new-voting-key
 ipchain: 1
 title: How does an office change the key with which it votes, while the register goes on?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy stolen-key
 ipchain: 1
 title: What can a thief do with an office's key, and for how long?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy two-votes
 ipchain: 1
 title: Can four of seven offices suspend another?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy cable-cut
 ipchain: 1
 title: A sale and a licence while one office is cut off
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy register-six-offices
 ipchain: 1
 title: Does a small office lose its place in the queue while it is cut off?
 description: >

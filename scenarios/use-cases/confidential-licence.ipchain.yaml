@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy confidential-licence
 ipchain: 1
 title: Can offices share a register and still keep the terms of a licence to themselves?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy cross-office-transfer
 ipchain: 1
 title: What is left of a portfolio when one of five offices refuses the sale?
 description: >

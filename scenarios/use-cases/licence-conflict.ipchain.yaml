@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy licence-conflict
 ipchain: 1
 title: Which office stops a second exclusive licence, and which only notes it?
 description: >

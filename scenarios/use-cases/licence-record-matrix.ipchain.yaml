@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy licence-record-matrix
 ipchain: 1
 title: Where does an exclusive licence have effect that was recorded once at WIPO?
 description: >

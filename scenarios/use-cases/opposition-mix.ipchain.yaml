@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy opposition-mix
 ipchain: 1
 title: When is a mark safe at six offices that let others oppose at different times?
 description: >

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# To change this scenario: ipchain scenarios copy priority-race
 ipchain: 1
 title: Does a cut line cost an applicant the priority?
 description: >

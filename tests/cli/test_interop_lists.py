@@ -26,10 +26,22 @@ def listed(tmp_path_factory):
 
 def test_pairs_are_all_ordered_pairs_of_the_complete_offices(listed):
     lines, rows = listed("pairs")
-    assert len(lines) == len(rows) == 182
+    assert len(lines[lines.index("") + 1 :]) == len(rows) == 182
     assert {(row["sender"], row["receiver"]) for row in rows} == {
         (one, other) for one in COMPLETE for other in COMPLETE if one != other
     }
+
+
+def test_pairs_begin_with_what_stands_out_in_their_figures(listed):
+    lines, rows = listed("pairs")
+    lead = lines[: lines.index("")]
+    worst = max(rows, key=lambda row: Fraction(row["certain_loss"]))
+    assert f"to {worst['receiver']} " in lead[0]
+    assert f"{float(100 * Fraction(worst['certain_loss'])):.1f} %" in lead[0]
+    assert f"{sum(row['read']['kappa'] is None for row in rows)} of 182" in lead[-1]
+    assert "EM-GB" in lead[-2]
+    assert "CH-EM" not in lead[-2]
+    assert len(lead) < 10
 
 
 def test_a_pair_says_coverage_kappa_and_loss(listed):

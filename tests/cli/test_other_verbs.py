@@ -175,7 +175,7 @@ def test_init_makes_a_folder_whose_page_tells_only_commands_that_work(tmp_path):
     said = ipchain("init", "demo", "--template", "healthy", cwd=tmp_path)
     assert said.code == 0, said
     demo = tmp_path / "demo"
-    assert sorted(path.name for path in demo.iterdir()) == ["README.md", "healthy.ipchain.yaml"]
+    assert sorted(path.name for path in demo.iterdir()) == ["README.md", "healthy.ipchain.yaml", "ipchain.schema.json"]
     told = [line.removeprefix("$ ") for line in (demo / "README.md").read_text().splitlines() if line.startswith("$ ")]
     assert len(told) == 5
     for line in told:
@@ -183,21 +183,16 @@ def test_init_makes_a_folder_whose_page_tells_only_commands_that_work(tmp_path):
         assert ipchain(*words[1:], cwd=demo, IPCHAIN_JOBS="1").code == 0, line
 
 
-def test_init_takes_the_sale_while_a_line_is_cut_unless_told_otherwise(tmp_path):
-    assert ipchain("init", cwd=tmp_path).code == 0
-    assert (tmp_path / "demo/cable-cut.ipchain.yaml").exists()
-
-
 def test_init_and_copy_replace_nothing_unless_forced(tmp_path):
     ipchain("init", "demo", cwd=tmp_path)
     readme = tmp_path / "demo/README.md"
     readme.write_text("mine")
-    (tmp_path / "demo/cable-cut.ipchain.yaml").unlink()
+    (tmp_path / "demo/my-question.ipchain.yaml").unlink()
     said = ipchain("init", "demo", cwd=tmp_path)
     assert said.code == 2
     assert "demo/README.md is already there" in said.err
     assert readme.read_text() == "mine"
-    assert not (tmp_path / "demo/cable-cut.ipchain.yaml").exists()
+    assert not (tmp_path / "demo/my-question.ipchain.yaml").exists()
     assert ipchain("init", "demo", "--force", cwd=tmp_path).code == 0
     assert readme.read_text() != "mine"
 
@@ -208,7 +203,7 @@ def test_init_where_a_file_is_or_nothing_can_be_written(tmp_path):
     assert ipchain("init", "/proc/demo", cwd=tmp_path).code == 4
 
 
-def test_copy_is_byte_for_byte_and_follows_no_link(tmp_path):
+def test_copy_changes_only_the_first_line_and_follows_no_link(tmp_path):
     elsewhere = tmp_path / "elsewhere"
     elsewhere.write_text("untouched")
     (tmp_path / "healthy.ipchain.yaml").symlink_to(elsewhere)
@@ -216,12 +211,13 @@ def test_copy_is_byte_for_byte_and_follows_no_link(tmp_path):
     assert ipchain("scenarios", "copy", "basics/healthy", ".", "--force", cwd=tmp_path).code == 0
     assert elsewhere.read_text() == "untouched"
     shipped = dict(shipped_scenarios())["basics/healthy"].read_bytes()
-    assert (tmp_path / "healthy.ipchain.yaml").read_bytes() == shipped
+    assert (tmp_path / "healthy.ipchain.yaml").read_bytes().partition(b"\n")[2] == shipped.partition(b"\n")[2]
 
 
 def test_copy_writes_the_file_that_is_named(tmp_path):
     assert ipchain("scenarios", "copy", "healthy", "mine.ipchain.yaml", cwd=tmp_path).code == 0
-    assert (tmp_path / "mine.ipchain.yaml").read_bytes() == dict(shipped_scenarios())["basics/healthy"].read_bytes()
+    shipped = dict(shipped_scenarios())["basics/healthy"].read_bytes()
+    assert (tmp_path / "mine.ipchain.yaml").read_bytes().splitlines()[1:] == shipped.splitlines()[1:]
 
 
 # ---- schema -----------------------------------------------------------------------------------------

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# A sample for the tests of the scenario language.
 ipchain: 1
 title: Three ways to agree, two ways to vote, one dishonest office
 description: >

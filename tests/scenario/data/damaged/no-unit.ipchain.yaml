@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://ipchain.example/schema/1.json
+# A sample for the tests of the scenario language.
 ipchain: 1
 title: A sale and a licence while one office is cut off
 description: >
