@@ -15,7 +15,7 @@ from typing import Final
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.legal_calendar import EntryDates
 from ipchain.names import Micros, OfficeId, RightId
-from ipchain.rights.actions import Register
+from ipchain.rights.actions import Import, Register
 from ipchain.rights.calendar import add_term
 from ipchain.rights.entry_reader import read
 from ipchain.rights.law import PRIORITY_MONTHS
@@ -67,6 +67,8 @@ def priority_claims(records: Iterable[tuple[Micros, Event]], start: date | None 
             continue
         day = today[event.office] = max(today.get(event.office, date.min), asked_on)
         action = reading.action
+        if isinstance(action, Import) and event.outcome == "final" and event.office == event.signer:
+            filed |= {one.right: date.fromordinal(one.filed_on) for one in action.holdings if one.filed_on}
         if not isinstance(action, Register):
             continue
         taken = event.outcome == "final"

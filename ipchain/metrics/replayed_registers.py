@@ -17,7 +17,7 @@ from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.legal_calendar import EntryDates
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.rights.actions import VERBS
+from ipchain.rights.actions import ALL_VERBS
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.register import Registers
 from ipchain.scenario.law_editions import adopted_profiles
@@ -45,7 +45,7 @@ class Replay:
                 self.registers.change_law(self._laws.pop(since))
             self.registers.latest_day = self._dates.latest(entry.height)
             yield entry
-            if entry.verb in VERBS and entry.reason not in BARRED:
+            if entry.verb in ALL_VERBS and entry.reason not in BARRED:
                 batch = Batch(entry.signer, 0, (SignedTransaction(entry.body, entry.signature),))
                 self.registers.apply(entry.height, batch)
             self._next += 1

@@ -149,6 +149,49 @@ class Record(Struct, frozen=True, array_like=True, tag=83):
     right: RightId
 
 
+class HeldLicence(Struct, frozen=True, array_like=True):
+    """A licence on an existing right. Days are ordinals, 0 where unknown; an empty `territory` is that of the right."""
+
+    licensee: PartyId
+    exclusive: bool
+    begins_on: int
+    until: int
+    territory: tuple[OfficeId, ...]
+
+
+class Holding(Struct, frozen=True, array_like=True):
+    """A right that existed before the ledger. Days are ordinals, 0 where unknown.
+
+    `state` is a value of `lifecycle.State`. `owners` have equal shares. `territory` names the further offices at which
+    the right stands.
+    """
+
+    right: RightId
+    kind: str
+    number: str
+    state: str
+    owners: tuple[PartyId, ...]
+    words: str
+    nice_classes: tuple[int, ...]
+    filed_on: int
+    published_on: int
+    registered_on: int
+    expires_on: int
+    territory: tuple[OfficeId, ...]
+    licences: tuple[HeldLicence, ...]
+
+
+class Import(Struct, frozen=True, array_like=True, tag=95):
+    """Enter existing rights in the signing office's register, all of them or none."""
+
+    holdings: tuple[Holding, ...]
+
+    @property
+    def right(self) -> RightId:
+        """Empty: the entry is about many rights."""
+        return RightId("")
+
+
 Action = (
     Register
     | Extend
@@ -163,6 +206,7 @@ Action = (
     | Correct
     | Freeze
     | Unfreeze
+    | Import
 )
 
 VERBS: Final[dict[str, type[Action]]] = {
@@ -180,10 +224,13 @@ VERBS: Final[dict[str, type[Action]]] = {
     "freeze": Freeze,
     "unfreeze": Unfreeze,
 }
-"""The action type for each verb (`Transaction.kind`)."""
+"""The action type for each verb (`Transaction.kind`) that is about one right."""
 
-VERB_OF: Final[dict[type[Action], str]] = {action: verb for verb, action in VERBS.items()}
-"""The inverse of `VERBS`."""
+IMPORT: Final = "import"
+ALL_VERBS: Final[dict[str, type[Action]]] = {**VERBS, IMPORT: Import}
+
+VERB_OF: Final[dict[type[Action], str]] = {action: verb for verb, action in ALL_VERBS.items()}
+"""The inverse of `ALL_VERBS`."""
 
 
 def encode_action(action: Action) -> tuple[str, bytes]:
@@ -198,4 +245,4 @@ def decode_action(kind: str, payload: bytes) -> Action:
         if enclosing.verb != kind:
             raise EncodingError(f"an entry to {kind} encloses one to {enclosing.verb}")
         payload = enclosing.action
-    return decode_under(kind, payload, VERBS)
+    return decode_under(kind, payload, ALL_VERBS)

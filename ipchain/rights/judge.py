@@ -3,7 +3,7 @@
 from typing import assert_never
 
 from ipchain.names import RightId
-from ipchain.rights import dealing, filing, maintenance
+from ipchain.rights import dealing, filing, importing, maintenance
 from ipchain.rights.actions import (
     Action,
     Answer,
@@ -12,6 +12,7 @@ from ipchain.rights.actions import (
     Decide,
     Extend,
     Freeze,
+    Import,
     License,
     Oppose,
     Record,
@@ -23,7 +24,7 @@ from ipchain.rights.actions import (
 from ipchain.rights.lifecycle import Event
 from ipchain.rights.parts import Part
 from ipchain.rights.right import Right
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Case, Entered, Imported, Refused, Ruling
 
 EVENT_OF: dict[type[Action], Event] = {
     Extend: Event.EXTEND,
@@ -39,10 +40,12 @@ EVENT_OF: dict[type[Action], Event] = {
 """The life-cycle event that each action needs. Oppose and decide check this themselves, for more specific reasons."""
 
 
-def judge(act: Action, case: Case) -> Ruling:
+def judge(act: Action, case: Case) -> Ruling | Imported:
     """Return the refusal, or the right after the action. Changes nothing."""
     if isinstance(act, Register):
         return filing.register(act, case)
+    if isinstance(act, Import):
+        return importing.import_rights(act, case)
     right = case.ledger.right(RightId(act.right))
     if right is None:
         return Refused("unknown-right")

@@ -153,11 +153,15 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class LifeCycle:
-    """One table. `opening` are the events that an office makes at once when it takes a right in."""
+    """One table. `opening` are the events that an office makes at once when it takes a right in.
+
+    `imported` are the states in which an existing right may enter it.
+    """
 
     name: str
     opening: tuple[Event, ...]
     rows: tuple[Row, ...]
+    imported: frozenset[State] = frozenset()
     opened: State = field(init=False)
     """The state in which a right stands when its office has taken it in."""
     _next: Mapping[tuple[State, Event], Row] = field(init=False, repr=False, compare=False)
@@ -199,7 +203,7 @@ class LifeCycle:
         return state
 
     def _reached(self) -> frozenset[State]:
-        reached = {State.NONE}
+        reached = {State.NONE, *self.imported}
         grown = True
         while grown:
             grown = False

@@ -18,6 +18,7 @@ from msgspec.structs import astuple
 from ipchain.errors import InvariantViolation
 from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import Answer, Assign, Extend, License, Record
+from ipchain.rights.importing import table_for_imports
 from ipchain.rights.law import TABLES
 from ipchain.rights.parts import Part
 from ipchain.rights.recorded_dealings import Act
@@ -139,7 +140,12 @@ def _fraction(_kind: type, value: Any) -> Fraction:
     return WHOLE if value == [1, 1] else Fraction(*value)
 
 
-_CYCLES: Final = {cycle.name: cycle for tables in TABLES.values() for cycle in tables.values()}
+_CYCLES: Final = {
+    cycle.name: cycle
+    for tables in TABLES.values()
+    for filed in tables.values()
+    for cycle in (filed, table_for_imports(filed))
+}
 _PackedPart: Final = _like(Part, cycle=str)
 _PackedRight: Final = _like(Right, parts=GenericAlias(tuple, (_PackedPart, ...)))
 _CYCLE: Final = Part.__struct_fields__.index("cycle")

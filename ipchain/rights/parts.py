@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from ipchain.errors import invariant
 from ipchain.names import OfficeId
-from ipchain.rights.calendar import add_term
+from ipchain.rights.calendar import LAST_DAY, add_term
 from ipchain.rights.law import KindLaw
 from ipchain.rights.legal_profile import OppositionMode, TermStart
 from ipchain.rights.lifecycle import PHASE, Event, LifeCycle, Phase, State
@@ -84,6 +84,55 @@ def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: dat
         ends_on=ends_on,
         stays=(Stay(state, today),),
     )
+
+
+def existing_part(
+    part: Part,
+    law: KindLaw,
+    today: date,
+    *,
+    published_on: date | None,
+    registered_on: date | None,
+    expires_on: date | None,
+) -> Part:
+    """The part of an imported right with its windows and terms. `part` has its state, number and filing date.
+
+    A live right without an expiry date has been renewed until today. An application that is still published after its
+    window waits for a decision.
+    """
+    granted_on = registered_on or part.filed_on
+    if part.phase is Phase.ENDED:
+        lived = (Stay(_protected_state(part.cycle), registered_on),) if registered_on else ()
+        ended = Stay(part.state, min(expires_on or today, today))
+        return replace(part, expires_on=expires_on, stays=(*lived, ended))
+    if part.phase is Phase.PENDING:
+        since = published_on or part.filed_on
+        window = _window_end(law, since) if law.mode is OppositionMode.PRE and part.state is State.PUBLISHED else None
+        opposable_until = window if window and window > today else None
+        granted_on = opposable_until or today
+    else:
+        since = granted_on
+        opposable_until = _window_end(law, granted_on) if law.mode is OppositionMode.POST else None
+    paid_until, _, ends_on = _first_term(law, granted_on if law.term_from is TermStart.REGISTRATION else part.filed_on)
+    if expires_on is None and part.state is State.IN_GRACE:
+        expires_on = today
+    while expires_on is None and law.renewable and paid_until <= today and paid_until < (ends_on or LAST_DAY):
+        paid_until = min(add_term(paid_until, law.term), ends_on or LAST_DAY)
+    expires_on = expires_on or paid_until
+    ends_on = ends_on and max(ends_on, expires_on)
+    grace_until = _grace_end(law, expires_on, ends_on)
+    return replace(
+        part,
+        opposable_until=opposable_until,
+        expires_on=expires_on,
+        grace_until=grace_until or (expires_on if part.state is State.IN_GRACE else None),
+        ends_on=ends_on,
+        stays=(Stay(part.state, since),),
+    )
+
+
+def _protected_state(cycle: LifeCycle) -> State:
+    return State.IN_FORCE if State.IN_FORCE in cycle.imported else State.REGISTERED
 
 
 def declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> Part:

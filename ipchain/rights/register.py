@@ -24,11 +24,12 @@ from ipchain.ledger.block import Batch
 from ipchain.ledger.digest_set import DigestSet
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, RightId
-from ipchain.rights.actions import Action, Answer, Register
+from ipchain.rights.actions import Action, Answer, Import, Register
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
 from ipchain.rights.earlier_marks import MarkIndex
 from ipchain.rights.entry_reader import ParsedEntry, read
 from ipchain.rights.filing import obstacle
+from ipchain.rights.importing import table_for_imports
 from ipchain.rights.judge import judge
 from ipchain.rights.law import TABLES, OfficeLaw, laws_of
 from ipchain.rights.legal_profile import Kind, LegalProfile
@@ -36,7 +37,7 @@ from ipchain.rights.packed_store import Dealings, PackedRights
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.recorded_dealings import RECORDED, Act, EffectView, effects_at, life_at
 from ipchain.rights.right import Right, plain, view_of
-from ipchain.rights.ruling import Case, Refused, Ruling
+from ipchain.rights.ruling import Case, Imported, Refused, Ruling
 from ipchain.rights.settling import LifeView
 from ipchain.rights.view import EntryAt, RightView
 
@@ -187,7 +188,8 @@ class Registers:
         # A part keeps the life cycle of the law under which it was opened.
         for _, profiles in self._profiles:
             opposition = profiles[office].opposition.get(held.kind)
-            if opposition and TABLES[held.kind][opposition.mode.value] is part.cycle:
+            cycle = TABLES[held.kind][opposition.mode.value] if opposition else None
+            if cycle and (part.cycle is cycle or part.cycle is table_for_imports(cycle)):
                 return life_at(office, held, profiles[office], max(on, self._today))
         return None
 
@@ -292,6 +294,10 @@ class Registers:
         written: Sequence[Right] = ()
         if isinstance(ruling, Refused):
             receipt = self._receipt(parsed, "refused", ruling.reason, before)
+        elif isinstance(ruling, Imported):
+            written = ruling.rights
+            self._write(written, parsed)
+            receipt = self._receipt(parsed, "final", "", before, written[:1])
         else:
             written = (ruling.right,) if ruling.divided is None else (ruling.right, ruling.divided)
             self._write(written, parsed)
@@ -324,7 +330,7 @@ class Registers:
             return "unknown-office"
         return "" if self._numbers[office].use(number) else "number-used"
 
-    def _judged(self, action: Action, at: EntryAt) -> Ruling:
+    def _judged(self, action: Action, at: EntryAt) -> Ruling | Imported:
         return judge(action, Case(at.office, self._laws[at.office], self._laws, self, self._today, at))
 
     def _write(self, written: Sequence[Right], parsed: ParsedEntry) -> None:
@@ -338,6 +344,9 @@ class Registers:
         action = parsed.action
         if written and isinstance(action, Register) and action.number:
             self._right_numbers.add(digest_of((parsed.signer, written[0].kind.value, action.number)))
+        elif written and isinstance(action, Import):
+            for holding in action.holdings:
+                self._right_numbers.add(digest_of((parsed.signer, holding.kind, holding.number)))
 
     def _index_marks(self) -> MarkIndex:
         index = MarkIndex({code for code, law in self._laws.items() if law.examines_earlier_marks}, self._rights.get)

@@ -54,4 +54,10 @@ class Entered(Struct, frozen=True):
     divided: Right | None = None
 
 
+class Imported(Struct, frozen=True):
+    """An import is accepted: its rights afterwards."""
+
+    rights: tuple[Right, ...]
+
+
 Ruling = Refused | Entered
