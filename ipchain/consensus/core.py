@@ -112,6 +112,10 @@ class Pending(Protocol):
         """Make all proposed but uncommitted entries available again, for example after a leader change."""
         ...
 
+    def adopt(self, batch: Batch) -> None:
+        """At a start, take over the entries of a block that is dropped; their offices may have lost them."""
+        ...
+
     def oldest_since(self) -> Micros | None:
         """When the oldest uncommitted entry was admitted; None when nothing waits."""
         ...

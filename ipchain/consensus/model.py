@@ -51,6 +51,8 @@ class Model:
     - `message_table`: what its messages mean, to compare them (`evidence`) or to forge them (`ipchain.adversary`).
     - `next_epoch`: from settings and the height of a change of members, the first later block that the new members
       decide (`ipchain.office.epochs`). None where the members never change.
+    - `renewal_begins_epoch`: whether a consensus key that changes in the consortium file begins an epoch too. It must
+      if an idle network holds signed blocks that are not final.
     - `leadership_transfer`: builds the message by which the leader of a round names its successor, if there is one.
     - `confirms`: an office can find out whether its ledger has every final block (`core.Confirms`).
     """
@@ -78,6 +80,7 @@ class Model:
     next_epoch: Callable[[Any, Height], Height] | None = None
     busy_delays: int = 0
     leadership_transfer: Callable[[int], Message] | None = None
+    renewal_begins_epoch: bool = False
     confirms: bool = False
 
     @property

@@ -145,10 +145,14 @@ class KeyHistory:
 
 @dataclass(frozen=True, slots=True)
 class Renewal:
-    """A key change from a consortium file, and the last block before it applies."""
+    """A key change from a consortium file, and the last block before it applies.
+
+    With `begins_epoch`, the protocol drops what was signed above that block (`Model.renewal_begins_epoch`).
+    """
 
     after: Height
     signed: SignedChange
+    begins_epoch: bool = False
 
 
 def first_keys(network: str, members: Mapping[OfficeId, PublicKeys]) -> KeyHistory:

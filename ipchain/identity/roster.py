@@ -8,7 +8,7 @@ Not here: membership decisions (`ipchain.governance`), and when they apply (`ipc
 """
 
 from bisect import bisect_right
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
 from ipchain.errors import invariant
@@ -74,11 +74,15 @@ class Membership:
 
 
 class Roster:
-    """The membership by height, as far as decisions on the ledger have settled it."""
+    """The membership by height, as far as decisions on the ledger have settled it.
 
-    __slots__ = ("_from_heights", "_memberships")
+    `renewals` are the key changes of a consortium file that begin an epoch: last block, office and new key of each.
+    """
 
-    def __init__(self, first: Membership) -> None:
+    __slots__ = ("_from_heights", "_memberships", "_renewals")
+
+    def __init__(self, first: Membership, renewals: Sequence[tuple[Height, OfficeId, bytes]] = ()) -> None:
+        self._renewals = renewals
         self._from_heights: list[Height] = [0]
         self._memberships: list[Membership] = [first]
 
@@ -93,15 +97,22 @@ class Roster:
 
     def epoch_at(self, height: Height) -> int:
         """Return the number of changes of members or keys up to this height."""
-        return bisect_right(self._from_heights, height) - 1
+        changes = bisect_right(self._from_heights, height) - 1
+        if not self._renewals:
+            return changes
+        return changes + sum(one[0] <= height and not self._is_on_ledger(*one) for one in self._renewals)
+
+    def is_renewed_after(self, height: Height) -> bool:
+        """True if the consortium file begins an epoch after this block. It is known before the block is."""
+        return bool(self._renewals) and any(after == height for after, _, _ in self._renewals)
 
     def since(self, height: Height) -> Height:
-        """Return the first height of this height's epoch."""
-        return self._from_heights[self.epoch_at(height)]
+        """Return the height at which the ledger began this height's epoch."""
+        return self._from_heights[bisect_right(self._from_heights, height) - 1]
 
     def until(self, height: Height) -> Height | None:
         """Return the first height of the next epoch; None if no change is known."""
-        following = self.epoch_at(height) + 1
+        following = bisect_right(self._from_heights, height)
         return self._from_heights[following] if following < len(self._from_heights) else None
 
     def change(self, from_height: Height, membership: Membership) -> None:
@@ -112,6 +123,14 @@ class Roster:
             return
         self._from_heights.append(from_height)
         self._memberships.append(membership)
+
+    def _is_on_ledger(self, after: Height, office: OfficeId, key: bytes) -> bool:
+        """True if the file repeats a change with which the ledger has begun an epoch at the same block."""
+        before = self.at(max(0, after - 1)).members
+        return any(
+            (member.office, member.public_key) == (office, key) and all(member is not one for one in before)
+            for member in self.at(after).members
+        )
 
 
 def _in_order(members: tuple[Member, ...]) -> tuple[Member, ...]:

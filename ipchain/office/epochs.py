@@ -11,11 +11,13 @@ fixed once all blocks that could change it are executed. When a block brings a n
 Not here: the handover between epochs (`ipchain.consensus`), and admission (`ipchain.governance.amendment`).
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from types import MappingProxyType
 from typing import Final
 
 from ipchain.errors import invariant
+from ipchain.identity.key_changes import RotateKey
+from ipchain.identity.key_history import Renewal
 from ipchain.identity.roster import Membership, Roster
 from ipchain.ledger.key_registry import NextEpoch
 from ipchain.names import Height, OfficeId
@@ -26,8 +28,11 @@ class Epochs:
 
     __slots__ = ("_next_epoch", "roster")
 
-    def __init__(self, first: Membership, next_epoch: NextEpoch | None) -> None:
-        self.roster: Final = Roster(first)
+    def __init__(self, first: Membership, next_epoch: NextEpoch | None, renewals: Sequence[Renewal] = ()) -> None:
+        changes = [(one.after, one.signed.change) for one in renewals if one.begins_epoch]
+        self.roster: Final = Roster(
+            first, [(after, one.office, one.new if isinstance(one, RotateKey) else b"") for after, one in changes]
+        )
         self._next_epoch = next_epoch
 
     def follow(

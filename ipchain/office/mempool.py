@@ -150,7 +150,7 @@ class Mempool:
         return entry.digest in self._waiting
 
     def own(self) -> tuple[SignedTransaction, ...]:
-        """Return this office's own uncommitted entries, oldest first."""
+        """Return this office's own uncommitted entries and those it adopted, oldest first."""
         return tuple(self._own.values())
 
     # ---- consensus.core.Pending ------------------------------------------------------------------
@@ -176,6 +176,12 @@ class Mempool:
     def take_back(self) -> None:
         """Mark all uncommitted entries as unproposed."""
         self._ready = {name: entry for name, (_, entry) in self._waiting.items()}
+
+    def adopt(self, batch: Batch) -> None:
+        """Admit the entries of a dropped block at a start, and pass them on like this office's own."""
+        for entry in batch.entries:
+            if self.admit(0, entry) == NEW:
+                self._own[entry.digest] = entry
 
     def oldest_since(self) -> Micros | None:
         """When the oldest waiting entry was admitted; None when nothing waits."""

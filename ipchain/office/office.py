@@ -106,7 +106,7 @@ class Office:
         executions = shared.executions if shared else None
         self._state = State(config.profiles, config.constitution, executions, self._keys, config.start, config.read_law)
         self._registers = self._state.registers
-        self._epochs = Epochs(config.roster.at(0), config.next_epoch)
+        self._epochs = Epochs(config.roster.at(0), config.next_epoch, config.renewals)
         self._mempool = Mempool(config.me, config.verifier, keys=self._keys, settled=self._registers.executed)
         self._own = OwnEntries(config.me, config.ring or KeyRing(config.signer), self._keys, config.first_number)
         self._retransmission = RetransmissionTimer(config.retransmit_after_us)
@@ -251,7 +251,7 @@ class Office:
         """Handle an expired timer of the office or the core."""
         if timer == RELAY_TIMER:
             waiting = self._mempool.own()
-            lost = self._retransmission.expired(waiting)
+            lost = self._retransmission.expired(waiting, self._me)
             return (
                 self._relay(now, lost)
                 if lost

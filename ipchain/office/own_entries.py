@@ -50,10 +50,10 @@ class RetransmissionTimer:
         self._is_running, self._newest = True, newest
         return (SetTimer(RELAY_TIMER, self._after_us),)
 
-    def expired(self, waiting: Sequence[SignedTransaction]) -> Sequence[SignedTransaction]:
-        """End the period and return the entries that waited throughout it."""
+    def expired(self, waiting: Sequence[SignedTransaction], me: OfficeId) -> Sequence[SignedTransaction]:
+        """End the period and return the entries that waited throughout it. Adopted ones wait since the start."""
         self._is_running = False
-        return [entry for entry in waiting if entry.content.number <= self._newest]
+        return [entry for entry in waiting if entry.content.number <= self._newest or entry.content.office != me]
 
 
 class OwnEntries:

@@ -65,7 +65,8 @@ class StoreReplacement:
         height = injector.common_height(self.office)
         if height is not None:
             injector.replace_store(now, self.office)
-            injector.renew_key(now, Renewal(height, change_of_act(self._rotation(key))))
+            begins_epoch = MODELS[self.world.scenario.consensus.model].renewal_begins_epoch
+            injector.renew_key(now, Renewal(height, change_of_act(self._rotation(key)), begins_epoch))
         return height is not None
 
     def _voter_of_a_quorum(self) -> OfficeId | None:

@@ -83,7 +83,7 @@ class VirtualProcess:
 
     def __init__(self, consortium, office, home, *, new):
         self.office, self._node = office, None
-        self._is_killed = self.is_cut_off = False
+        self._is_killed = self.is_cut_off = self.is_deaf = False
         self._task = asyncio.create_task(self._run(consortium, home, new))
 
     async def _run(self, file, home, new):
@@ -125,6 +125,13 @@ class VirtualProcess:
         self.is_cut_off = True
         yield
         self.is_cut_off = False
+
+    @contextmanager
+    def deaf(self):
+        """The node sends, but receives nothing."""
+        self.is_deaf = True
+        yield
+        self.is_deaf = False
 
 
 class Killed(Exception):
@@ -182,7 +189,7 @@ class _Client:
                 loop.call_at(self._busy_until + client._delay_s, client._deliver, topic, payload)
 
     def _deliver(self, topic, payload):
-        if not (self._lost.is_set() or self._process.is_cut_off):
+        if not (self._lost.is_set() or self._process.is_cut_off or self._process.is_deaf):
             self._arrived(topic, payload, False)
 
 
@@ -222,7 +229,9 @@ def virtual_time(seed):
     def watched(opener, sender, frame, now_us):
         opened, receiver = open_frame(opener, sender, frame, now_us), opener._receiver
         if not isinstance(opened, WireError):
-            votes.setdefault(receiver.consortium.epoch, SignedVotes()).on_frame(sender, receiver.me, frame)
+            # Blocks of authority rotation outlast a renewal of keys, so a turn counts across epochs.
+            epoch = 0 if receiver.consortium.protocol == "authority" else receiver.consortium.epoch
+            votes.setdefault(epoch, SignedVotes()).on_frame(sender, receiver.me, frame)
         return opened
 
     async def no_probe(*_):

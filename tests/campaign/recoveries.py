@@ -6,7 +6,8 @@
 Every schedule contains all three incidents. It fails unless:
 
 - every acknowledged filing is final exactly once, although references are repeated, and no entry number is used twice;
-- all offices end at the same block, and, in virtual time, no office accepted conflicting Raft or PBFT votes;
+- all offices end at the same block, and, in virtual time, no office accepted conflicting votes of Raft, PBFT
+  or authority rotation;
 - a peer accepts every office's messages within 10 s of the last start, or of the end of its copy;
 - of two processes of one office, one ends with the cause; the first keeps its vote unless it was cut off.
 
@@ -211,12 +212,25 @@ class Schedule:
         """The steps of docs/operating.md."""
         await self.kill(office)
         shutil.rmtree(self.data(office))
-        if not self.is_hub(office):
+        if not self.is_hub(office) and self.random.random() < 0.5:  # otherwise its last votes are the newest
             self.file(self.random.choice(sorted(self.processes)))
         await self.settle()
+        await self.renew_key(office)
+        for home in self.offices:
+            self.file(home)
+        await self.maybe_crash()
+        await self.all_heard()
+        self.file(office)
+        assert (await self.settle())[office].may_vote, "no vote under the new key"
+
+    async def renew_key(self, office, *, early=0):
+        """Stop all, replace the consensus key of an office that has lost its disk, and start all.
+
+        With `early`, the operator names a height that is too low by so much.
+        """
         others = list(self.processes)
         await self.kill(*others)
-        height = max(len(blocks_of(records_in(self.data(other)))) for other in others)
+        height = max(len(blocks_of(records_in(self.data(other)))) for other in others) - early
         keys = self.folder / office / "keys"
         old, recovery = (
             open_key(keys, NETWORK, office, role, None, test_keys=True)
@@ -231,12 +245,6 @@ class Schedule:
         (self.folder / "consortium.yaml").unlink()
         write_consortium(self.folder / "consortium.yaml", self.consortium)
         await self.start_all()
-        for home in self.offices:
-            self.file(home)
-        await self.maybe_crash()
-        await self.all_heard()
-        self.file(office)
-        assert (await self.settle())[office].may_vote, "no vote under the new key"
 
     async def start_copy(self, office, how=None):
         how = how or self.random.choice(["beside", "beside", "briefly", "instead", "unnoticed"])

@@ -5,6 +5,7 @@ Only the traffic is used, because an office that forgot a vote does not know tha
 
 from msgspec import msgpack
 
+from ipchain.consensus.authority.messages import Signed
 from ipchain.consensus.pbft.messages import CommitVote, Prepare, PrePrepare
 from ipchain.consensus.raft.messages import AppendEntries, ClaimLead, RequestVote, RequestVoteReply
 from ipchain.encoding import digest_of
@@ -44,5 +45,7 @@ def bound_by(message, sender, to):
             return [(("log", term, previous + place), digest_of(entry)) for place, entry in enumerate(entries, 1)]
         case PrePrepare(view, sequence, digest) | Prepare(view, sequence, digest) | CommitVote(view, sequence, digest):
             return [((type(message).__name__, view, sequence), digest)]
+        case Signed(header) if header.signer == sender:
+            return [(("turn", header.turn), header.name)]
         case _:
             return []

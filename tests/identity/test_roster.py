@@ -73,3 +73,13 @@ def test_changes_come_in_the_order_of_heights(height):
 
     with pytest.raises(InvariantViolation, match="changes-in-order"):
         roster.change(height, members("AU"))
+
+
+def test_each_renewal_begins_an_epoch_unless_the_ledger_has_begun_it_at_the_same_block():
+    first = Membership((Member("EM"), Member("JP")))
+    roster = Roster(first, [(0, "EM", b"a"), (5, "EM", b"b"), (5, "JP", b""), (9, "EM", b"c"), (9, "JP", b"")])
+    roster.change(9, first.with_key("EM", b"c"))
+
+    assert [roster.epoch_at(height) for height in (0, 4, 5, 8, 9)] == [1, 1, 3, 3, 5]
+    assert [height for height in range(10) if roster.is_renewed_after(height)] == [0, 5, 9]
+    assert (roster.since(8), roster.until(8)) == (0, 9)

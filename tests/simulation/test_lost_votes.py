@@ -133,7 +133,7 @@ def test_an_office_with_a_new_store_files_and_completes_a_quorum(changed, model)
     assert [(one.office, one.until_us is None) for one in lost_votes(result.trace.compact)] == [("AU", False)]
 
 
-@pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint"])
+@pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "authority"])
 def test_new_stores_restore_a_lost_quorum(changed, model):
     result = run(changed(FORGOTTEN, ("pbft", model), ("rolled-back", "lost"), new_stores("AU", "CA", at_s=70)))
 

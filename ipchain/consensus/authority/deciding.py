@@ -28,7 +28,7 @@ class Finalizer:
     def __init__(self, replica: Replica) -> None:
         self._replica = replica
         self.unexecuted = False
-        """True until the office has executed a decision with entries, which may change the members."""
+        """True until the office has executed a decision that may end the epoch."""
 
     # ---- blocks ---------------------------------------------------------------------------------
 
@@ -145,6 +145,7 @@ class Finalizer:
         out.append(Commit(header.height, batch, proof))
         if batch.entries:
             replica.failures = 0
+        if batch.entries or replica.seat.roster.is_renewed_after(header.height):
             self.unexecuted = True
             # Continue once the office has executed the block.
             out.append(SetTimer(timing.GO_ON, 0))
@@ -152,7 +153,7 @@ class Finalizer:
     # ---- epochs ---------------------------------------------------------------------------------
 
     def check_epoch(self, now: Micros, out: list[Effect]) -> bool:
-        """Begin a new epoch if the executed decision changed the members. Returns True if so.
+        """Begin a new epoch if the executed decision was the last of its members or keys. Returns True if so.
 
         Blocks of the old members above that height are dropped, and their entries return to the mempool.
         """
@@ -160,17 +161,18 @@ class Finalizer:
             return False
         self.unexecuted = False
         replica = self._replica
-        if replica.seat.roster.at(replica.executed) is replica.committee.membership:
+        if replica.seat.roster.epoch_at(replica.executed) == replica.committee.epoch:
             return False
-        replica.committee = replica.committee_now()
-        self.begin_epoch(replica.chain.root, replica.chain.root_turn)
+        ended, replica.committee = replica.committee.epoch, replica.committee_now()
+        self.begin_epoch(replica.chain.root, replica.chain.root_turn, ended)
         replica.enter(now, replica.lap, "new members", out)
         return True
 
-    def begin_epoch(self, root: Digest, turn: int) -> None:
-        """Other members sign what follows this decided block, in laps that the old ones never reach."""
+    def begin_epoch(self, root: Digest, turn: int, ended: int) -> None:
+        """Other members sign what follows this block of the epoch `ended`, in laps that the old ones never reach."""
         replica = self._replica
-        replica.lap = lap_of(turn) + EPOCH_LAPS
+        # Keys can be renewed several times after one block, and each of those epochs may have signed turns.
+        replica.lap = lap_of(turn) + EPOCH_LAPS * (replica.committee.epoch - ended)
         replica.chain.begin(root, replica.executed, last_of(replica.lap - 1))
         replica.last = None
         replica.ready = dict.fromkeys(replica.committee.offices, replica.lap)

@@ -10,29 +10,30 @@ from collections.abc import Sequence
 
 from ipchain.consensus.authority.deciding import Finalizer
 from ipchain.consensus.authority.messages import Built, Kept
-from ipchain.consensus.authority.replica import Replica
+from ipchain.consensus.authority.replica import BEFORE_ALL, Replica
 from ipchain.consensus.authority.rotation import lap_of
 from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.core import Record
-from ipchain.errors import InvariantViolation
+from ipchain.errors import ComputerError, InvariantViolation
 
 
 def recover(replica: Replica, safety: SafetyRecord, deciding: Finalizer, records: Sequence[Record]) -> None:
     """Load the ledger and replay the records, in write order, into a new replica."""
     _load_ledger(replica, deciding)
     chain = replica.chain
+    is_renewed = replica.seat.roster.is_renewed_after(replica.executed)
     for record in records:
         if not isinstance(record, Kept):
             raise InvariantViolation("authority.record-is-known", record=record)
         safety.replay(record)
         for block in record.blocks:
             header = block.header
-            if (
-                header.epoch == replica.committee.epoch
-                and header.height > replica.executed
-                and not chain.holds(header.name)
-            ):
+            if header.height <= replica.executed or chain.holds(header.name):
+                continue
+            if header.epoch == replica.committee.epoch:
                 chain.add(block)
+            elif is_renewed:
+                replica.seat.pending.adopt(block.batch)
     branch = chain.better()
     if branch is not None:
         chain.follow(branch)
@@ -41,16 +42,23 @@ def recover(replica: Replica, safety: SafetyRecord, deciding: Finalizer, records
 
 
 def _load_ledger(replica: Replica, deciding: Finalizer) -> None:
-    """The last decided block is the root."""
+    """The last decided block is the root. Raises ComputerError if a renewal of keys would undo it."""
     if replica.executed == 0:
+        if replica.committee.epoch:
+            deciding.begin_epoch(BEFORE_ALL, 0, 0)
         return
     _batch, proof = replica.seat.history.decision(replica.executed)
     if not isinstance(proof, Built):
         raise InvariantViolation("authority.ledger-is-proven", height=replica.executed, proof=proof)
     header = proof.headers[0]
-    roster = replica.seat.roster
-    if roster.epoch_at(replica.executed) != roster.epoch_at(replica.executed - 1):
-        deciding.begin_epoch(header.name, header.turn)
+    epoch = replica.seat.roster.epoch_at(replica.executed - 1)
+    if header.epoch < epoch:
+        raise ComputerError(
+            f"{replica.me} has block {header.height:,} under the old keys, but the consortium file changes a key after "
+            f"an earlier block; stop all offices, and renew the previous file with '--after {header.height}'"
+        )
+    if epoch != replica.committee.epoch:
+        deciding.begin_epoch(header.name, header.turn, epoch)
     else:
         replica.chain.begin(header.name, header.height, header.turn)
         replica.last, replica.lap = header, lap_of(header.turn)

@@ -88,6 +88,9 @@ class Papers:
         for one in batch.entries:
             self._ready.pop(one, None)
 
+    def adopt(self, batch: Batch) -> None:
+        """Do nothing: no key is renewed here."""
+
     def take_back(self) -> None:
         """Mark all entries as not proposed."""
         self._ready = dict.fromkeys(self._waiting)

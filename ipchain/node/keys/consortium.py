@@ -21,6 +21,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
+from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import encode
 from ipchain.errors import UsageError, invariant
 from ipchain.identity.did import NETWORK_NAME, did_of
@@ -45,7 +46,7 @@ from ipchain.scenario.yaml.forms import Form, form
 from ipchain.scenario.yaml.guard import MOST_BYTES
 from ipchain.scenario.yaml.problems import Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.tree import ListNode, read_tree
-from ipchain.scenario.yaml.values import InvalidValue, free_text, whole
+from ipchain.scenario.yaml.values import InvalidValue, free_text, whole, yes_no
 from ipchain.scenario.yaml.writing import quoted
 
 
@@ -105,7 +106,8 @@ class ConsortiumFile:
         """Sixteen digits that are the same at every office with the same consortium."""
         keys = [(office, *(one.of(role) for role in KeyRole)) for office, one in self.members.items()]
         changes = [(one.after, one.signed.change.purpose, one.signed.change.statement()) for one in self.changes]
-        return fingerprint(encode((self.network, keys, changes, self.scenario.name, self.scenario.source)))
+        marks = [place for place, one in enumerate(self.changes) if one.begins_epoch]
+        return fingerprint(encode((self.network, keys, changes, self.scenario.name, self.scenario.source, *marks)))
 
     def verifier(self) -> Verifier:
         """Checks what the members sign now."""
@@ -152,10 +154,14 @@ def renewed(consortium: ConsortiumFile, signed: Sequence[SignedChange], after: H
         history, reason = changed(history, one, after, after + 1)
         if reason:
             raise UsageError(f"{one.change.office} cannot change its {one.change.role.value} key: {REASONS[reason]}")
-    return replace(consortium, changes=(*consortium.changes, *(Renewal(after, one) for one in signed)))
+    begins_epoch = MODELS[consortium.scenario.consensus.model].renewal_begins_epoch
+    added = (Renewal(after, one, begins_epoch and one.change.role is KeyRole.CONSENSUS) for one in signed)
+    return replace(consortium, changes=(*consortium.changes, *added))
 
 
 _FORMAT: Final = "ipchain-consortium"
+_NEW_TURNS: Final = "new-turns"
+"""`Renewal.begins_epoch`. It is written out, so that a version that would go on with the old turns refuses the file."""
 _KEYS: Final = (_FORMAT, "network", "epoch", "members", "changes", "name", "scenario")
 
 
@@ -196,6 +202,7 @@ def consortium_text(consortium: ConsortiumFile) -> str:
     lines += ["changes:"] if consortium.changes else []
     for change in consortium.changes:
         lines.append(f"  - after: {change.after}")
+        lines += [f"    {_NEW_TURNS}: yes"] if change.begins_epoch else []
         lines += [f"    {line}" for line in change_lines(consortium.network, change.signed)]
     lines += [f"name: {quoted(consortium.scenario.name)}", "scenario: |"]
     lines += [f"  {line}" if line else "" for line in consortium.scenario.source.decode().split("\n")]
@@ -239,17 +246,17 @@ def _renewals(file: Form, network: str, known: Mapping[OfficeId, PublicKeys]) ->
     history = first_keys(network, known)
     last = -1
     for item in node.items:
-        one = form(item, "a change of a key", ("after", *CHANGE_KEYS), file.problems)
+        one = form(item, "a change of a key", ("after", _NEW_TURNS, *CHANGE_KEYS), file.problems)
         after = one.value("after", whole) if one else None
         read = change_of(one) if one else None
-        if after is None or read is None:
+        if one is None or after is None or read is None:
             continue
         history, reason = changed(history, read[1], after, after + 1)
         if read[0] != network or reason or after < last:
             said = REASONS[reason] if reason else "it is of another network, or out of order"
             file.problems.append(Problem("E206", item.spot, f"this change is not allowed: {said}"))
         last = after
-        yield Renewal(after, read[1])
+        yield Renewal(after, read[1], bool(one.value(_NEW_TURNS, yes_no, needed=False)))
 
 
 def _member(members: Form, network: str, office: OfficeId, seen: dict[bytes, str]) -> PublicKeys | None:

@@ -38,6 +38,8 @@ _ENTERED: Final = "consensus.entered"
 """The marker file with the public consensus key that is on the ledger."""
 
 _PACKED: Final = tuple[str, tuple[tuple[OfficeId, str, bytes], ...], tuple[tuple[int, str, bytes], ...]]
+_BEGINS_EPOCH: Final = "epoch:"
+"""Precedes the verb of a renewal that begins an epoch."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +65,8 @@ def packed(keys: EventKeys) -> bytes:
     """The public part as bytes, for a replay without the consortium file."""
     began = keys.began
     members = tuple((office, role.value, tenures[0].key) for (office, role), tenures in began.tenures.items())
-    changes = tuple((one.after, *encode_key_act(act_of_change(one.signed))) for one in keys.renewals)
+    acts = ((one, *encode_key_act(act_of_change(one.signed))) for one in keys.renewals)
+    changes = tuple((one.after, _BEGINS_EPOCH * one.begins_epoch + verb, said) for one, verb, said in acts)
     return encode((began.network, members, changes))
 
 
@@ -71,7 +74,10 @@ def unpacked(raw: bytes, ring: KeyRing) -> EventKeys:
     """The keys again, with another ring for both kinds. Raises EncodingError for anything else."""
     network, members, changes = decode(raw, _PACKED)
     tenures = {(office, KeyRole(role)): (Tenure(key, 0),) for office, role, key in members}
-    renewals = (Renewal(after, change_of_act(decode_key_act(verb, said))) for after, verb, said in changes)
+    renewals = (
+        Renewal(after, change_of_act(decode_key_act(verb.removeprefix(_BEGINS_EPOCH), said)), _BEGINS_EPOCH in verb)
+        for after, verb, said in changes
+    )
     return EventKeys(KeyHistory(network, tenures), tuple(renewals), ring, ring)
 
 
