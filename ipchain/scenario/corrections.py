@@ -15,6 +15,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date
+from functools import partial
 from itertools import zip_longest
 from typing import Final
 from unicodedata import normalize
@@ -41,6 +42,9 @@ from ipchain.scenario.yaml.values import InvalidValue
 _SAME_WORD: Final = {
     "licence": "license", "sublicense": "sublicence", "behavior": "behaviour",
     "mark": "trade-mark", "industrialdesign": "design", "geographicalindication": "gi", "plantvariety": "variety",
+    "marks": "trade-mark", "trademarks": "trade-mark", "tm": "trade-mark", "wordmark": "trade-mark",
+    "servicemark": "trade-mark", "patents": "patent", "designs": "design", "registereddesign": "design",
+    "商标": "trade-mark", "发明专利": "patent", "外观设计": "design", "实用新型": "utility-model", "地理标志": "gi",
     "average": "mean", "avg": "mean", "abstention": "abstain",
     "english": "en", "chinese": "zh", "french": "fr", "spanish": "es", "russian": "ru", "arabic": "ar",
     "true": "yes", "false": "no", "yes": "on", "no": "off",
@@ -60,6 +64,8 @@ _EXACT_KEYS: Final = frozenset({"extends", "confidential"})
 
 _NO_ENTRY: Final = frozenset({"", "all", "any", "none", "no", "null", "false", "~"})
 _CALENDAR_KEYS: Final = frozenset({"date", "start", "startdate", "today"})
+_DATED_KEYS: Final = ("jump", "at", "on", "date", "when")
+_SEPARATOR: Final = re.compile(r", and |[,;] ?| and ")
 
 
 def corrected(tree: Node, report: ProblemReport) -> Node:
@@ -82,7 +88,7 @@ class _Corrector:
     def __init__(self, top: MapNode, report: ProblemReport) -> None:
         self._report = report
         self._offices = _declared(top, "offices")
-        self._parties = _declared(top, "parties")
+        self._ids = {"party": _declared(top, "parties"), **_named_in_lists(top)}
         self._metric = ""
 
     def group(self, node: MapNode, shape: Group | Choice | Keyed) -> MapNode:
@@ -129,12 +135,26 @@ class _Corrector:
         if isinstance(shape, ByForm):
             shape = shape.items if isinstance(node, ListNode) else shape.group
         if isinstance(node, ListNode) and isinstance(shape, Items | Pair):
-            return ListNode(node.spot, tuple(self._value(item, shape.of) for item in node.items))
+            items = (part for item in node.items for part in self._joined_by_and(item, shape))
+            return ListNode(node.spot, tuple(self._value(item, shape.of) for item in items))
         if isinstance(shape, Variants):
             shape = Group("variants", tuple(replace(key, shape=Keyed(Scalar("name"), key.shape)) for key in TOP.fields))
         return (
             self.group(node, shape) if isinstance(node, MapNode) and isinstance(shape, Group | Choice | Keyed) else node
         )
+
+    def _joined_by_and(self, item: Node, shape: Items | Pair) -> tuple[Node, ...]:
+        """The last offices or classes of `[EM, JP and US]`. Any other item stays as it is."""
+        of = shape.of
+        if not isinstance(item, ScalarNode) or not isinstance(of, Scalar) or of.kind not in {"office", "nice-class"}:
+            return (item,)
+        before = item.spot.source.lines[item.spot.line - 1][: item.spot.column - 1].rstrip()
+        parts = [self._meaning(part, of) for part in item.text.removeprefix("and ").split(" and ")]
+        if "and " not in item.text or self._meaning(item.text, of) or not all(parts) or not before.endswith((",", "[")):
+            return (item,)
+        text = ", ".join(_written(part, item) for part in parts)
+        _advise(self._report, item, f"write '{shortened(text)}'", Edit(item.spot, text))
+        return tuple(replace(item, text=part) for part in parts)
 
     def _scalar(self, node: ScalarNode, shape: Shape | None) -> Node:
         single, items = (shape.single, shape.items) if isinstance(shape, ByForm) else (shape, shape)
@@ -146,11 +166,13 @@ class _Corrector:
         return self._listed(node, items) if isinstance(items, Items) else node
 
     def _listed(self, node: ScalarNode, shape: Items) -> Node:
-        """A list without its brackets: `EM`, or `EM, JP`. A comma in free text or inside a number has two meanings."""
+        """A list without brackets: `EM`, `EM, JP and US`. A comma in free text or in a number has two meanings."""
         of = shape.of
         if not isinstance(of, Scalar | OneOf) or (node.text.lower() in _NO_ENTRY and node.text != "NO"):
             return node
         items = [self._meaning(part.strip(), of) for part in node.text.split(",")]
+        if not all(items):
+            items = [self._meaning(part.strip(), of) for part in _SEPARATOR.split(node.text)]
         if (
             not all(items)
             or len(items) < shape.least
@@ -175,9 +197,12 @@ class _Corrector:
         if shape.kind in _OFFICE_ROLES:
             return self._office(text, _OFFICE_ROLES[shape.kind])
         text = _plain(text)
-        if shape.kind == "party":
-            named = self._parties.get(text.casefold(), set())
-            return text if text in named else _only(named)
+        if shape.kind in self._ids:
+            named = self._ids[shape.kind].get(text.casefold(), set())
+            if named or shape.kind == "party":
+                return text if text in named else _only(named)
+        if shape.kind == "nice-class":
+            text = re.sub(r"(?i)\A(?:nice )?(?:class(?:es)?|cl\.?) ?", "", text)
         if shape.kind == "bound" and self._metric:
             read: object = bound_of(text, METRICS[self._metric].unit)
         else:
@@ -194,6 +219,10 @@ class _Corrector:
             return plain.upper()
         invented = self._offices.get(text.casefold(), set()).intersection(INVENTED_CODES)
         called = invented.union(offices_called(text), offices_called(plain))
+        # `the U.S.`, `UK IPO`
+        bare = re.sub(r"(?i)\Athe +", "", plain).replace(".", "")
+        for spelling in () if called else (bare, bare.replace(" ", "")):
+            called.update(offices_called(spelling), {spelling} & known_codes().keys())
         return _only(called)
 
 
@@ -209,6 +238,22 @@ def _declared(top: MapNode, key: str) -> Mapping[str, set[str]]:
         name = _text(entry.value, "name")
         for called in filter(None, (entry.key.text, name, name.removesuffix(" (invented)"))):
             ids.setdefault(called.casefold(), set()).add(entry.key.text)
+    return ids
+
+
+def _named_in_lists(top: MapNode) -> Mapping[str, Mapping[str, set[str]]]:
+    """The ids of steps, faults and rights, also of variants, by kind and casefolded id."""
+    # Some keys name a step or a fault, so both share their ids.
+    shared: dict[str, set[str]] = {}
+    ids: dict[str, dict[str, set[str]]] = {"step": shared, "fault": shared, "right": {}}
+    variants = top.get("variants")
+    for key, kind in (("steps", "step"), ("faults", "fault")):
+        varied = _entries(variants.get(key) if isinstance(variants, MapNode) else None)
+        lists = (top.get(key), *(entry.value for entry in varied))
+        for item in (item for one in lists if isinstance(one, ListNode) for item in one.items):
+            filed = (_text(entry.value, "right") for entry in _entries(item) if entry.key.text.lower() == "register")
+            for named, name in ((kind, _text(item, "id")), *(("right", right) for right in filed)):
+                ids[named].setdefault(name.casefold(), set()).add(name)
     return ids
 
 
@@ -273,7 +318,7 @@ def _with_jumps(steps: Node, top: MapNode, report: ProblemReport) -> Node:
         return steps
     items: list[Node] = []
     for step in steps.items:
-        dated = step.entry("jump") or step.entry("at") if isinstance(step, MapNode) else None
+        dated = next(filter(None, map(step.entry, _DATED_KEYS)), None) if isinstance(step, MapNode) else None
         if dated is not None and isinstance(step, MapNode) and (day := _date(dated.value)):
             items += _dated_step(step, dated, today, day, report)
             today = max(today, day)
@@ -289,7 +334,7 @@ def _are_in_order(steps: ListNode) -> bool:
     latest_us, previous = 0, ""
     for step in steps.items:
         at, after = _text(step, "at"), _text(step, "after")
-        if after and (at or after != previous):
+        if after and (any(map(partial(_text, step), _DATED_KEYS[1:])) or after != previous):
             return False
         if at and isinstance(at_us := values.duration(at), int):
             if not latest_us <= at_us < DAY:
@@ -312,12 +357,12 @@ def _dated_step(step: MapNode, dated: Entry, today: date, day: date, report: Pro
     elif is_jump:
         _advise(report, written, f"write '{term.text}'", Edit(written.spot, _written(term.text, written)))
     elif day == today:
-        _advise(report, written, "the legal calendar is there already, so take 'at' away", as_note)
+        _advise(report, written, f"the legal calendar is there already, so take '{dated.key.text}' away", as_note)
     else:
         jump = f"{_written('jump', note)}: {_written(term.text, note)}"
         before = step.spot.source.lines[step.spot.line - 1][: step.spot.column - 1]
         inserted = f"{jump}\n{before}" if before.strip() == "-" else f"{{{jump}}}, "
-        how = f"in place of 'at', write the step 'jump: {term.text}' before this one"
+        how = f"in place of '{dated.key.text}', write the step 'jump: {term.text}' before this one"
         _advise(report, written, how, Edit(replace(step.spot, length=0), inserted), as_note)
         yield MapNode(written.spot, (Entry(replace(note, text="jump"), term),))
     changed = Entry(dated.key, term) if is_jump else Entry(note, written)

@@ -224,7 +224,7 @@ CODES: Final[Mapping[str, Page]] = {
     "E310": Page(
         "not a share",
         "Shares are percentages or fractions. They stay exact, so 2/3 is two thirds and not 0.6667.",
-        "governance: {model: one-office-one-vote, quota: two thirds}",
+        "governance: {model: one-office-one-vote, quota: most of them}",
         "governance: {model: one-office-one-vote, quota: 2/3}",
     ),
     "E311": Page(

@@ -63,6 +63,31 @@ def without_remarks(scenario):
         (f"steps:\n  - %s: 2026-03-01  # kept\n    {FILED}", "at", "jump: 2 months\n  - x-date"),
         (f"steps: [%s: 2026-03-01, {FILED}}}]", "{at", "{jump: 2 months}, {x-date"),
         (f"steps:\n  - %s: 2026-01-01\n    {FILED}", "at", "x-date"),
+        ("duration: %s", "Ten minutes", "10 min"),
+        ("duration: %s", "half an hour", "30 min"),
+        ("duration: %s", "an hour", "1 h"),
+        ("duration: %s", "2\u00bd minutes", "2.5 min"),
+        ("duration: %s", "10\u5206\u949f", "10 min"),
+        ("steps:\n  - jump: %s", "twenty-four (24) calendar months", "24 months"),
+        ("steps:\n  - jump: %s", "one year and six months", "1 year 6 months"),
+        ("governance: {quota: %s}", "two-thirds", "2/3"),
+        ("governance: {quota: %s}", "\u00be", "3/4"),
+        ("governance: {quota: %s}", "seventy five per cent", "75 %"),
+        ("calendar: %s", "Monday, the 2nd of March 2026", "2026-03-02"),
+        ("offices: %s", "the EUIPO, U.S. and the UK IPO", "[EM, US, GB]"),
+        ("offices: [EM, %s]", "Japan and the UK", "JP, GB"),
+        ("offices: [EM, JP, %s]", "and US", "US"),
+        (f"steps:\n  - {FILING}", ("Trademarks", "the European Union", "Aurora"), ("trade-mark", "EM", "aurora")),
+        (f"steps:\n  - {FILED[:-1]}, nice_classes: %s}}", "Classes 29 and 30", "[29, 30]"),
+        (
+            (
+                f"steps: [{{id: a, {FILED}}}]\nexpect: "
+                "[outcome: {step: %s, is: final}, at_end: {right: %s, owner: aurora}]"
+            ),
+            ("A", "M"),
+            ("a", "m"),
+        ),
+        (f"steps:\n  - %s: 2026-03-01  # kept\n    {FILED}", "on", "jump: 2 months\n  - x-date"),
     ],
 )
 def test_one_meaning_is_taken_with_advice_and_can_be_written_back(frame, written, proper):
@@ -80,6 +105,14 @@ def test_one_meaning_is_taken_with_advice_and_can_be_written_back(frame, written
         ("duration: 2:30", ("2 min 30 s", "2 h 30 min")),
         ("calendar: 01/02/2026", ("2026-01-02", "2026-02-01")),
         ("steps: [{at: 01/02/2026, jump: 1 day}]", ("is a date",)),
+        ("steps: [jump: 01/02/2027]", ("2027-01-02", "2027-02-01")),
+        (f"steps: [{{at: 01/02/2027, {FILED}}}]", ("2027-01-02", "2027-02-01")),
+        ("steps: [jump: five (6) years]", ("E305",)),
+        ("steps: [jump: one hundred days]", ("E305",)),
+        ("steps: [jump: ten working days]", ("E305",)),
+        ("steps: [jump: 2027\u5e74]", ("E305",)),
+        ("calendar: Tuesday, 2 March 2026", ("E304",)),
+        ("offices: [EM, the INPI]", ("E401",)),
         ("offices: [EM, INPI]", ("BR", "FR")),
         ("network: {loss: 0,5 %}", ("E201",)),
         ("duration: 3 minuets", ("3 min",)),
@@ -96,6 +129,12 @@ def test_anything_else_stays_an_error_and_is_not_rewritten(piece, named):
     assert scenario is None
     assert all(one in render(problems) for one in named)
     assert fixed(whole(piece)) == whole(piece)
+
+
+def test_ids_that_differ_only_in_case_keep_their_meanings():
+    steps = f"steps: [{{id: a, {FILED}}}, {{id: A, jump: 1 day}}, {{after: A, jump: 1 day}}]"
+    scenario, problems = parse(whole(steps), "x")
+    assert (scenario.steps[2].after, problems) == ("A", ())
 
 
 def test_curly_quotes_in_valid_free_text_stay_part_of_it():

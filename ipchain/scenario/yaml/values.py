@@ -18,6 +18,7 @@ from typing import Final
 from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.yaml.guard import DAMAGE, damage_in, name_of
+from ipchain.scenario.yaml.number_words import in_digits
 from ipchain.scenario.yaml.problems import shortened
 
 
@@ -96,6 +97,7 @@ _MONTHS: Final = (
     "november",
     "december",
 )
+_WEEKDAYS: Final = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 _NAME: Final = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]*", re.ASCII)
 _MOST_DIGITS: Final = 18
 
@@ -105,6 +107,8 @@ def duration(text: str, longest: Micros = LONGEST) -> Micros | InvalidValue:
     if bare := _without_unit(text, "write '{n} s' or '{n} min'") or _clock_time(text):
         return bare
     parts = _parts(text)
+    if parts is None and len(_possible_dates(text.strip())) == 2:
+        return _two_dates(text, f"'{shortened(text)}' is a date, and can be two", "E305")
     if parts is None and _possible_dates(text.strip()):
         said = f"'{shortened(text)}' is a date, and this is a time of the run"
         return InvalidValue("E305", said, "write it like '2 min'; 'calendar' and the step 'jump' set the legal date")
@@ -133,6 +137,8 @@ def legal_term(text: str) -> Term | InvalidValue:
     if bare := _without_unit(text, "write '{n} years' or '{n} months'"):
         return bare
     parts = _parts(text)
+    if parts is None and len(_possible_dates(text.strip())) == 2:
+        return _two_dates(text, f"'{shortened(text)}' is a date, and can be two", "E305")
     if parts is None:
         return _repunctuated(text, legal_term, "E305") or InvalidValue(
             "E305", f"'{shortened(text)}' is not a term", "write it like '5 years' or '18 months'"
@@ -257,14 +263,21 @@ def calendar_date(text: str) -> date | InvalidValue:
             return InvalidValue("E304", f"'{shortened(text)}' is not a day of the calendar", "write year-month-day")
     days = _possible_dates(plain)
     if len(days) == 2:
-        return InvalidValue("E304", f"'{shortened(text)}' can be two dates", f"write '{days[0]}' or '{days[1]}'")
+        return _two_dates(text, f"'{shortened(text)}' can be two dates", "E304")
     note = "write year-month-day, such as 2026-01-31"
     return InvalidValue("E304", f"'{shortened(text)}' is not a date", note, meant=str(days[0]) if days else "")
+
+
+def _two_dates(text: str, message: str, code: str) -> InvalidValue:
+    first, second = _possible_dates(text.strip())
+    return InvalidValue(code, message, f"write '{first}' or '{second}'")
 
 
 def _possible_dates(text: str) -> list[date]:
     """The dates that a text with a four-digit year can mean: `31.12.2026`, `2026/12/31`, `1 March 2026`."""
     words = re.split(r"[ .,/\u5e74\u6708-]+", re.sub(r"(?<=\d)(?:st|nd|rd|th|\u65e5)", "", text.lower()))
+    weekdays = {n for n, name in enumerate(_WEEKDAYS) if words[0][2:] and name.startswith(words[0])}
+    words = [word for word in words[len(weekdays) :] if word not in {"the", "day", "of"}]
     months = {
         word: str(n) for word in words for n, month in enumerate(_MONTHS, 1) if word[2:] and month.startswith(word)
     }
@@ -278,7 +291,7 @@ def _possible_dates(text: str) -> list[date]:
     for year, month, day in orders:
         with suppress(ValueError):
             days.add(date.fromisoformat(f"{year}-{months.get(month, month):0>2}-{day:0>2}"))
-    return sorted(days)
+    return sorted(day for day in days if not weekdays or day.weekday() in weekdays)
 
 
 def name(text: str) -> str | InvalidValue:
@@ -364,7 +377,10 @@ def _means(invalid: InvalidValue, other: str, parse: Callable[[str], object]) ->
 
 
 def _repunctuated(text: str, parse: Callable[[str], object], code: str) -> InvalidValue | None:
-    """The error for a decimal comma, `.5`, or a comma or "and" between the parts; None if that is not the cause."""
+    """The error for a number in words, a decimal comma, `.5`, or a comma or "and" between the parts; else None."""
+    if len(text) <= LONGEST_NAME and (digits := in_digits(text)) != text:
+        corrected = _means(InvalidValue(code, f"'{shortened(text)}' is not written in digits and units"), digits, parse)
+        return corrected if corrected.meant else None
     plain = re.sub(r"(?<=[A-Za-z])(?:,? and |, ?|\. |\.$)", " ", text).strip()
     decimal = re.sub(r"^\.(?=\d)", "0.", re.sub(r"(?<=\d),(?=\d)", ".", plain))
     if decimal == text.strip() or len(text) > LONGEST_NAME:
