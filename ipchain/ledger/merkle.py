@@ -61,6 +61,50 @@ def is_member(leaf: bytes, index: int, count: int, path: Sequence[bytes], head: 
     return next(steps, None) is None and node == head
 
 
+class MerkleLog:
+    """A list that only grows. Heads and paths of every earlier size take logarithmic work."""
+
+    __slots__ = ("_rows",)
+
+    def __init__(self) -> None:
+        self._rows: list[list[Digest]] = [[]]
+        """Row r has the heads of the complete subtrees of 2**r leaves."""
+
+    def append(self, leaf: bytes) -> None:
+        """Add a leaf at the end."""
+        node = _leaf(leaf)
+        for row in self._rows:
+            row.append(node)
+            if len(row) % 2:
+                return
+            node = _node(row[-2], row[-1])
+        self._rows.append([node])
+
+    def root(self, size: int) -> Digest:
+        """The head of the first `size` leaves; size >= 1."""
+        return self._head(0, size)
+
+    def path(self, index: int, size: int) -> tuple[Digest, ...]:
+        """The audit path of leaf `index` among the first `size` leaves, lowest sibling first."""
+        assert 0 <= index < size <= len(self._rows[0]), (index, size)
+        path: list[Digest] = []
+        start, end = 0, size
+        while end - start > 1:
+            middle = start + (1 << (end - start - 1).bit_length() - 1)
+            if index < middle:
+                path.append(self._head(middle, end))
+                end = middle
+            else:
+                path.append(self._head(start, middle))
+                start = middle
+        return tuple(reversed(path))
+
+    def _head(self, start: int, end: int) -> Digest:
+        row = (end - start).bit_length() - 1
+        left, middle = self._rows[row][start >> row], start + (1 << row)
+        return left if middle == end else _node(left, self._head(middle, end))
+
+
 def _leaf(leaf: bytes) -> Digest:
     return Digest(hashlib.sha256(_LEAF + leaf).digest())
 

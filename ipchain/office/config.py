@@ -16,6 +16,7 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Roster
+from ipchain.interop.link import Link
 from ipchain.ledger.chain import BuiltBlocks
 from ipchain.ledger.key_registry import NextEpoch
 from ipchain.names import SECOND, Height, Micros, OfficeId
@@ -55,6 +56,7 @@ class OfficeConfig:
     - `profiles`: the law before the first block. `read_law`: reads a law that the members adopt later.
     - `first_number`: where this start's own range of entry numbers begins; 0 if the store is known to hold every entry
       of the office. `store_replaced_at_height`: the height of the ledger when this store replaced a lost one.
+    - `links`: this ledger's ends of its links to other ledgers. `courts`: the office whose register each court binds.
     """
 
     me: OfficeId
@@ -80,6 +82,8 @@ class OfficeConfig:
     read_law: LawReader | None = None
     first_number: int = 0
     store_replaced_at_height: Height = 0
+    links: tuple[Link, ...] = ()
+    courts: Mapping[OfficeId, OfficeId] = field(default_factory=dict)
 
     def changing_ring(self, role: KeyRole) -> KeyRing:
         """Return the ring of event or consensus keys. The office's keys must be changeable."""

@@ -14,6 +14,8 @@ from dataclasses import replace
 from datetime import date
 from typing import Final
 
+from msgspec.structs import replace as with_fields
+
 from ipchain.consensus.catalogue import certified_by
 from ipchain.consensus.core import (
     NOTHING,
@@ -38,6 +40,7 @@ from ipchain.identity.key_history import KeyHistory
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.roster import Roster
 from ipchain.interop.certificate import Certificate, check, issue
+from ipchain.interop.proofs import Proof
 from ipchain.ledger.block import Batch, Block
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
@@ -57,6 +60,7 @@ from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
 from ipchain.rights.view import RightView
 from ipchain.trace import AdmissionRefused, BlockCommitted, CopyAsked
+from ipchain.trace.events import BorderEvent
 
 REVIEW_TIMER = "office:review:"
 CLOSE_TIMER = "office:close:"
@@ -87,6 +91,7 @@ class Office:
         "_recovered",
         "_registers",
         "_retransmission",
+        "_ring",
         "_state",
         "consensus_keys",
         "receive",
@@ -104,11 +109,12 @@ class Office:
         )
         self.consensus_keys: Final = ConsensusKeys(config, self._keys)
         executions = shared.executions if shared else None
-        self._state = State(config.profiles, config.constitution, executions, self._keys, config.start, config.read_law)
+        self._state = State(config.profiles, config.constitution, executions, self._keys, config.start, config.read_law, config.links, config.courts)
         self._registers = self._state.registers
         self._epochs = Epochs(config.roster.at(0), config.next_epoch, config.renewals)
         self._mempool = Mempool(config.me, config.verifier, keys=self._keys, settled=self._registers.executed)
-        self._own = OwnEntries(config.me, config.ring or KeyRing(config.signer), self._keys, config.first_number)
+        self._ring = config.ring or KeyRing(config.signer)
+        self._own = OwnEntries(config.me, self._ring, self._keys, config.first_number)
         self._retransmission = RetransmissionTimer(config.retransmit_after_us)
         self._obligations: dict[str, Action] = {}
         self._recovered = CoreRecords(config.records)
@@ -290,6 +296,11 @@ class Office:
             keys=self._keys,
         )
 
+    def prove(self, link: str, number: int, epoch: int) -> Proof | str:
+        """Sign that an item has left over a link, as a member of this epoch; or return why not."""
+        end = self._state.border.end(link)
+        return "unknown-link" if end is None else end.outbox.prove(number, epoch, self._me, self._ring)
+
     # ---- internals -------------------------------------------------------------------------------
 
     def _receive_relay(self, now: Micros, message: Relay) -> Sequence[Effect]:
@@ -418,7 +429,9 @@ class Office:
         return effects
 
     def _handle_state_event(self, height: Height, one: StateEvent) -> list[Effect]:
-        """Report a governance event or a key change, and react to it."""
+        """Report a governance event, a key change or a crossing, and react to it."""
+        if isinstance(one, BorderEvent):
+            return [Observe(with_fields(one, office=self._me))]
         if isinstance(one, KeyChangeApplied):
             changed = key_changed(self._me, one, self._keys, self._decisions.chain)
             gone = self._mempool.drop_invalid()

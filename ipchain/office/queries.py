@@ -5,6 +5,8 @@ from datetime import date
 
 from ipchain.identity.confidential import TextCipher
 from ipchain.interop.certificate import Certificate
+from ipchain.interop.link import LinkView
+from ipchain.interop.proofs import Proof
 from ipchain.names import OfficeId, RightId
 from ipchain.office.disclosure import Disclosure, check_disclosure, read_confidential
 from ipchain.office.office import Office
@@ -50,7 +52,24 @@ class ContentsCheck:
     shown: Disclosure
 
 
-Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | ContentsCheck
+@dataclass(frozen=True, slots=True)
+class LinkQuery:
+    """Asks for the state of a link, with what has left over it from the number `start` on."""
+
+    link: str
+    start: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class ProofQuery:
+    """Asks a member of this epoch to sign that the item with this number has left over a link."""
+
+    link: str
+    number: int
+    epoch: int
+
+
+Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | ContentsCheck | LinkQuery | ProofQuery
 """Any query. None of them changes the ledger."""
 
 
@@ -66,6 +85,8 @@ class Answer:
     certificate: Certificate | None = None
     newest_entry: str = ""
     disclosed: Disclosure | None = None
+    link: LinkView | None = None
+    proof: Proof | None = None
 
 
 def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
@@ -84,3 +105,10 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
             return Answer(disclosed=said) if isinstance(said, Disclosure) else Answer(said)
         case ContentsCheck(shown):
             return Answer(check_disclosure(office, cipher, shown))
+        case LinkQuery(link, start):
+            end = office.state.border.end(link)
+            time = office.decisions.chain.at(office.height).header.time if office.height else 0
+            return Answer("unknown-link") if end is None else Answer(link=end.view(start, time))
+        case ProofQuery(link, number, epoch):
+            proof = office.prove(link, number, epoch)
+            return Answer(proof=proof) if isinstance(proof, Proof) else Answer(proof)

@@ -1,11 +1,11 @@
-"""The replicated state: registers, council (governance) and keys, all driven by the same entries.
+"""The replicated state: registers, council (governance), keys and border, all driven by the same entries.
 
-`State.apply` dispatches each entry by its verb. The three parts share one sequence of entry numbers per office, and one
+`State.apply` dispatches each entry by its verb. The four parts share one sequence of entry numbers per office, and one
 root: the registers mix the results of the others into theirs. The registers refuse offices that the council suspended.
 
 A block skips the dispatch if all its entries are about rights, no vote is open and no key has changed.
 
-Not here: the meaning of entries (`rights`, `governance`).
+Not here: the meaning of entries (`rights`, `governance`, `interop.border`).
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -23,6 +23,10 @@ from ipchain.governance.motions import VERBS, Act, Upgrade, decode_act, encode_a
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
 from ipchain.identity.key_changes import KeyAct, KeyChange, change_of_act, decode_key_act, encode_key_act
 from ipchain.identity.key_history import KeyHistory
+from ipchain.interop.border import Border
+from ipchain.interop.link import Link
+from ipchain.interop.packets import VERBS as BORDER_VERBS
+from ipchain.interop.packets import BorderAct, decode_border_act, encode_border_act
 from ipchain.ledger.block import Batch
 from ipchain.ledger.key_registry import KeyRegistry, brings_its_key
 from ipchain.ledger.transaction import SignedTransaction, Transaction
@@ -36,6 +40,7 @@ from ipchain.rights.law import OfficeLaw, law_in, laws_of
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.register import ExecutionCache, Registers
+from ipchain.trace.events import BorderEvent
 
 MOTION: Final = "motion"
 """`Receipt.kind` of an entry of governance, beside the kinds of rights."""
@@ -51,7 +56,7 @@ ReadBarrier = Inquiry
 INQUIRE: Final = "inquire"
 """The verb of a `ReadBarrier` in recordings and control messages."""
 
-Request = Action | ConfidentialAction | Act | KeyAct | ReadBarrier
+Request = Action | ConfidentialAction | Act | KeyAct | BorderAct | ReadBarrier
 """Anything that a client can submit to an office."""
 
 CONFIDE: Final = "confide"
@@ -63,6 +68,8 @@ KEY: Final = "key"
 NON_RIGHT_VERBS: Final = frozenset({*VERBS, *KEY_VERBS})
 """The verbs of governance and key changes."""
 
+_DISPATCHED_VERBS: Final = frozenset({*NON_RIGHT_VERBS, *BORDER_VERBS})
+
 
 @dataclass(frozen=True, slots=True)
 class KeyChangeApplied:
@@ -72,7 +79,7 @@ class KeyChangeApplied:
     from_height: Height
 
 
-StateEvent = Happening | KeyChangeApplied
+StateEvent = Happening | KeyChangeApplied | BorderEvent
 """An outcome of a block outside the registers."""
 
 
@@ -98,9 +105,9 @@ LawReader = Callable[[str], AdoptedLaw | None]
 
 
 class State:
-    """One office's replica of registers, council and keys."""
+    """One office's replica of registers, council, keys and border."""
 
-    __slots__ = ("_read_law", "_start", "adopted_law", "council", "keys", "registers")
+    __slots__ = ("_read_law", "_start", "adopted_law", "border", "council", "keys", "registers")
 
     def __init__(
         self,
@@ -110,15 +117,18 @@ class State:
         keys: KeyRegistry | None = None,
         start: date | None = None,
         read_law: LawReader | None = None,
+        links: Sequence[Link] = (),
+        courts: Mapping[OfficeId, OfficeId] | None = None,
     ) -> None:
-        """For `start` and `read_law`, see `OfficeConfig`."""
+        """For `start`, `read_law`, `links` and `courts`, see `OfficeConfig`."""
         self._start = start
         self._read_law = read_law
         self.adopted_law: tuple[str, Height] | None = None
         """The law that the members adopted last, and its first block. Read-only."""
         self.keys: Final = keys or KeyRegistry(KeyHistory("", {}))
-        self.registers: Final = _registers(profiles, shared)
+        self.registers: Final = _registers(profiles, shared, courts)
         self.council: Final = Council(constitution, None if shared is None else shared.council)
+        self.border: Final = Border(links, self.registers, self.keys, constitution.members)
         if self.council.suspended:
             # Observers may not write, starting with the first block.
             self.registers.mix_into_root(self.council.root, self.council.suspended)
@@ -150,6 +160,10 @@ class State:
                 state_events += key_events
             elif fault:
                 receipts.append(self.registers.reject_signature(height, index, entry, fault))
+            elif content is not None and content.kind in BORDER_VERBS and self.border.has_links:
+                receipt, border_events = self.border.execute(height, index, at, entry)
+                receipts.append(receipt)
+                state_events += border_events
             elif content is None or content.kind not in VERBS:
                 receipts.append(self.registers.execute(height, index, entry))
             else:
@@ -162,7 +176,19 @@ class State:
         )
         if self.council.root != before:
             self.registers.mix_into_root(self.council.root, self.council.suspended)
+        if self.border.has_links:
+            state_events += self._follow_at_border(height, at, state_events)
         return receipts, tuple(state_events)
+
+    def _follow_at_border(self, height: Height, at: Micros, happened: Sequence[StateEvent]) -> list[BorderEvent]:
+        """Pass the block's decisions on links, and its changes of members and keys, to the border."""
+        events: list[BorderEvent] = []
+        for one in happened:
+            if isinstance(one, Enacted) and isinstance(one.content, Upgrade) and not one.obstacle:
+                events += self.border.believe_by_motion(height, at, one.content.version)
+        if any(isinstance(one, Enacted | KeyChangeApplied) for one in happened):
+            events += self.border.list_members(height, at, self.council.constitution.members)
+        return events
 
     def _enact(self, decision: Enacted) -> Enacted:
         """Apply a decision that changes the law, from the next block on."""
@@ -222,7 +248,7 @@ def needs_dispatch(batch: Batch) -> bool:
     try:
         for entry in batch.entries:
             content = entry.content
-            if type(content) is not Transaction or content.kind in NON_RIGHT_VERBS:
+            if type(content) is not Transaction or content.kind in _DISPATCHED_VERBS:
                 return True
     except EncodingError:
         return True  # the slow path refuses unreadable entries
@@ -261,6 +287,8 @@ def encode_request(request: Request | ConfidentialRequest) -> tuple[str, bytes]:
         return INQUIRE, encode(request)
     if isinstance(request, KeyAct):
         return encode_key_act(request)
+    if isinstance(request, BorderAct):
+        return encode_border_act(request)
     if isinstance(request, ConfidentialRequest):
         return CONFIDE, encode(request)
     if isinstance(request, ConfidentialAction):
@@ -274,6 +302,8 @@ def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
         return decode(payload, ReadBarrier)
     if verb in KEY_VERBS:
         return decode_key_act(verb, payload)
+    if verb in BORDER_VERBS:
+        return decode_border_act(verb, payload)
     if verb == CONFIDE:
         asked = decode(payload, ConfidentialRequest)
         decode_action(asked.verb, asked.action)
@@ -288,12 +318,12 @@ def _receipt(entry: Digest, content: Transaction, act: Act | None, outcome: Outc
     return _non_right_receipt(entry, content, MOTION, motion_of(act) if act is not None else "", outcome, reason)
 
 
-def _registers(profiles: Mapping[OfficeId, LegalProfile], shared: SharedExecutions | None) -> Registers:
+def _registers(profiles: Mapping[OfficeId, LegalProfile], shared: SharedExecutions | None, courts: Mapping[OfficeId, OfficeId] | None) -> Registers:
     if shared is None:
-        return Registers(profiles)
+        return Registers(profiles, courts=courts)
     if not shared.laws:
         shared.laws.update(laws_of(profiles))
-    return Registers(profiles, shared.rights, shared.laws)
+    return Registers(profiles, shared.rights, shared.laws, courts)
 
 
 def _key_receipt(entry: Digest, content: Transaction, act: KeyAct, outcome: Outcome, reason: str) -> Receipt:

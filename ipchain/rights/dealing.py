@@ -53,6 +53,8 @@ def assign(act: Assign, case: Case, right: Right, part: Part) -> Ruling:
     partial = case.law.transfer.partial_goods
     if partial is None or not partial.value:
         return Refused("partial-not-allowed")
+    if right.abroad is not None and (right.abroad.offices or right.abroad.asked):
+        return Refused("parts-abroad")
     return _divided(case, right, part, goods, title)
 
 
@@ -81,9 +83,10 @@ def license_use(act: License, case: Case, right: Right, part: Part) -> Ruling:
         return Refused(reason)
     live = {held.office: held for held in right.live_parts(case.today)}
     territory = tuple(sorted(set(act.territory)))
-    if any(office not in live for office in territory):
+    if any(office not in live and office not in right.offices_abroad for office in territory):
         return Refused("territory-outside-right")
-    if part.frozen_by or any(live[office].frozen_by for office in territory):
+    covered = [live[office] for office in territory if office in live]
+    if part.frozen_by or any(held.frozen_by for held in covered):
         return Refused("frozen")
     term = Term(act.term_years, act.term_months, act.term_days)
     goods = tuple(sorted(set(act.part_of)))
@@ -104,7 +107,7 @@ def license_use(act: License, case: Case, right: Right, part: Part) -> Ruling:
     granted = asked if right.title.share_of(act.licensor) else _under_parent(asked, case, right)
     if isinstance(granted, Refused):
         return granted
-    if any(_outlasts(granted, live[office]) for office in territory):
+    if any(_outlasts(granted, held) for held in covered):
         return Refused("term-beyond-right")
     return _against_others(granted, case, right)
 

@@ -12,7 +12,7 @@ from ipchain.rights.calendar import add_term
 from ipchain.rights.law import PRIORITY_MONTHS, TABLES, OfficeLaw
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term
 from ipchain.rights.parts import Part, declined_part, new_office_record
-from ipchain.rights.reasons import REASONS
+from ipchain.rights.reasons import LINK_REASONS, REASONS
 from ipchain.rights.right import Designation, Right
 from ipchain.rights.ruling import Case, Entered, Refused, Ruling
 from ipchain.rights.title import sole_title
@@ -53,6 +53,8 @@ def extend(act: Extend, case: Case, right: Right) -> Ruling:
     if not act.to:
         return Refused("nothing-asked")
     known = {held.office for held in right.parts} | {asked.office for asked in right.awaiting}
+    if right.abroad is not None:
+        known.update(right.abroad.asked, right.abroad.offices)
     for office in act.to:
         if office not in case.laws:
             return Refused("unknown-office")
@@ -68,7 +70,7 @@ def answer(act: Answer, case: Case, right: Right) -> Ruling:
     asked = right.designation(case.office)
     if asked is None:
         return Refused("not-designated")
-    if not act.accept and act.reason not in REASONS:
+    if not act.accept and (act.reason not in REASONS or act.reason in LINK_REASONS):
         return Refused("reason-unknown")
     if act.accept and (reason := obstacle(case.law, right, asked)):
         return Refused(reason)

@@ -51,6 +51,8 @@ def judge(act: Action, case: Case) -> Ruling | Imported:
         return Refused("unknown-right")
     if isinstance(act, Answer):
         return _add_to_history(filing.answer(act, case, right), case)
+    if right.abroad is not None and (reason := _refusal_without_title(act, right)):
+        return Refused(reason)
     part = right.part(case.office, case.today)
     if part is None:
         return Refused("no-part-here")
@@ -58,6 +60,13 @@ def judge(act: Action, case: Case) -> Ruling | Imported:
     if event is not None and not part.allows(event):
         return Refused("life-cycle")
     return _add_to_history(_by_rule(act, case, right, part), case)
+
+
+def _refusal_without_title(act: Action, right: Right) -> str:
+    """Only the ledger with the title enters a sale. While the title is on its way, nobody deals in the right."""
+    if right.title_place == "moving" and isinstance(act, Assign | License | Surrender | Extend):
+        return "title-in-transit"
+    return "title-elsewhere" if right.title_place == "elsewhere" and isinstance(act, Assign) else ""
 
 
 def _by_rule(
@@ -86,9 +95,9 @@ def _by_rule(
         case Correct():
             return maintenance.correct(act, case, right)
         case Freeze():
-            return maintenance.freeze(act, right, part)
+            return maintenance.freeze(act, case, right, part)
         case Unfreeze():
-            return maintenance.unfreeze(right, part)
+            return maintenance.unfreeze(case, right, part)
         case _:
             assert_never(act)
 

@@ -91,18 +91,23 @@ def _named(act: Correct, case: Case, right: Right) -> EntryAt | None:
     return None
 
 
-def freeze(act: Freeze, right: Right, part: Part) -> Ruling:
+def freeze(act: Freeze, case: Case, right: Right, part: Part) -> Ruling:
     """Dealings are stopped on an order: no assignment anywhere, no licence or surrender here.
 
-    Without a name it is the office's own order.
+    Without a name it is the office's own order. The order of a court takes the place of the office's.
     """
-    if part.frozen_by:
+    by_court = case.at.office in case.courts
+    if part.frozen_by and (not by_court or part.frozen_by in case.courts):
         return Refused("already-frozen")
-    return Entered(right.with_part(replace(part, frozen_by=act.by or part.office)))
+    if not by_court and act.by in case.courts:
+        return Refused("order-of-court")
+    return Entered(right.with_part(replace(part, frozen_by=case.at.office if by_court else act.by or part.office)))
 
 
-def unfreeze(right: Right, part: Part) -> Ruling:
-    """The order is lifted."""
+def unfreeze(case: Case, right: Right, part: Part) -> Ruling:
+    """The order is lifted. Only the court that gave an order can lift it."""
     if not part.frozen_by:
         return Refused("not-frozen")
+    if part.frozen_by in case.courts and part.frozen_by != case.at.office:
+        return Refused("order-of-court")
     return Entered(right.with_part(replace(part, frozen_by="")))

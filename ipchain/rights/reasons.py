@@ -4,6 +4,37 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Final
 
+LINK_REASONS: Final[Mapping[str, str]] = MappingProxyType(
+    {
+        # ---- the proof
+        "proof-unreadable": "The bytes are not a proof of what this entry should bring.",
+        "unknown-link": "This ledger has no link of this name.",
+        "other-link": "The proof was made for another link, or for the other direction.",
+        "old-members": "The proof is signed by members who have been replaced since.",
+        "members-unknown": "The proof is signed by members of whom this ledger has not been told.",
+        "too-few-signatures": "Too few members of the other ledger have signed.",
+        "signature-wrong": "A signature is not that of the member whom it names.",
+        "not-on-the-list": "What the proof brings is not on the list that the members signed.",
+        "taken-before": "This ledger has entered it before.",
+        "unknown-packet": "The answer is to a packet that this ledger never sent.",
+        # ---- the link
+        "link-asleep": "The link has heard nothing for too long. It waits for a motion that names the members anew.",
+        "link-stopped": "The link was stopped by two signed stories. It waits for a motion.",
+        "two-stories": "The members of the other ledger have signed two lists that contradict each other.",
+        "packet-too-long": "The record of the right is too long for a packet.",
+        "too-late": "The time for it was over: the vote had ended, or the packet had expired.",
+        # ---- the right
+        "title-elsewhere": "Another ledger keeps the title to this right.",
+        "title-in-transit": "The title is on its way to another ledger. Until then nobody can deal in the right.",
+        "outside-territory": "The territory of the licence does not include this office.",
+        "already-recognised": "The licence stands in this register already.",
+        "licence-ended": "The term of the licence is over.",
+        "parts-abroad": "A right that other ledgers have too cannot be divided.",
+        "order-of-court": "Only the court itself gives and lifts its orders.",
+    }
+)
+"""The codes that need a link to another ledger, or a court."""
+
 REASONS: Final[Mapping[str, str]] = MappingProxyType(
     {
         # ---- the entry itself
@@ -73,6 +104,7 @@ REASONS: Final[Mapping[str, str]] = MappingProxyType(
         "field-not-correctable": "This entry has no such field that can be corrected.",
         "already-frozen": "Dealings with the right are stopped in this register already.",
         "not-frozen": "Dealings with the right are not stopped in this register.",
+        **LINK_REASONS,
     }
 )
 """Code to sentence. Every code is covered by a test."""

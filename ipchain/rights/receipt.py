@@ -16,9 +16,9 @@ Outcome = Literal["final", "refused", "pending", "repeated"]
 class Receipt(Struct, frozen=True):
     """What one entry did.
 
-    `status_before` and `status_after` are life-cycle states at the signer's register, empty where none.
+    `status_before` and `status_after` are life-cycle states at the register that it wrote, else at the signer's.
     `owners` are the owners of record afterwards as (party, numerator, denominator). `changed` names the
-    registers this entry wrote: the signer's, or none. `divided` is the right that a partial assignment split off.
+    registers this entry wrote: one, or none. `divided` is the right that a partial assignment split off.
     """
 
     entry: Digest

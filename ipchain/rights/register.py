@@ -2,6 +2,7 @@
 
 Every office holds a replica of every register and executes the same entries in the same order. A right has one title
 (its owners) and one part per register. An entry changes only the title and the part of the office that signed it.
+The exceptions are the order of a court, and a packet of another ledger, which names its office.
 Execution never fails: each entry gets a receipt, with a reason code if it is refused.
 
 The root is a running SHA-256 over (previous root, height, index, entry, outcome, reason, legal date, rights written).
@@ -19,12 +20,14 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Final
 
+from msgspec.structs import replace as with_fields
+
 from ipchain.encoding import digest_of
 from ipchain.ledger.block import Batch
 from ipchain.ledger.digest_set import DigestSet
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, RightId
-from ipchain.rights.actions import Action, Answer, Import, Register
+from ipchain.rights.actions import Answer, Freeze, Import, License, Register, Unfreeze
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
 from ipchain.rights.earlier_marks import MarkIndex
 from ipchain.rights.entry_reader import ParsedEntry, read
@@ -99,6 +102,7 @@ class Registers:
         "_acts",
         "_awaiting",
         "_confidential_entries",
+        "_courts",
         "_laws",
         "_marks",
         "_memory",
@@ -118,14 +122,16 @@ class Registers:
         profiles: Mapping[OfficeId, LegalProfile],
         memory: ExecutionCache | None = None,
         laws: Mapping[OfficeId, OfficeLaw] | None = None,
+        courts: Mapping[OfficeId, OfficeId] | None = None,
     ) -> None:
-        """`laws` is `laws_of(profiles)`, if the caller has it cached."""
+        """`laws` is `laws_of(profiles)`, if the caller has it cached. `courts`: whose register each court binds."""
+        self._courts = courts or {}
         self._memory = memory
         self._profiles = [(0, profiles)]
         """Each law that was in force, newest first, with the number of dealings executed before it."""
         self._acts: list[Act] | Dealings = Dealings() if memory is None else []
         self._confidential_entries: dict[tuple[OfficeId, str], EntryAt] = {}
-        self._laws = laws or laws_of(profiles)
+        self._laws = self._with_courts(laws or laws_of(profiles))
         self._root = digest_of(("ipchain", "rights"))
         self._today = date.min
         # Offices that share the cache also share rights and digests; packing would copy them.
@@ -253,20 +259,61 @@ class Registers:
         self._update_root(EntryAt(height, index, parsed.entry, parsed.signer), receipt, ())
         return receipt
 
+    def open_entry(self, entry: SignedTransaction) -> str:
+        """Use up the number of an entry of the border. Returns `repeated`, a reason code, or empty on success."""
+        if entry.digest in self.executed:
+            return "repeated"
+        self.executed.add(entry.digest)
+        return self._refusal_of_envelope(read(entry))
+
+    def refusal_of_office(self, office: OfficeId) -> str:
+        """Why nothing can be entered in this office's register; empty if it can."""
+        if office not in self._laws:
+            return "unknown-office"
+        return "office-suspended" if office in self._suspended else ""
+
+    def case(self, office: OfficeId, at: EntryAt) -> Case:
+        """The context in which the rules judge an entry for the register of this office."""
+        courts = tuple(court for court, bound in self._courts.items() if bound == office) if self._courts else ()
+        return Case(office, self._laws[office], self._laws, self, self._today, at, courts)
+
+    def close_entry(
+        self, at: EntryAt, entry: SignedTransaction, right: RightId, office: OfficeId, ruling: Ruling | None
+    ) -> Receipt:
+        """Write what came of an opened entry to this office's register. None: it is final and writes no right."""
+        parsed = with_fields(read(entry), right=right)
+        if ruling is not None:
+            return self._conclude(parsed, at, office, ruling)[0]
+        receipt = self._receipt(parsed, "final", "", self._status(parsed))
+        self._update_root(at, receipt, ())
+        return receipt
+
+    def repeated(self, entry: SignedTransaction) -> Receipt:
+        """The receipt of an entry that was executed before."""
+        parsed = read(entry)
+        return self._receipt(parsed, "repeated", "", self._status(parsed))
+
+    def index_licence(self, receipt: Receipt, office: OfficeId, licence: License) -> None:
+        """List a licence of another ledger among the dealings of this office, for `effects`."""
+        self._acts.append(
+            Act(receipt.reference, office, receipt.entry, licence, self._today, self._today, receipt.reason)
+        )
+
     def change_law(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
         """Judge all further entries under these profiles. Existing parts keep their life cycle and dates."""
         self._profiles.insert(0, (len(self._acts), profiles))
         # An office that stops accepting a kind of right still maintains the existing ones.
         self._laws = {
             office: replace(law, kinds={**self._laws[office].kinds, **law.kinds})
-            for office, law in laws_of(profiles).items()
+            for office, law in self._with_courts(laws_of(profiles)).items()
         }
         self._marks = self._index_marks()
 
-    def mix_into_root(self, root: Digest, suspended: tuple[OfficeId, ...]) -> None:
-        """Mix the digest of other state into the root, and set the offices whose entries are refused."""
+    def mix_into_root(self, root: Digest, suspended: tuple[OfficeId, ...] | None = None) -> None:
+        """Mix the digest of other state into the root. `suspended` are the offices whose entries are refused now."""
         self._root = digest_of((self._root, root))
-        self._suspended = suspended
+        if suspended is not None:
+            self._suspended = suspended
 
     # ---- execution ------------------------------------------------------------------------------
 
@@ -289,21 +336,32 @@ class Registers:
         self.executed.add(parsed.entry)
         at = EntryAt(height, index, parsed.entry, parsed.signer)
         refusal = self._refusal_of_envelope(parsed)
-        before = self._status(parsed)
-        ruling = Refused(refusal) if refusal or parsed.action is None else self._judged(parsed.action, at)
+        office, action = parsed.signer, parsed.action
+        if office in self._courts and isinstance(action, Freeze | Unfreeze):
+            office = self._courts[office]
+            refusal = refusal or ("" if office in self._laws else "unknown-office")
+        ruling = Refused(refusal or "unreadable") if refusal or action is None else judge(action, self.case(office, at))
+        receipt, written = self._conclude(parsed, at, office, ruling)
+        self._index_act(parsed, receipt, height, index)
+        return receipt, written
+
+    def _conclude(
+        self, parsed: ParsedEntry, at: EntryAt, office: OfficeId, ruling: Ruling | Imported
+    ) -> tuple[Receipt, Sequence[Right]]:
+        """Write an accepted entry to this office's register, and hash the outcome into the root."""
         written: Sequence[Right] = ()
         if isinstance(ruling, Refused):
-            receipt = self._receipt(parsed, "refused", ruling.reason, before)
+            receipt = self._receipt(parsed, "refused", ruling.reason, self._status(parsed))
         elif isinstance(ruling, Imported):
             written = ruling.rights
             self._write(written, parsed)
-            receipt = self._receipt(parsed, "final", "", before, written[:1])
+            receipt = self._receipt(parsed, "final", "", "", written[:1], office)
         else:
+            before = self._status(parsed, office)
             written = (ruling.right,) if ruling.divided is None else (ruling.right, ruling.divided)
             self._write(written, parsed)
-            receipt = self._receipt(parsed, ruling.outcome, "", before, written)
+            receipt = self._receipt(parsed, ruling.outcome, "", before, written, office)
         self._update_root(at, receipt, written)
-        self._index_act(parsed, receipt, height, index)
         return receipt, written
 
     def _refusal_of_envelope(self, parsed: ParsedEntry) -> str:
@@ -319,7 +377,7 @@ class Registers:
             return "date-impossible"
         # Legal time is monotone: an office whose calendar is behind acts on the latest date of the ledger.
         self._today = max(self._today, self._capped_date(parsed))
-        return "" if parsed.action is not None else "unreadable"
+        return ""
 
     def _capped_date(self, parsed: ParsedEntry) -> date:
         """Return the entry's date, capped at `latest_day`: one wrong year would end every term at every office."""
@@ -330,8 +388,11 @@ class Registers:
             return "unknown-office"
         return "" if self._numbers[office].use(number) else "number-used"
 
-    def _judged(self, action: Action, at: EntryAt) -> Ruling | Imported:
-        return judge(action, Case(at.office, self._laws[at.office], self._laws, self, self._today, at))
+    def _with_courts(self, laws: Mapping[OfficeId, OfficeLaw]) -> Mapping[OfficeId, OfficeLaw]:
+        """A court keeps no kind of right."""
+        if not self._courts:
+            return laws
+        return {code: replace(law, kept=frozenset()) if code in self._courts else law for code, law in laws.items()}
 
     def _write(self, written: Sequence[Right], parsed: ParsedEntry) -> None:
         """Store the rights and update the indexes. No other method writes rights."""
@@ -377,14 +438,14 @@ class Registers:
             else:
                 names.pop(right.id, None)
 
-    def _status(self, parsed: ParsedEntry) -> str:
-        """The right's state in the signer's register now; empty where it has none."""
+    def _status(self, parsed: ParsedEntry, office: OfficeId | None = None) -> str:
+        """The right's state now in this register, or in the signer's; empty where it has none."""
         right = self._rights.get(parsed.right)
-        part = right.part(parsed.signer, self._today) if right is not None else None
+        part = right.part(office or parsed.signer, self._today) if right is not None else None
         return part.state.value if part is not None else ""
 
     def _receipt(
-        self, parsed: ParsedEntry, outcome: Outcome, reason: str, before: str, written: Sequence[Right] = ()
+        self, parsed: ParsedEntry, outcome: Outcome, reason: str, before: str, written: Sequence[Right] = (), office: OfficeId | None = None
     ) -> Receipt:
         right = self._rights.get(parsed.right)
         return Receipt(
@@ -397,9 +458,9 @@ class Registers:
             outcome=outcome,
             reason=reason,
             status_before=before,
-            status_after=self._status(parsed) if written else before,
+            status_after=self._status(parsed, office) if written else before,
             owners=right.title.owners() if right is not None else (),
-            changed=(parsed.signer,) if written else (),
+            changed=() if office is None else (office,),
             divided=written[1].id if len(written) > 1 else "",
         )
 

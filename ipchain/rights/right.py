@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from datetime import date
 
 from msgspec import Struct
-from msgspec.structs import replace
+from msgspec.structs import astuple, replace
 
 from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.law import OfficeLaw
@@ -16,7 +16,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence
 from ipchain.rights.parts import Part, as_of
 from ipchain.rights.title import Title
-from ipchain.rights.view import EntryAt, LicenceView, RightView
+from ipchain.rights.view import EntryAt, LicenceView, RightView, TitlePlace
 
 Plain = str | int | bytes | bool | tuple["Plain", ...]
 
@@ -46,6 +46,22 @@ class Correction(Struct, frozen=True, array_like=True):
     grounds: str
 
 
+class Abroad(Struct, frozen=True, array_like=True):
+    """What a ledger knows of a right that other ledgers have too.
+
+    `filing` is the entry that filed it, and identifies it on every ledger. `moves` counts how often its title left a
+    ledger. `asked` are offices of other ledgers that have not answered an extension, `offices` those that have a part.
+    `recognised` are the licences of other ledgers that stand here: their entry there, and the register here.
+    """
+
+    filing: Digest
+    title: TitlePlace = "here"
+    moves: int = 0
+    asked: tuple[OfficeId, ...] = ()
+    offices: tuple[OfficeId, ...] = ()
+    recognised: tuple[tuple[Digest, OfficeId], ...] = ()
+
+
 class Right(Struct, frozen=True):
     """One right.
 
@@ -72,6 +88,17 @@ class Right(Struct, frozen=True):
     corrections: tuple[Correction, ...] = ()
     divided_from: RightId = _FILED
     unrecorded_at: tuple[OfficeId, ...] = ()
+    abroad: Abroad | None = None
+
+    @property
+    def title_place(self) -> TitlePlace:
+        """Where the title is. Unless it is here, `title` has the owners that this ledger was shown last."""
+        return "here" if self.abroad is None else self.abroad.title
+
+    @property
+    def offices_abroad(self) -> tuple[OfficeId, ...]:
+        """The offices of other ledgers that are known to have a part."""
+        return () if self.abroad is None else self.abroad.offices
 
     def part(self, office: OfficeId, on: date) -> Part | None:
         """The part in this office's register as of the date; None when it has none."""
@@ -125,6 +152,7 @@ def plain(right: Right) -> Plain:
         len(right.history),
         # Left out while there is none: ledgers without such a sale keep their digests.
         *((right.unrecorded_at,) if right.unrecorded_at else ()),
+        *(() if right.abroad is None else (astuple(right.abroad),)),
     )
 
 
@@ -168,7 +196,7 @@ def _plain_date(day: date | None) -> int:
 def view_of(right: Right, on: date, laws: Mapping[OfficeId, OfficeLaw]) -> RightView:
     """Return the right as users see it on a legal date."""
     parts = tuple(as_of(part, on) for part in right.parts)
-    live = frozenset(part.office for part in parts if part.is_live)
+    live = frozenset(part.office for part in parts if part.is_live).union(right.offices_abroad)
     licences = tuple(_licence_view(licence, right.kind, on, live, laws) for licence in right.licences)
     return RightView(
         right=right.id,
@@ -184,6 +212,7 @@ def view_of(right: Right, on: date, laws: Mapping[OfficeId, OfficeLaw]) -> Right
         frozen_at=tuple(part.office for part in parts if part.frozen_by),
         newest_entry=right.history[-1],
         history=right.history,
+        title=right.title_place,
     )
 
 

@@ -30,7 +30,10 @@ class Ledger(Protocol):
 
 
 class Case(Struct, frozen=True):
-    """The context of one entry: its office, the law, the registers, the legal date and its ledger position."""
+    """The context of one entry: its office, the law, the registers, the legal date and its ledger position.
+
+    `office` is the office whose register is concerned; `at.office` signed the entry. `courts` are its courts.
+    """
 
     office: OfficeId
     law: OfficeLaw
@@ -38,6 +41,7 @@ class Case(Struct, frozen=True):
     ledger: Ledger
     today: date
     at: EntryAt
+    courts: tuple[OfficeId, ...] = ()
 
 
 class Refused(Struct, frozen=True):

@@ -2,11 +2,15 @@
 
 from dataclasses import dataclass
 from datetime import date
+from typing import Literal
 
 from msgspec import Struct
 
 from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
 from ipchain.rights.legal_profile import Effect, Kind
+
+TitlePlace = Literal["here", "moving", "elsewhere"]
+"""Where the title to a right is: on this ledger, on its way from it, or on another."""
 
 
 class EntryAt(Struct, frozen=True, array_like=True):
@@ -61,3 +65,4 @@ class RightView:
     frozen_at: tuple[OfficeId, ...]
     newest_entry: EntryAt
     history: tuple[EntryAt, ...]
+    title: TitlePlace = "here"

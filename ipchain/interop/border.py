@@ -1,0 +1,266 @@
+"""The border of a ledger: executes `send`, `take` and `settle` for each of its links.
+
+Only what took effect is listed. A packet with a believed proof always gets a reply, also when it is late or the law
+refuses it. A proof that is not believed gets none, so a forger cannot spend a packet. Expiry counts by the ledger time
+of the receiver. Any office may hand a proof in; the law and the register are those of the office in the packet.
+
+The border follows from the entries alone, so a restart rebuilds it. It changes the root only when it is used.
+
+Not here: the law (`ipchain.rights.crossing`), and carrying proofs (`ipchain.ecosystem`).
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from typing import Final
+
+from ipchain.encoding import decode, digest_of, size_bytes
+from ipchain.errors import EncodingError, invariant
+from ipchain.interop.inbox import Inbox
+from ipchain.interop.link import Link, LinkView, named_in
+from ipchain.interop.outbox import Outbox
+from ipchain.interop.packets import (
+    NO_OFFICE,
+    NO_RIGHT,
+    BorderAct,
+    Handover,
+    Item,
+    Packet,
+    Reply,
+    Send,
+    Settle,
+    Signers,
+    Take,
+    decode_border_act,
+)
+from ipchain.interop.proofs import Proof
+from ipchain.ledger.key_registry import KeyRegistry
+from ipchain.ledger.transaction import SignedTransaction
+from ipchain.names import Height, Micros, OfficeId, RightId
+from ipchain.rights import crossing
+from ipchain.rights.reasons import REASONS
+from ipchain.rights.receipt import Receipt
+from ipchain.rights.register import Registers
+from ipchain.rights.ruling import Refused, Ruling
+from ipchain.rights.view import EntryAt
+from ipchain.trace.events import (
+    BorderEvent,
+    MembersBelieved,
+    MembersListed,
+    PacketSent,
+    PacketSettled,
+    PacketTaken,
+    ProofRefused,
+)
+
+MOST_PACKET_BYTES: Final = 16 * 1024
+"""Half an entry. The other half has room for the path and 200 signatures."""
+
+ITEMS_SHOWN: Final = 64
+
+Executed = tuple[Receipt, tuple[BorderEvent, ...]]
+"""The receipt of an entry and its events. The office that records an event puts its own code in."""
+
+
+@dataclass(frozen=True, slots=True)
+class LinkEnd:
+    """The state of one link on this ledger. `unsettled` are the packets that wait for a reply, by number."""
+
+    link: Link
+    outbox: Outbox
+    inbox: Inbox
+    unsettled: dict[int, Packet] = field(default_factory=dict)
+
+    def view(self, start: int, at: Micros) -> LinkView:
+        """What an outsider is told at this ledger time, with the items from the number `start` on."""
+        items, inbox, start = self.outbox.items, self.inbox, max(0, start)
+        return LinkView(
+            size=len(items),
+            items=tuple(items[start : start + ITEMS_SHOWN]),
+            believed=inbox.believed,
+            needed=self.link.needed_of(inbox.believed),
+            state=inbox.state(at),
+            missing=inbox.missing,
+            entered=tuple(sorted(inbox.entered)),
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class _Entry:
+    """An entry in execution, with the ledger time of its block."""
+
+    signed: SignedTransaction
+    place: EntryAt
+    link: str
+    at: Micros
+
+    @property
+    def stamp(self) -> tuple[OfficeId, Height, str, Micros, str, str]:
+        """The first fields of its events."""
+        return NO_OFFICE, self.place.height, self.link, self.at, self.signed.name, self.signed.content.reference
+
+
+def is_late(packet: Packet, at: Micros) -> bool:
+    """True if the packet has expired at this ledger time of its receiver."""
+    return at >= packet.expires_at
+
+
+class Border:
+    """One office's replica of all links of its ledger."""
+
+    __slots__ = ("_ends", "_keys", "_registers", "has_links")
+
+    def __init__(
+        self, links: Sequence[Link], registers: Registers, keys: KeyRegistry, members: Iterable[OfficeId]
+    ) -> None:
+        self._registers = registers
+        self._keys = keys
+        self._ends = {
+            link.id: LinkEnd(link, Outbox(link, Signers(0, tuple(sorted(link.notaries or members)))), Inbox(link))
+            for link in links
+        }
+        invariant(len(self._ends) == len(links), "border.links-distinct", links=[link.id for link in links])
+        self.has_links: Final = bool(links)
+
+    def end(self, link: str) -> LinkEnd | None:
+        """The state of the link with this name. Read-only."""
+        return self._ends.get(link)
+
+    def execute(self, height: Height, index: int, at: Micros, signed: SignedTransaction) -> Executed:
+        """Execute a readable entry with a verb of the border, in a block with the ledger time `at`."""
+        refusal = self._registers.open_entry(signed)
+        if refusal == "repeated":
+            return self._registers.repeated(signed), ()
+        act = _act_of(signed)
+        place = EntryAt(height, index, signed.digest, signed.content.office)
+        entry = _Entry(signed, place, "" if act is None else act.link, at)
+        if refusal or act is None:
+            return self._close(entry, Refused(refusal or "unreadable")), ()
+        end = self._ends.get(act.link)
+        if not isinstance(act, Send):
+            return self._refuse_proof(entry, "unknown-link") if end is None else self._receive(entry, end, act)
+        if end is None:
+            return self._close(entry, Refused("unknown-link"), act.right), ()
+        return self._send(entry, end, act)
+
+    def list_members(self, height: Height, at: Micros, members: Sequence[OfficeId]) -> list[BorderEvent]:
+        """List a handover on each link whose signers, or their event keys, have changed."""
+        events: list[BorderEvent] = []
+        for end in self._ends.values():
+            before, offices = end.outbox.signers, tuple(sorted(end.link.notaries or members))
+            keys = tuple((one, key) for one in offices if (key := self._keys.rotated_event_key(one)) is not None)
+            if (offices, keys) != (before.offices, before.keys):
+                number, epoch = len(end.outbox.items), before.epoch + 1
+                end.outbox.append(Handover(number, Signers(epoch, offices, keys)), height, at)
+                events.append(MembersListed(NO_OFFICE, height, end.link.id, at, number, epoch, offices))
+        return events
+
+    def believe_by_motion(self, height: Height, at: Micros, version: str) -> list[BorderEvent]:
+        """Open a link again if this adopted version names its signers."""
+        link, signers = named_in(version) or ("", None)
+        if signers is None or link not in self._ends:
+            return []
+        self._ends[link].inbox.reopen(signers, at)
+        return [MembersBelieved(NO_OFFICE, height, link, at, signers.epoch, signers.offices, ())]
+
+    # ---- the three entries -----------------------------------------------------------------------
+
+    def _send(self, entry: _Entry, end: LinkEnd, act: Send) -> Executed:
+        link, office = end.link, entry.place.office
+        if reason := end.inbox.refusal(entry.at):
+            return self._close(entry, Refused(reason), act.right), ()
+        ruling, dossier = None, None
+        if act.kind != "heartbeat":
+            sent = crossing.send(
+                act.kind, act.right, act.to_office, act.entry, self._registers.case(office, entry.place)
+            )
+            if isinstance(sent, Refused):
+                return self._close(entry, sent, act.right), ()
+            ruling, dossier = sent
+        number, expires_at = len(end.outbox.items), entry.at + link.expires_us
+        packet = Packet(number, link.id, link.here, act.kind, office, act.to_office, expires_at, dossier)
+        if size_bytes(packet) > MOST_PACKET_BYTES:
+            return self._close(entry, Refused("packet-too-long"), act.right), ()
+        end.unsettled[number] = packet
+        self._list(entry, end, packet)
+        event = PacketSent(*entry.stamp, *_about(packet), office, packet.to_office, expires_at)
+        return self._close(entry, ruling, packet.right), (event,)
+
+    def _receive(self, entry: _Entry, end: LinkEnd, act: Take | Settle) -> Executed:
+        try:
+            proof = decode(act.proof, Proof)
+        except EncodingError:
+            return self._refuse_proof(entry, "proof-unreadable")
+        item = proof.item
+        if isinstance(item, Reply) != isinstance(act, Settle):
+            return self._refuse_proof(entry, "proof-unreadable")
+        if reason := end.inbox.admit(proof, entry.at):
+            return self._refuse_proof(entry, reason)
+        match item:
+            case Packet():
+                return self._take(entry, end, item, proof)
+            case Reply():
+                return self._settle(entry, end, item, proof)
+            case Handover(_, signers):
+                event = MembersBelieved(*entry.stamp[:4], signers.epoch, signers.offices, proof.signers)
+                return self._close(entry, None), (event,) if end.inbox.follow(signers) else ()
+
+    def _take(self, entry: _Entry, end: LinkEnd, packet: Packet, proof: Proof) -> Executed:
+        ruling = Refused("too-late") if is_late(packet, entry.at) else self._judge(entry, packet)
+        reason = ruling.reason if isinstance(ruling, Refused) else ""
+        reply = Reply(len(end.outbox.items), packet.number, packet.digest, reason)
+        self._list(entry, end, reply)
+        office = packet.to_office
+        receipt = self._close(entry, ruling, packet.right, office)
+        if packet.dossier is not None and packet.dossier.licence is not None and reason != "unreadable":
+            asked = crossing.licence_asked(packet.right, packet.dossier.licence, office, self._registers.today)
+            self._registers.index_licence(receipt, office, asked)
+        event = PacketTaken(
+            *entry.stamp, *_about(packet), office, packet.expires_at, reason, reply.number, proof.head.epoch,
+            proof.signers,
+        )  # fmt: skip
+        return receipt, (event,)
+
+    def _judge(self, entry: _Entry, packet: Packet) -> Ruling | None:
+        if packet.kind == "heartbeat":
+            return None if packet.dossier is None else Refused("unreadable")
+        if packet.dossier is None:
+            return Refused("unreadable")
+        if reason := self._registers.refusal_of_office(packet.to_office):
+            return Refused(reason)
+        return crossing.take(packet.kind, packet.dossier, self._registers.case(packet.to_office, entry.place))
+
+    def _settle(self, entry: _Entry, end: LinkEnd, reply: Reply, proof: Proof) -> Executed:
+        packet = end.unsettled.get(reply.answers)
+        if packet is None or packet.digest != reply.packet:
+            return self._refuse_proof(entry, "unknown-packet")
+        del end.unsettled[reply.answers]
+        ruling = None
+        if packet.kind != "heartbeat" and packet.dossier is not None:
+            case = self._registers.case(packet.from_office, entry.place)
+            ruling = crossing.settle(packet.kind, packet.dossier, packet.to_office, case, taken=not reply.reason)
+        reason = reply.reason if not reply.reason or reply.reason in REASONS else "reason-unknown"
+        event = PacketSettled(*entry.stamp, *_about(packet), packet.to_office, reason, proof.head.epoch, proof.signers)
+        return self._close(entry, ruling, packet.right, packet.from_office), (event,)
+
+    def _refuse_proof(self, entry: _Entry, reason: str) -> Executed:
+        return self._close(entry, Refused(reason)), (ProofRefused(*entry.stamp, reason),)
+
+    def _list(self, entry: _Entry, end: LinkEnd, item: Item) -> None:
+        root = end.outbox.append(item, entry.place.height, entry.at)
+        self._registers.mix_into_root(digest_of((end.link.id, root)))
+
+    def _close(
+        self, entry: _Entry, ruling: Ruling | None, right: RightId = NO_RIGHT, office: OfficeId = NO_OFFICE
+    ) -> Receipt:
+        return self._registers.close_entry(entry.place, entry.signed, right, office or entry.place.office, ruling)
+
+
+def _act_of(signed: SignedTransaction) -> BorderAct | None:
+    try:
+        return decode_border_act(signed.content.kind, signed.content.payload)
+    except EncodingError:
+        return None
+
+
+def _about(packet: Packet) -> tuple[int, str, str, str]:
+    return packet.number, packet.digest.hex(), packet.kind, packet.right

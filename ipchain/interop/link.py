@@ -1,0 +1,77 @@
+"""One ledger's end of a link: its configuration, what an outsider sees of it, and the motion that wakes it."""
+
+import re
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Final, Literal
+
+from msgspec import Struct
+
+from ipchain.identity.keys import Verifier
+from ipchain.interop.packets import Item, Signers
+from ipchain.names import Micros, OfficeId
+
+LinkState = Literal["open", "asleep", "stopped"]
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """A link as the ledger `here` has it. All offices of that ledger have the same values.
+
+    - `members`: who signs for `peer` at the ledger time `since_us`. `needed`: how many of so many must sign.
+    - `verifier` knows their first keys. `network` is the name that their signatures cover.
+    - `expires_us`: how long a packet from here may take, by the peer's ledger time.
+    - `heard_within_us`: the link sleeps once its newest proof is older than this; 0 for never.
+    - `notaries`: the offices that sign for this ledger in the place of its members.
+    """
+
+    id: str
+    here: str
+    peer: str
+    members: tuple[OfficeId, ...]
+    needed: Callable[[int], int]
+    verifier: Verifier
+    network: str
+    expires_us: Micros
+    heard_within_us: Micros = 0
+    notaries: tuple[OfficeId, ...] = ()
+    since_us: Micros = 0
+
+    def needed_of(self, signers: Signers) -> int:
+        """How many of these offices must sign."""
+        return max(1, self.needed(len(signers.offices)))
+
+
+class LinkView(Struct, frozen=True, array_like=True):
+    """One office's copy of a link.
+
+    `size` items have left, and `items` are some of them. `needed` of `believed` must sign what comes. Of the peer's
+    list, all items below `missing` are entered here, and those in `entered`.
+    """
+
+    size: int
+    items: tuple[Item, ...]
+    believed: Signers
+    needed: int
+    state: LinkState
+    missing: int
+    entered: tuple[int, ...]
+
+
+_NAMING: Final = re.compile(r"link (\S+) epoch ([0-9]{1,9})((?: [A-Z]{2}(?::(?:[0-9a-f]{64})?)?)+)")
+
+
+def naming(link: str, epoch: int, members: Iterable[OfficeId], keys: Iterable[tuple[OfficeId, bytes]] = ()) -> str:
+    """The version of an `upgrade` that names the peer's signers anew, as in `link bridge epoch 2 EE EM MT`."""
+    changed = {office: f":{key.hex()}" for office, key in keys}
+    return f"link {link} epoch {epoch} " + " ".join(office + changed.get(office, "") for office in members)
+
+
+def named_in(version: str) -> tuple[str, Signers] | None:
+    """The link and its signers; None for a version that names none."""
+    found = _NAMING.fullmatch(version)
+    if found is None:
+        return None
+    named = {OfficeId(word[:2]): word[2:] for word in sorted(found[3].split())}
+    keys = tuple((office, bytes.fromhex(key[1:])) for office, key in named.items() if key)
+    return found[1], Signers(int(found[2]), tuple(named), keys)

@@ -1,0 +1,117 @@
+"""What leaves a ledger over a link, and the three entries of a crossing: `send`, `take` and `settle`.
+
+A packet is sent on one ledger and taken on the other. Taking always leaves a reply, which the sender settles. So nobody
+proves an absence, and a title goes home only on a reply.
+
+Not here: proofs (`proofs`), and what the entries do (`border`).
+"""
+
+from typing import Final, Literal
+
+from msgspec import Struct
+
+from ipchain.encoding import decode_under, digest_of, encode
+from ipchain.names import Digest, Micros, OfficeId, RightId
+from ipchain.rights.crossing import Dossier
+
+PacketKind = Literal["extension", "licence", "title", "heartbeat"]
+"""A heartbeat carries nothing. It and its reply keep a link awake."""
+
+NO_OFFICE: Final = OfficeId("")
+NO_RIGHT: Final = RightId("")
+
+
+class Signers(Struct, frozen=True, array_like=True):
+    """The offices that sign for a ledger. `epoch` counts their changes from 0.
+
+    `keys` has the event key of each office that no longer uses its first one; it is empty for a revoked key.
+    """
+
+    epoch: int
+    offices: tuple[OfficeId, ...]
+    keys: tuple[tuple[OfficeId, bytes], ...] = ()
+
+
+class Packet(Struct, frozen=True, array_like=True, tag=270):
+    """A request of one office to an office of the other ledger. It is too late at the ledger time `expires_at`."""
+
+    number: int
+    link: str
+    sender: str
+    kind: PacketKind
+    from_office: OfficeId
+    to_office: OfficeId
+    expires_at: Micros
+    dossier: Dossier | None
+
+    @property
+    def digest(self) -> Digest:
+        """Identifies the packet on both ledgers."""
+        return digest_of(self)
+
+    @property
+    def right(self) -> RightId:
+        """The right that it is about; empty for a heartbeat."""
+        return NO_RIGHT if self.dossier is None else self.dossier.right
+
+
+class Reply(Struct, frozen=True, array_like=True, tag=271):
+    """What came of the other ledger's packet with the number `answers`. `reason` is empty if it took effect."""
+
+    number: int
+    answers: int
+    packet: Digest
+    reason: str
+
+
+class Handover(Struct, frozen=True, array_like=True, tag=272):
+    """The signers of the next epoch. It is the last item that the outgoing signers sign."""
+
+    number: int
+    signers: Signers
+
+
+Item = Packet | Reply | Handover
+"""An item on the list of what left over a link. `number` is its place, from 0."""
+
+
+class Send(Struct, frozen=True, array_like=True, tag=273):
+    """Put a packet on the list. For a licence, `entry` is the digest of its entry in hexadecimal."""
+
+    link: str
+    kind: PacketKind
+    right: RightId = NO_RIGHT
+    to_office: OfficeId = NO_OFFICE
+    entry: str = ""
+
+
+class Take(Struct, frozen=True, array_like=True, tag=274):
+    """Hand in the encoded proof of a packet or a handover."""
+
+    link: str
+    proof: bytes
+
+
+class Settle(Struct, frozen=True, array_like=True, tag=275):
+    """Hand in the encoded proof of a reply."""
+
+    link: str
+    proof: bytes
+
+
+BorderAct = Send | Take | Settle
+
+VERBS: Final[dict[str, type[BorderAct]]] = {"send": Send, "take": Take, "settle": Settle}
+"""The act of each verb (`Transaction.kind`)."""
+
+_VERB_OF: Final = {act: verb for verb, act in VERBS.items()}
+
+
+def encode_border_act(act: BorderAct) -> tuple[str, bytes]:
+    """Return the verb and the canonical payload."""
+    return _VERB_OF[type(act)], encode(act)
+
+
+def decode_border_act(verb: str, payload: bytes) -> BorderAct:
+    """Decode the payload of a transaction with this verb. Raises EncodingError."""
+    return decode_under(verb, payload, VERBS)
