@@ -8,10 +8,13 @@ from hashlib import sha256
 from typing import Final
 
 from ipchain.checkers.verdict import CheckCount, say
+from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
-from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
+from ipchain.interop.packets import Packet, Take
+from ipchain.interop.proofs import Proof
+from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office, transaction_of
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import BlockCommitted, CertificateChecked, CertificateIssued, EntryExecuted, Event, KeyChanged
 
@@ -19,15 +22,17 @@ from ipchain.trace import BlockCommitted, CertificateChecked, CertificateIssued,
 class SignedByItsOffice:
     """The entry is the digest of its body, its office signed it, and it wrote only that office's register.
 
+    A court writes the register that `courts` binds to it. A packet or its answer writes the register that it names.
     Each pair of body and signature is verified once; executions of the same pair elsewhere are compared with it.
     """
 
-    __slots__ = ("_verified", "_verifier", "tally")
+    __slots__ = ("_courts", "_verified", "_verifier", "tally")
     name: Final = "signed-by-its-office"
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted,)
 
-    def __init__(self, verifier: Verifier) -> None:
+    def __init__(self, verifier: Verifier, courts: Mapping[OfficeId, OfficeId] | None = None) -> None:
         self.tally = CheckCount()
+        self._courts = courts or {}
         self._verifier = verifier
         self._verified: dict[str, EntryExecuted] = {}
 
@@ -45,7 +50,7 @@ class SignedByItsOffice:
             and known.verb == event.verb
         )
         broken = "" if same else self._why_not_signed(event)
-        if not broken and event.changed not in ((), (event.signer,)):
+        if not broken and event.changed not in ((), (event.signer,)) and not self._may_write_another(event):
             broken = "signed.foreign-register"
         if broken:
             self.tally.break_(
@@ -65,6 +70,13 @@ class SignedByItsOffice:
     def close(self, end: Micros) -> None:
         """No final check is needed."""
 
+    def _may_write_another(self, event: EntryExecuted) -> bool:
+        if event.verb in {"freeze", "unfreeze"}:
+            return event.changed == (self._courts.get(event.signer),)
+        if event.verb == "take":
+            return event.changed == (_addressee(event.body),)
+        return event.verb == "settle" and len(event.changed) == 1
+
     def _why_not_signed(self, event: EntryExecuted) -> str:
         if sha256(event.body).hexdigest() != event.entry:
             return "signed.other-body"
@@ -80,6 +92,15 @@ class SignedByItsOffice:
         if not is_signed_by_its_office(entry, self._verifier):
             return "signed.forged"
         return ""
+
+
+def _addressee(body: bytes) -> OfficeId | None:
+    """The office that the packet in a `take` names."""
+    try:
+        item = decode(decode(transaction_of(body).payload, Take).proof, Proof).item
+    except EncodingError:
+        return None
+    return item.to_office if isinstance(item, Packet) else None
 
 
 class CertificatesVerify:

@@ -34,6 +34,8 @@ ROLE_OF_PURPOSE: Final[Mapping[str, KeyRole]] = MappingProxyType(
         "authority": KeyRole.CONSENSUS,
         "transaction": KeyRole.EVENT,
         "certificate": KeyRole.EVENT,
+        "outcome": KeyRole.EVENT,
+        "border": KeyRole.EVENT,
     }
 )
 """Purposes that an office signs while it runs."""

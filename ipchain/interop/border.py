@@ -42,7 +42,7 @@ from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
 from ipchain.rights.ruling import Refused, Ruling
 from ipchain.rights.view import EntryAt
-from ipchain.trace.events import (
+from ipchain.trace import (
     BorderEvent,
     MembersBelieved,
     MembersListed,

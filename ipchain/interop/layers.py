@@ -61,18 +61,21 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
     Family.RIGHTS: {
         Layer.TECHNICAL: (
             "unreadable", "date-impossible", "number-used", "key-unknown", "key-too-early", "key-replaced",
-            "key-revoked",
+            "key-revoked", "proof-unreadable", "signature-wrong", "not-on-the-list", "other-link", "taken-before",
+            "packet-too-long",
         ),
         # Names, numbers and kinds that do not mean at the receiver what the sender meant by them.
         Layer.SEMANTIC: (
             "unknown-right", "right-exists", "kind-not-kept", "law-not-stated", "name-missing", "class-unknown",
             "number-taken", "priority-unknown", "nothing-asked", "reason-unknown", "share-impossible", "share-too-fine",
-            "term-impossible", "entry-unknown", "field-not-correctable",
+            "term-impossible", "entry-unknown", "field-not-correctable", "unknown-packet",
         ),
         # The wrong office acted, or one that is not concerned.
         Layer.ORGANISATIONAL: (
             "unknown-office", "office-suspended", "no-part-here", "not-office-of-origin", "already-extended",
-            "not-designated", "nothing-to-decide", "entry-of-another-office", "nothing-to-record",
+            "not-designated", "nothing-to-decide", "entry-of-another-office", "nothing-to-record", "unknown-link",
+            "old-members", "members-unknown", "too-few-signatures", "link-asleep", "link-stopped", "two-stories",
+            "too-late", "already-recognised",
         ),
         Layer.LEGAL: (
             "life-cycle", "frozen", "priority-not-offered", "priority-other-applicant", "priority-too-late",
@@ -81,6 +84,8 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             "sublicence-not-recordable", "no-power-to-sublicense", "beyond-parent-licence", "territory-outside-right",
             "term-beyond-right", "exclusive-conflict", "not-renewable", "too-early", "longest-term-reached",
             "opposition-not-offered", "window-closed", "window-open", "own-right", "already-frozen", "not-frozen",
+            "title-elsewhere", "title-in-transit", "outside-territory", "licence-ended", "parts-abroad",
+            "order-of-court",
             "contract-later",
         ),
     },

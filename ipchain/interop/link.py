@@ -58,7 +58,7 @@ class LinkView(Struct, frozen=True, array_like=True):
     entered: tuple[int, ...]
 
 
-_NAMING: Final = re.compile(r"link (\S+) epoch ([0-9]{1,9})((?: [A-Z]{2}(?::(?:[0-9a-f]{64})?)?)+)")
+_NAMING: Final = re.compile(r"link (\S+) epoch ([0-9]{1,9})((?: [A-Z0-9]{2,3}(?::(?:[0-9a-f]{64})?)?)+)")
 
 
 def naming(link: str, epoch: int, members: Iterable[OfficeId], keys: Iterable[tuple[OfficeId, bytes]] = ()) -> str:
@@ -72,6 +72,7 @@ def named_in(version: str) -> tuple[str, Signers] | None:
     found = _NAMING.fullmatch(version)
     if found is None:
         return None
-    named = {OfficeId(word[:2]): word[2:] for word in sorted(found[3].split())}
-    keys = tuple((office, bytes.fromhex(key[1:])) for office, key in named.items() if key)
-    return found[1], Signers(int(found[2]), tuple(named), keys)
+    named = [word.partition(":") for word in found[3].split()]
+    offices = sorted({OfficeId(office) for office, _, _ in named})
+    keys = {OfficeId(office): bytes.fromhex(key) for office, colon, key in named if colon}
+    return found[1], Signers(int(found[2]), tuple(offices), tuple(sorted(keys.items())))

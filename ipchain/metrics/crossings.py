@@ -123,7 +123,7 @@ class _Run:
             return
         self.decided.setdefault((event.signer, event.reference), (now, event))
         if event.outcome in TAKES_EFFECT:
-            self.statuses[event.right, event.signer] = (event.kind, event.status_after)
+            self.statuses[event.right, event.register] = (event.kind, event.status_after)
 
 
 def crossings(

@@ -150,7 +150,7 @@ class _Copies:
                 self._settle(end, place, office)
 
     def _changed(self, now: Micros, event: EntryExecuted) -> None:
-        place = (event.right, event.signer)
+        place = (event.right, event.register)
         status = self.statuses.setdefault(place, _Status())
         position = (event.height, event.index)
         status.held[event.office] = event.status_after

@@ -58,6 +58,7 @@ from ipchain.node.control_messages import (
     WantCertificate,
     WantContents,
     WantKey,
+    WantProof,
     WantRight,
     certificate_of,
     frame,
@@ -180,6 +181,8 @@ class ControlClient(asyncio.Protocol):
                     return WantContents(call, entered_by, reference)
                 case ContentsCheck(shown):
                     return ShowContents(call, encode(shown))
+                case _:
+                    return WantProof(call, question)
 
         said = await self._ask(put, Answered)
         return Answer(
@@ -187,6 +190,8 @@ class ControlClient(asyncio.Protocol):
             certificate_of(said.certificate) if said.certificate else None,
             said.newest_entry,
             decode(said.disclosed, Disclosure) if said.disclosed else None,
+            said.link,
+            said.proof,
         )
 
     async def read(self, right: RightId, on: date) -> RightTold:

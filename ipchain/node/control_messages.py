@@ -20,8 +20,11 @@ from msgspec import Meta, Struct, msgpack
 from ipchain.errors import IpchainError
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.certificate import Certificate
+from ipchain.interop.link import LinkView
+from ipchain.interop.proofs import Proof
 from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.node.storage.record_codec import plain, readable
+from ipchain.office.queries import OutsiderQuery
 from ipchain.rights.view import RightView
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import Event
@@ -128,6 +131,13 @@ class ShowContents(Struct, frozen=True, array_like=True, tag=221):
     shown: bytes
 
 
+class WantProof(Struct, frozen=True, array_like=True, tag=200):
+    """Request the state of a link, or the office's signature on what took effect."""
+
+    call: int
+    question: OutsiderQuery
+
+
 class TakeKey(Struct, frozen=True, array_like=True, tag=222):
     """Add a secret key, to be used once the ledger names it. `seed` has 32 bytes.
 
@@ -173,7 +183,7 @@ class LawQuery(Struct, frozen=True, array_like=True, tag=228):
 
 Asked = (
     Begin | HandIn | WantCertificate | ShowCertificate | WantRight | StatusQuery | Follow | ShowEnd | Stop
-    | SetClockErrors | WantContents | ShowContents | TakeKey | WantKey | Copy | ReadRight | LawQuery
+    | SetClockErrors | WantProof | WantContents | ShowContents | TakeKey | WantKey | Copy | ReadRight | LawQuery
 )  # fmt: skip
 
 
@@ -212,7 +222,7 @@ class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
 class Answered(Struct, frozen=True, array_like=True, tag=214):
     """`reason` is the code of a refusal. `certificate` and `disclosed` are canonical bytes, or empty.
 
-    `newest_entry` is that of the query's `Answer`.
+    The other fields are those of the query's `Answer`.
     """
 
     call: int
@@ -221,6 +231,8 @@ class Answered(Struct, frozen=True, array_like=True, tag=214):
     certificate: bytes
     newest_entry: str
     disclosed: bytes = b""
+    link: LinkView | None = None
+    proof: Proof | None = None
 
 
 class NodeStatus(Struct, frozen=True, array_like=True, tag=215):

@@ -59,6 +59,7 @@ from ipchain.node.control_messages import (
     WantCertificate,
     WantContents,
     WantKey,
+    WantProof,
     WantRight,
     certificate_of,
     frame,
@@ -288,6 +289,8 @@ class ControlServer:
                 self._answer(client, call, ContentsQuery(entered_by, reference))
             case ShowContents(call, raw):
                 self._answer(client, call, ContentsCheck(msgpack.decode(raw, type=Disclosure)))
+            case WantProof(call, question):
+                self._answer(client, call, question)
             case StatusQuery(call):
                 client.reply(node.standing(call))
             case Follow(call, messages):
@@ -388,7 +391,18 @@ class ControlServer:
             return
         reply = answer(host.office, self._node.cipher, question)
         certificate, disclosed = (b"" if one is None else encode(one) for one in (reply.certificate, reply.disclosed))
-        client.reply(Answered(call, self._node.now(), reply.reason, certificate, reply.newest_entry, disclosed))
+        client.reply(
+            Answered(
+                call,
+                self._node.now(),
+                reply.reason,
+                certificate,
+                reply.newest_entry,
+                disclosed,
+                reply.link,
+                reply.proof,
+            )
+        )
 
 
 def _not_begun(call: int) -> Refused:

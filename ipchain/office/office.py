@@ -59,8 +59,7 @@ from ipchain.rights.actions import Action
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
 from ipchain.rights.view import RightView
-from ipchain.trace import AdmissionRefused, BlockCommitted, CopyAsked
-from ipchain.trace.events import BorderEvent
+from ipchain.trace import AdmissionRefused, BlockCommitted, BorderEvent, CopyAsked
 
 REVIEW_TIMER = "office:review:"
 CLOSE_TIMER = "office:close:"
@@ -109,7 +108,16 @@ class Office:
         )
         self.consensus_keys: Final = ConsensusKeys(config, self._keys)
         executions = shared.executions if shared else None
-        self._state = State(config.profiles, config.constitution, executions, self._keys, config.start, config.read_law, config.links, config.courts)
+        self._state = State(
+            config.profiles,
+            config.constitution,
+            executions,
+            self._keys,
+            config.start,
+            config.read_law,
+            config.links,
+            config.courts,
+        )
         self._registers = self._state.registers
         self._epochs = Epochs(config.roster.at(0), config.next_epoch, config.renewals)
         self._mempool = Mempool(config.me, config.verifier, keys=self._keys, settled=self._registers.executed)

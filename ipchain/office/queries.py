@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from datetime import date
 
+from msgspec import Struct
+
 from ipchain.identity.confidential import TextCipher
 from ipchain.interop.certificate import Certificate
 from ipchain.interop.link import LinkView
@@ -52,16 +54,14 @@ class ContentsCheck:
     shown: Disclosure
 
 
-@dataclass(frozen=True, slots=True)
-class LinkQuery:
+class LinkQuery(Struct, frozen=True, array_like=True, tag=14):
     """Asks for the state of a link, with what has left over it from the number `start` on."""
 
     link: str
     start: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class ProofQuery:
+class ProofQuery(Struct, frozen=True, array_like=True, tag=15):
     """Asks a member of this epoch to sign that the item with this number has left over a link."""
 
     link: str
@@ -69,7 +69,10 @@ class ProofQuery:
     epoch: int
 
 
-Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | ContentsCheck | LinkQuery | ProofQuery
+OutsiderQuery = LinkQuery | ProofQuery
+"""The queries of those who gather proofs. They cross processes as they are."""
+
+Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | ContentsCheck | OutsiderQuery
 """Any query. None of them changes the ledger."""
 
 

@@ -40,7 +40,7 @@ from ipchain.rights.law import OfficeLaw, law_in, laws_of
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.register import ExecutionCache, Registers
-from ipchain.trace.events import BorderEvent
+from ipchain.trace import BorderEvent
 
 MOTION: Final = "motion"
 """`Receipt.kind` of an entry of governance, beside the kinds of rights."""
@@ -318,7 +318,11 @@ def _receipt(entry: Digest, content: Transaction, act: Act | None, outcome: Outc
     return _non_right_receipt(entry, content, MOTION, motion_of(act) if act is not None else "", outcome, reason)
 
 
-def _registers(profiles: Mapping[OfficeId, LegalProfile], shared: SharedExecutions | None, courts: Mapping[OfficeId, OfficeId] | None) -> Registers:
+def _registers(
+    profiles: Mapping[OfficeId, LegalProfile],
+    shared: SharedExecutions | None,
+    courts: Mapping[OfficeId, OfficeId] | None,
+) -> Registers:
     if shared is None:
         return Registers(profiles, courts=courts)
     if not shared.laws:

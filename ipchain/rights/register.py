@@ -445,7 +445,13 @@ class Registers:
         return part.state.value if part is not None else ""
 
     def _receipt(
-        self, parsed: ParsedEntry, outcome: Outcome, reason: str, before: str, written: Sequence[Right] = (), office: OfficeId | None = None
+        self,
+        parsed: ParsedEntry,
+        outcome: Outcome,
+        reason: str,
+        before: str,
+        written: Sequence[Right] = (),
+        office: OfficeId | None = None,
     ) -> Receipt:
         right = self._rights.get(parsed.right)
         return Receipt(

@@ -130,7 +130,7 @@ class EntryExecuted(Event, frozen=True, tag=True):
 
     `office` is the replica, `signer` the office that submitted the entry, `signature` its signature over
     `body`. `outcome` is `final`, `refused`, `pending` or `repeated`; `reason` the code of a refusal.
-    `status_before` and `status_after` are life-cycle states at the signer's register, empty where none.
+    `status_before` and `status_after` are life-cycle states at `register`, empty where none.
     `owners` are the owners of record afterwards with their share, as (party, numerator, denominator).
     `changed` names the registers (offices) whose part of the right this entry wrote.
     Under `propose`, `vote` and `close`, `right` is the motion's name, `kind` is `motion`, and no register is written.
@@ -153,6 +153,11 @@ class EntryExecuted(Event, frozen=True, tag=True):
     status_after: str
     owners: tuple[tuple[str, int, int], ...]
     changed: tuple[OfficeId, ...]
+
+    @property
+    def register(self) -> OfficeId:
+        """The signer's register, unless the entry wrote another: as the order of a court, or a packet, does."""
+        return self.changed[0] if self.changed else self.signer
 
 
 class LedgerShown(Event, frozen=True, tag=True):
@@ -635,9 +640,98 @@ class RightRead(Event, frozen=True, tag=True):
     newest_entry: str
 
 
+# ---- the border: every replica leaves its own ----------------------------------------------------
+
+
+class BorderEvent(Event, frozen=True, tag=True):
+    """The fields of all events of a link. `ledger_time` is that of the block at `height`."""
+
+    office: OfficeId
+    height: Height
+    link: str
+    ledger_time: Micros
+
+
+class PacketSent(BorderEvent, frozen=True, tag=True):
+    """A packet is on the list of what left. `packet` is its digest; `kind`: extension, licence, title or heartbeat."""
+
+    entry: str
+    reference: str
+    number: int
+    packet: str
+    kind: str
+    right: str
+    from_office: OfficeId
+    to_office: OfficeId
+    expires_at: Micros
+
+
+class PacketTaken(BorderEvent, frozen=True, tag=True):
+    """A packet of the other ledger was judged, on the word of `signers`. `reason` is empty if it took effect.
+
+    `reply` is the number of the answer on this ledger's list.
+    """
+
+    entry: str
+    reference: str
+    number: int
+    packet: str
+    kind: str
+    right: str
+    to_office: OfficeId
+    expires_at: Micros
+    reason: str
+    reply: int
+    epoch: int
+    signers: tuple[OfficeId, ...]
+
+
+class PacketSettled(BorderEvent, frozen=True, tag=True):
+    """The answer to a packet of this ledger was entered, on the word of `signers`. `reason` is the receiver's."""
+
+    entry: str
+    reference: str
+    number: int
+    packet: str
+    kind: str
+    right: str
+    to_office: OfficeId
+    reason: str
+    epoch: int
+    signers: tuple[OfficeId, ...]
+
+
+class ProofRefused(BorderEvent, frozen=True, tag=True):
+    """A proof was not believed, or came twice. It leaves no answer."""
+
+    entry: str
+    reference: str
+    reason: str
+
+
+class MembersListed(BorderEvent, frozen=True, tag=True):
+    """From the item after `number` on, these offices sign for this ledger. Members or their keys have changed."""
+
+    number: int
+    epoch: int
+    members: tuple[OfficeId, ...]
+
+
+class MembersBelieved(BorderEvent, frozen=True, tag=True):
+    """From now on these offices of the other ledger are believed. Without `signers`, a motion here named them."""
+
+    epoch: int
+    members: tuple[OfficeId, ...]
+    signers: tuple[OfficeId, ...]
+
+
 TURN_OVER: Final = "turn over"
 """The reason for entering a round or stepping down in a regular rotation of leaders."""
 
 
-KINDS: Final = tuple(kind for kind in Event.__subclasses__() if kind.__module__.startswith(f"{__package__}."))
+KINDS: Final = tuple(
+    kind
+    for kind in (*Event.__subclasses__(), *BorderEvent.__subclasses__())
+    if kind.__module__.startswith(f"{__package__}.") and kind is not BorderEvent
+)
 """All kinds of event, in order of definition. This line must stay below the last one."""

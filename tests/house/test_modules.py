@@ -24,7 +24,7 @@ PAPERS = {
 RANGES = {
     "ipchain.identity": [(250, 259)],
     "ipchain.ledger": [(1, 9)],
-    "ipchain.interop": [(1, 9)],
+    "ipchain.interop": [(1, 9), (270, 289)],
     "ipchain.office": [(10, 19), (110, 111)],
     "ipchain.consensus.raft": [(20, 39), (120, 139)],
     "ipchain.consensus.pbft": [(40, 69), (140, 169)],

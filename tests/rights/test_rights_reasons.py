@@ -23,7 +23,7 @@ from ipchain.rights.actions import (
     encode_action,
 )
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term
-from ipchain.rights.reasons import REASONS
+from ipchain.rights.reasons import LINK_REASONS, REASONS
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE
 ACCEPT = Answer("mark", accept=True, reason="")
@@ -329,7 +329,8 @@ def test_an_entry_that_cannot_stand_is_refused_with_its_reason(code, provoke):
 
 
 def test_every_reason_has_a_case_and_every_case_a_reason():
-    assert {code for code, _ in CASES} == set(REASONS)
+    """The cases for the reasons of links and courts are in tests/interop."""
+    assert {code for code, _ in CASES} == set(REASONS) - set(LINK_REASONS)
 
 
 def test_every_reason_is_a_whole_sentence():

@@ -1,0 +1,393 @@
+"""The border between two ledgers: what is believed, what is answered, and what survives a restart."""
+
+import pytest
+from linked_ledgers import (
+    CODES,
+    E1,
+    E2,
+    EAST,
+    EXPIRES_US,
+    W1,
+    W2,
+    W3,
+    W4,
+    WEST,
+    Ledger,
+    carry,
+    cross,
+    extension,
+    filing,
+    join,
+    pair,
+    proof_of,
+    recognition,
+    sale,
+)
+from msgspec.structs import replace
+
+from ipchain.encoding import encode
+from ipchain.governance.motions import AdmitOffice, ExpelOffice, SuspendOffice, Upgrade
+from ipchain.identity.key_changes import RotateKey, SignedChange, act_of_change, signature_of
+from ipchain.identity.key_history import first_keys
+from ipchain.identity.key_ring import KeyRing
+from ipchain.identity.keys import Ed25519Signer, simulated_seed
+from ipchain.identity.office_signer import PublicKeys
+from ipchain.identity.purposes import KeyRole
+from ipchain.identity.secret import Secret
+from ipchain.interop.link import named_in, naming
+from ipchain.interop.packets import Reply, Send, Settle, Signers, Take
+from ipchain.interop.proofs import Collector, request_for
+from ipchain.ledger import merkle
+from ipchain.names import SECOND
+from ipchain.office.queries import LinkQuery, ProofQuery
+from ipchain.office.state import decode_request, encode_request
+from ipchain.trace import MembersBelieved, MembersListed, PacketSent, PacketSettled, PacketTaken, ProofRefused
+
+HEARTBEAT = Send("bridge", "heartbeat")
+NEWCOMER = CODES[8]
+
+
+def sent(**link):
+    west, east = pair(**link)
+    assert west.do(W1, extension()) == "final"
+    return west, east, proof_of(west, east)
+
+
+def another_story(ledger, proof, item, offices):
+    """A list that has only this item, signed by dishonest members."""
+    head = replace(proof.head, size=1, root=merkle.root([encode(item)]))
+    return ledger.vouch(replace(proof, head=head, item=item, path=()), offices)
+
+
+def test_a_crossing_is_three_entries_about_one_packet():
+    west, east = pair()
+
+    assert cross(west, east, W1, extension()) == "final"
+
+    left, taken, settled = west.last(PacketSent), east.last(PacketTaken), west.last(PacketSettled)
+    assert left.packet == taken.packet == settled.packet
+    assert (left.office, taken.office, taken.reason, settled.reason) == (W1, E1, "", "")
+    assert (taken.signers, settled.signers) == (WEST[:3], EAST[:3])
+    assert left.expires_at == left.ledger_time + EXPIRES_US
+    assert (east.view().missing, west.view().missing) == (1, 1)
+
+
+def test_a_border_that_is_not_used_leaves_every_block_as_it_was():
+    linked, _ = pair()
+    alone = Ledger("west", WEST).start()
+    alone.do(W1, filing())
+    for ledger in (linked, alone):
+        ledger.do(W1, sale())
+        ledger.decide(SuspendOffice(W4))
+
+    assert linked.first.head == alone.first.head
+    assert linked.events == alone.events
+
+
+def test_without_links_the_three_verbs_are_unreadable():
+    assert Ledger("west", WEST).start().do(W1, HEARTBEAT) == "unreadable"
+
+
+def test_a_refused_send_is_not_on_the_list_and_nobody_signs_for_it():
+    west, _ = pair()
+
+    assert west.do(W2, extension()) == "no-part-here"
+    assert west.do(W1, extension(link="ferry")) == "unknown-link"
+    assert west.view().size == 0
+    assert {west.ask(office, ProofQuery("bridge", 0, 0)).reason for office in WEST} == {"not-listed"}
+    assert west.ask(W1, ProofQuery("ferry", 0, 0)).reason == west.ask(W1, LinkQuery("ferry")).reason == "unknown-link"
+
+
+def test_a_record_that_would_not_fit_an_entry_is_not_sent():
+    west, _ = pair()
+    west.do(W1, filing("long", words="A" * 17_000))
+
+    assert west.do(W1, extension(right="long")) == "packet-too-long"
+    assert west.view().size == 0
+
+
+FORGERIES = {
+    "proof-unreadable": lambda _, proof: Take("bridge", encode(proof)[:-1]),
+    "unknown-link": lambda _, proof: Take("ferry", encode(proof)),
+    "other-link": lambda west, proof: Take("bridge", encode(west.vouch(with_head(proof, link="ferry"), WEST))),
+    "members-unknown": lambda west, proof: request_for(west.vouch(with_head(proof, epoch=1), WEST)),
+    "too-few-signatures": lambda _, proof: request_for(replace(proof, signatures=proof.signatures[:1] * 3)),
+    "signature-wrong": lambda _, proof: request_for(with_head(proof, time=0)),
+    "not-on-the-list": lambda _, proof: request_for(replace(proof, item=replace(proof.item, to_office=E2))),
+}
+
+
+def with_head(proof, **fields):
+    return replace(proof, head=replace(proof.head, **fields))
+
+
+@pytest.mark.parametrize("reason", FORGERIES)
+def test_a_false_proof_is_refused_with_its_reason_and_spends_nothing(reason):
+    west, east, proof = sent()
+
+    assert east.do(E1, FORGERIES[reason](west, proof)) == reason
+    assert east.last(ProofRefused).reason == reason
+    assert (east.view().size, east.right()) == (0, None)
+    assert east.do(E1, request_for(proof)) == "final"
+
+
+def test_one_signature_too_few_is_refused_and_so_is_an_observer_in_its_place():
+    west, east, proof = sent(west=Ledger("west", WEST, observers=(NEWCOMER,)))
+
+    assert east.do(E1, request_for(west.vouch(proof, (W1, W2)))) == "too-few-signatures"
+    assert east.do(E1, request_for(west.vouch(proof, (W1, W2, NEWCOMER)))) == "members-unknown"
+    assert west.ask(NEWCOMER, ProofQuery("bridge", 0, 0)).reason == "not-a-signer"
+
+
+def test_a_packet_is_no_answer():
+    _, east, proof = sent()
+
+    assert east.do(E1, Settle("bridge", encode(proof))) == "proof-unreadable"
+
+
+def test_a_proof_of_a_second_link_between_the_same_ledgers_is_refused():
+    west, east = Ledger("west", WEST), Ledger("east", EAST)
+    join(west, east, "ferry")
+    _, _, proof = sent(west=west, east=east)
+
+    assert east.do(E1, Take("ferry", encode(proof))) == "other-link"
+
+
+def test_offices_on_two_ledgers_have_one_key_and_their_word_for_one_does_not_count_for_the_other():
+    west, east, proof = sent(west=Ledger("west", WEST, real=True), east=Ledger("east", (*WEST[1:], E1), real=True))
+    assert west.signers[W2].public_key == east.signers[W2].public_key
+
+    assert west.do(W1, request_for(proof)) == "other-link"
+    assert east.do(E1, request_for(east.vouch(proof, WEST[1:]))) == "signature-wrong"
+    assert east.do(E1, request_for(west.vouch(proof, WEST[1:]))) == "final"
+
+
+def test_a_packet_and_its_answer_count_once_whoever_signed_and_whoever_hands_them_in():
+    west, east, proof = sent()
+    first = east.signed(E1, request_for(proof))
+
+    assert east.block(first, east.signed(E2, request_for(west.vouch(proof, WEST[1:]))), first) == [
+        "final",
+        "taken-before",
+        "repeated",
+    ]
+    assert east.view().size == 1
+    assert [carry(east, west), carry(east, west)] == ["final", "taken-before"]
+
+
+def test_packets_may_come_in_any_order():
+    west, east = pair()
+    for _ in range(5):
+        west.do(W1, HEARTBEAT)
+
+    assert [carry(west, east, number) for number in (3, 0, 3, 1)] == ["final", "final", "taken-before", "final"]
+    assert (east.view().missing, east.view().entered) == (2, (3,))
+
+
+@pytest.mark.parametrize(("before_us", "reason"), [(1, ""), (0, "too-late")])
+def test_expiry_counts_by_the_receivers_ledger_time_and_too_late_is_an_answer(before_us, reason):
+    west, east, proof = sent()
+    east.now = proof.item.expires_at - before_us - 1000
+
+    assert east.do(E1, request_for(proof)) == (reason or "final")
+    assert carry(east, west) == "final"
+    assert west.last(PacketSettled).reason == reason
+    assert west.do(W1, extension()) == ("final" if reason else "already-extended")
+
+
+def test_the_sender_concludes_nothing_from_silence():
+    west, east, _ = sent()
+    west.now += 100 * EXPIRES_US
+
+    assert west.do(W1, extension()) == "already-extended"
+    assert [carry(west, east), carry(east, west)] == ["final", "final"]
+
+
+def test_an_answer_to_a_packet_that_never_left_settles_nothing():
+    west, east, _ = sent()
+    carry(west, east)
+    false = another_story(east, proof_of(east, west), Reply(0, 0, bytes(32), ""), EAST)
+
+    assert west.do(W1, request_for(false)) == "unknown-packet"
+
+
+def test_a_suspended_office_hands_nothing_in_and_its_register_takes_nothing():
+    _, east, proof = sent()
+    east.decide(SuspendOffice(E1))
+
+    assert east.do(E1, request_for(proof)) == "office-suspended"
+    assert east.view().size == 0
+    assert east.do(E2, request_for(proof)) == "office-suspended"
+    assert east.view().items[0].reason == "office-suspended"
+
+
+def test_a_restart_at_any_moment_changes_nothing():
+    def played(restart):
+        west, east = pair(west=Ledger("west", WEST, observers=(NEWCOMER,)))
+        steps = (
+            lambda: west.do(W1, extension()),
+            lambda: west.decide(AdmitOffice(NEWCOMER)),
+            *(lambda number=number: carry(west, east, number) for number in (1, 0, 0)),
+            *(lambda: carry(east, west),) * 2,
+            lambda: cross(west, east, W1, recognition(west)),
+        )
+        said = []
+        for step in steps:
+            said.append(step())
+            if restart:
+                west.start()
+                east.start()
+        return said, west.events, east.events, west.view(), east.view()
+
+    assert played(restart=True) == played(restart=False)
+    assert played(restart=True)[0][2:] == ["final", "final", "taken-before", "final", "taken-before", "final"]
+
+
+def test_a_collector_leaves_out_what_a_dishonest_member_says():
+    west, east, proof = sent()
+    collector = Collector(east.links["bridge"], east.view().believed)
+    lies = (
+        replace(proof, signatures=((W4, bytes(64)),)),
+        another_story(west, proof, replace(proof.item, to_office=E2), (W4,)),
+        replace(west.vouch(proof, (W4,)), item=replace(proof.item, to_office=E2)),
+    )
+    honest = [west.ask(office, ProofQuery("bridge", 0, 0)).proof for office in (W1, W1, W2, W3)]
+
+    assert [collector.add(one) for one in (*honest[:3], *lies, honest[3])] == [None] * 6 + [proof]
+
+
+def test_requests_of_the_border_cross_a_control_socket():
+    for request in (extension(), Take("bridge", b"x"), Settle("bridge", b"y")):
+        assert decode_request(*encode_request(request)) == request
+
+
+def test_a_growing_list_has_the_roots_and_paths_of_the_whole_one():
+    log, leaves = merkle.MerkleLog(), [bytes([number]) for number in range(35)]
+    for leaf in leaves:
+        log.append(leaf)
+
+    for size in range(1, 36):
+        assert log.root(size) == merkle.root(leaves[:size])
+        assert all(log.path(index, size) == merkle.membership_path(leaves[:size], index) for index in range(size))
+
+
+class TestMembersChange:
+    def test_five_changes_in_silence_are_followed_in_order_and_then_an_old_packet_needs_the_new_members(self):
+        west, east, old = sent(west=Ledger("west", WEST, observers=CODES[8:]))
+        for change in (*map(AdmitOffice, CODES[8:]), ExpelOffice(W4), ExpelOffice(W3), AdmitOffice(W4)):
+            west.decide(change)
+        assert west.last(MembersListed).epoch == 5
+
+        assert proof_of(west, east, 2) is None, "outgoing members sign nothing after their handover"
+        assert east.do(E1, request_for(proof_of(west, east, 2, epoch=1))) == "members-unknown"
+        assert [carry(west, east, number) for number in range(1, 6)] == ["final"] * 5
+        assert east.last(MembersBelieved).members == (W1, W2, W4, *CODES[8:])
+        assert east.do(E1, request_for(old)) == "old-members"
+        new = proof_of(west, east, 0)
+        assert east.do(E1, request_for(west.vouch(new, (W1, W2, W3, W4)))) == "members-unknown"
+        assert east.do(E1, request_for(new)) == "final"
+
+    def test_a_replaced_event_key_is_believed_no_longer(self):
+        def secret(office, role):
+            return Secret(simulated_seed(1, office if role is KeyRole.EVENT else f"{office}/{role.value}"))
+
+        def signer(seed):
+            return Ed25519Signer(W2, "simulated/west", seed.expose())
+
+        keys = {code: PublicKeys(*(signer(secret(code, role)).public_key for role in KeyRole)) for code in WEST}
+        west = Ledger("west", WEST, real=True, keys=first_keys("simulated/west", keys))
+        new = Secret(simulated_seed(2, W2))
+        west.rings[W2] = KeyRing(west.signers[W2])
+        west.rings[W2].put(signer(new).public_key, signer(new))
+        _, east, _ = sent(west=west)
+        change = RotateKey(W2, KeyRole.EVENT, keys[W2].event, signer(new).public_key)
+        signatures = (signature_of(change, west.network, W2, one) for one in (secret(W2, KeyRole.EVENT), new))
+
+        assert west.do(W2, act_of_change(SignedChange(change, *signatures))) == "final"
+        assert carry(west, east) == "final"
+        proof = proof_of(west, east, 0)
+        assert W2 in proof.signers
+        assert east.do(E1, request_for(west.vouch(proof, proof.signers))) == "signature-wrong"
+        assert east.do(E1, request_for(proof)) == "final"
+
+    def test_notaries_are_not_concerned(self):
+        west, east = pair(notaries=2)
+        west.decide(ExpelOffice(W4))
+
+        assert cross(west, east, W1, extension()) == "final"
+        assert (east.last(PacketTaken).number, east.last(PacketTaken).signers) == (0, (W1, W2))
+        assert west.ask(W4, ProofQuery("bridge", 0, 0)).reason == "not-a-signer"
+
+
+class TestSleeping:
+    def test_a_link_that_heard_nothing_sleeps_until_a_motion_names_the_members(self):
+        west, east, old = sent(heard_within_us=30 * SECOND)
+        west.decide(ExpelOffice(W4))
+        east.now = 30 * SECOND
+
+        assert east.do(E1, request_for(old)) == "link-asleep"
+        assert carry(west, east) == east.do(E1, HEARTBEAT) == "link-asleep"
+        east.decide(Upgrade(naming("bridge", 1, (W1, W2, W3))))
+        assert (east.view().state, east.last(MembersBelieved).signers) == ("open", ())
+        assert east.do(E1, request_for(old)) == "old-members"
+        assert [carry(west, east, 0), carry(west, east, 1)] == ["final", "final"]
+        assert (east.view().believed.epoch, east.view().missing) == (1, 2)
+
+    def test_heartbeats_keep_both_ends_awake(self):
+        west, east = pair(heard_within_us=30 * SECOND)
+        for seconds in (20, 40, 60):
+            west.now = east.now = seconds * SECOND
+            assert cross(west, east, W1, HEARTBEAT) == "final"
+
+    def test_old_proofs_do_not_keep_a_link_awake(self):
+        west, east, _ = sent(heard_within_us=30 * SECOND)
+        west.do(W1, HEARTBEAT)
+        east.now = 25 * SECOND
+        assert carry(west, east, 0) == "final"
+        east.now = 31 * SECOND
+
+        assert carry(west, east, 1) == "link-asleep"
+
+    def test_a_time_in_the_future_does_not_either(self):
+        west, east, proof = sent(heard_within_us=30 * SECOND)
+        assert east.do(E1, request_for(west.vouch(with_head(proof, time=10**15), WEST))) == "final"
+        east.now = 31 * SECOND
+
+        assert east.do(E1, HEARTBEAT) == "link-asleep"
+
+    def test_a_motion_names_offices_and_changed_keys(self):
+        keys = (("EE", bytes(32)), ("MT", b""))
+
+        assert named_in(naming("a", 2, ("MT", "EE", "EM"), keys)) == ("a", Signers(2, ("EE", "EM", "MT"), keys))
+        assert named_in("link a epoch 2") is named_in("law 2026-12") is None
+
+
+class TestTwoStories:
+    def test_the_second_story_stops_the_link_until_a_motion(self):
+        west, east, proof = sent()
+        false = another_story(west, proof, replace(proof.item, to_office=E2), WEST[1:])
+        west.do(W1, HEARTBEAT)
+
+        assert [east.do(E1, request_for(one)) for one in (false, proof)] == ["final", "two-stories"]
+        east.start()
+        assert carry(west, east) == east.do(E1, HEARTBEAT) == "link-stopped"
+        east.decide(Upgrade(naming("bridge", 0, (W1,))))
+        assert [carry(west, east, 0), carry(west, east, 1)] == ["taken-before", "final"]
+
+    def test_too_few_liars_cannot_stop_a_link(self):
+        west, east, proof = sent()
+        false = another_story(west, proof, replace(proof.item, to_office=E2), (W3, W4))
+
+        assert [east.do(E1, request_for(one)) for one in (proof, false)] == ["final", "too-few-signatures"]
+        assert east.view().state == "open"
+
+    def test_two_answers_to_one_packet_are_two_stories(self):
+        west, east, _ = sent()
+        carry(west, east)
+        first = proof_of(east, west)
+        second = replace(first.item, number=1, reason="too-late")
+        leaves = [encode(first.item), encode(second)]
+        head = replace(first.head, size=2, root=merkle.root(leaves))
+        false = east.vouch(replace(first, head=head, item=second, path=merkle.membership_path(leaves, 1)), EAST)
+
+        assert [west.do(W1, request_for(one)) for one in (first, false)] == ["final", "two-stories"]
