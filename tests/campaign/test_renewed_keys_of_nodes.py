@@ -4,14 +4,18 @@ import asyncio
 import shutil
 from dataclasses import replace
 from functools import partial
+from unittest.mock import patch
 
 import pytest
 import recoveries
 from recoveries import simulate
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.pbft.certificates import prepared_certificate_holds
+from ipchain.consensus.tendermint.certificates import certificate_holds
 from ipchain.node.keys import read_consortium
 from ipchain.node.keys.event_keys import EventKeys, packed, unpacked
+from ipchain.node.wire.opener import Opener
 
 
 @pytest.fixture(autouse=True)
@@ -39,11 +43,65 @@ def test_a_new_store_repeats_no_vote_and_completes_a_quorum(model, office):
     simulate(0, partial(replace_store, office=office), model)
 
 
-def test_without_a_new_epoch_a_turn_is_signed_twice(monkeypatch):
-    as_released = {"authority": replace(MODELS["authority"], renewal_begins_epoch=False)}
-    monkeypatch.setattr("ipchain.node.keys.consortium.MODELS", as_released)
-    with pytest.raises(AssertionError, match="conflicting votes"):
+NO_EPOCH = (
+    "ipchain.node.keys.consortium.MODELS",
+    {name: replace(model, renewal_begins_epoch=False) for name, model in MODELS.items()},
+)
+
+
+def test_without_a_new_epoch_a_turn_is_signed_twice():
+    with patch(*NO_EPOCH), pytest.raises(AssertionError, match="conflicting votes"):
         simulate(0, partial(replace_store, office="AU"), "authority")
+
+
+async def replace_store_during_a_decision(schedule, office, messages):
+    """One office is down, so every certificate has the lost key. All stop after so many protocol messages."""
+    first, down, *_, last = (other for other in schedule.offices if other != office)
+    await asyncio.sleep(3)
+    await schedule.kill(down)
+    left, stopped, honest = iter(range(messages - 1, -1, -1)), asyncio.Event(), Opener.open
+
+    def counting(*frame):
+        opened = honest(*frame)
+        is_counted = type(getattr(opened, "message", None)).__module__.startswith("ipchain.consensus")
+        if is_counted and opened.traffic.name == "CONSENSUS" and next(left, None) == 0:
+            for process in schedule.processes.values():
+                process.is_cut_off = True
+            stopped.set()
+        return opened
+
+    with patch.object(Opener, "open", counting):
+        schedule.file(first)
+        await stopped.wait()
+    await asyncio.sleep(0.05)
+    await destroy(schedule, office)
+    await schedule.renew_key(office)
+    await schedule.settle()
+    await schedule.kill(last)
+    schedule.file(office)
+
+
+OLD_KEY_IGNORED = {
+    "hotstuff": NO_EPOCH,
+    "pbft": (
+        "ipchain.consensus.pbft.view_change._was_prepared",
+        lambda certificate, _low, *rest: prepared_certificate_holds(certificate, *rest),
+    ),
+    "tendermint": (
+        "ipchain.consensus.tendermint.message_log.certificate_holds",
+        lambda polka, validators, verifier, *_: certificate_holds(polka, validators, verifier),
+    ),
+}
+
+
+@pytest.mark.parametrize(
+    ("model", "office", "messages"), [("tendermint", "JP", 8), ("pbft", "AU", 5), ("hotstuff", "EM", 5)]
+)
+def test_a_certificate_with_the_old_key_does_not_block_the_network(model, office, messages):
+    incident = partial(replace_store_during_a_decision, office=office, messages=messages)
+    simulate(messages, incident, model)
+    with patch(*OLD_KEY_IGNORED[model]), pytest.raises(AssertionError, match="never"):
+        simulate(messages, incident, model)
 
 
 @pytest.mark.parametrize("office", ["AU", "EM", "JP"])

@@ -14,7 +14,8 @@ from ipchain.consensus.authority.replica import BEFORE_ALL, Replica
 from ipchain.consensus.authority.rotation import lap_of
 from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.core import Record
-from ipchain.errors import ComputerError, InvariantViolation
+from ipchain.consensus.renewal import check_last_block
+from ipchain.errors import InvariantViolation
 
 
 def recover(replica: Replica, safety: SafetyRecord, deciding: Finalizer, records: Sequence[Record]) -> None:
@@ -51,12 +52,8 @@ def _load_ledger(replica: Replica, deciding: Finalizer) -> None:
     if not isinstance(proof, Built):
         raise InvariantViolation("authority.ledger-is-proven", height=replica.executed, proof=proof)
     header = proof.headers[0]
+    check_last_block(replica.seat, header.epoch)
     epoch = replica.seat.roster.epoch_at(replica.executed - 1)
-    if header.epoch < epoch:
-        raise ComputerError(
-            f"{replica.me} has block {header.height:,} under the old keys, but the consortium file changes a key after "
-            f"an earlier block; stop all offices, and renew the previous file with '--after {header.height}'"
-        )
     if epoch != replica.committee.epoch:
         deciding.begin_epoch(header.name, header.turn, epoch)
     else:

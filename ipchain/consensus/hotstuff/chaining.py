@@ -121,8 +121,11 @@ class Chaining:
 
     @property
     def members_changed(self) -> bool:
-        """True if the ledger's members differ from the current committee."""
-        return self._replica.seat.roster.newest is not self._replica.committee.membership
+        """True if the members or their keys differ from the current committee."""
+        replica, roster = self._replica, self._replica.seat.roster
+        return roster.newest is not replica.committee.membership or (
+            roster.is_renewed_after(replica.executed) and roster.epoch_at(replica.executed) != replica.committee.epoch
+        )
 
     def check_epoch(self, now: Micros, out: list[Effect]) -> bool:
         """Begin a new epoch if the executed decision changed the members. Returns True if so.
@@ -133,16 +136,16 @@ class Chaining:
         if not self.members_changed:
             return False
         replica = self._replica
-        replica.committee = replica.committee_now()
+        ended, replica.committee = replica.committee.epoch, replica.committee_now()
         self._final = None
         root = replica.tree.root
-        self.begin_epoch(root.height, root.view, root.name)
+        self.begin_epoch(root.height, root.view, root.name, ended)
         replica.enter(now, replica.high.view + 1, None, out)
         return True
 
-    def begin_epoch(self, height: Height, view: int, node: Digest) -> None:
-        """Start the new members' epoch from this decided node."""
+    def begin_epoch(self, height: Height, view: int, node: Digest, ended: int) -> None:
+        """Start the new members' epoch from this decided node of the epoch `ended`."""
         replica = self._replica
-        first = view + EPOCH_STRIDE
+        first = view + EPOCH_STRIDE * (replica.committee.epoch - ended)
         replica.beginning = replica.high = beginning_of(replica.committee.epoch, first, node)
         replica.tree.begin(Branch(node, height, first, None, None))

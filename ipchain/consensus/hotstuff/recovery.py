@@ -14,12 +14,14 @@ from ipchain.consensus.hotstuff.messages import CommitProof, Proposal
 from ipchain.consensus.hotstuff.records import Accepted, GaveUp
 from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.tree import Branch
+from ipchain.consensus.renewal import check_last_block
 from ipchain.errors import InvariantViolation
 
 
 def recover(replica: Replica, chaining: Chaining, records: Sequence[Record]) -> None:
     """Load the ledger and replay the records, in write order, into a new replica."""
     _load_ledger(replica, chaining)
+    is_renewed = replica.seat.roster.is_renewed_after(replica.executed)
     for record in records:
         if not isinstance(record, Accepted | GaveUp):
             raise InvariantViolation("hotstuff.record-is-known", record=record)
@@ -28,19 +30,25 @@ def recover(replica: Replica, chaining: Chaining, records: Sequence[Record]) -> 
             _restore_view(replica, record)
         elif record.proposal.node.epoch == replica.committee.epoch:
             _restore_proposal(replica, chaining, record.proposal)
+        elif is_renewed and record.proposal.node.height > replica.executed:
+            replica.seat.pending.adopt(record.proposal.batch)
 
 
 def _load_ledger(replica: Replica, chaining: Chaining) -> None:
     """Make the last decided node the root, and its certificate the highest one."""
     if replica.executed == 0:
+        if replica.committee.epoch:
+            chaining.begin_epoch(0, 0, replica.tree.root.name, 0)
+            replica.restore_view(replica.high.view + 1, None)
         return
     _batch, proof = replica.seat.history.decision(replica.executed)
     if not isinstance(proof, CommitProof):
         raise InvariantViolation("hotstuff.ledger-is-proven", height=replica.executed, proof=proof)
     node = proof.nodes[0]
-    roster = replica.seat.roster
-    if roster.epoch_at(replica.executed) != roster.epoch_at(replica.executed - 1):
-        chaining.begin_epoch(node.height, node.view, node.name)
+    check_last_block(replica.seat, node.epoch)
+    epoch = replica.seat.roster.epoch_at(replica.executed - 1)
+    if epoch != replica.committee.epoch:
+        chaining.begin_epoch(node.height, node.view, node.name, epoch)
     else:
         replica.beginning = None
         replica.high = proof.certificate

@@ -102,8 +102,8 @@ class Replica:
     def keys_of(self, node: Digest) -> Verifier:
         """The keys that may have signed this node.
 
-        The consortium file can replace a key after the last block. The uncommitted nodes in that block's proof were
-        signed before, and an office with a new store needs them.
+        A consortium file of the first release replaces a key without a new epoch. The uncommitted nodes in the last
+        block's proof were signed before, and an office with a new store needs them.
         """
         history = self.seat.history
         proof = history.decision(history.height)[1] if history.height else None

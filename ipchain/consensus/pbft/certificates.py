@@ -68,13 +68,18 @@ def commit_certificate_holds(certificate: CommitCertificate, committee: Committe
     )
 
 
-def prepared_certificate_holds(certificate: PreparedCertificate, committee: Committee, verifier: Verifier) -> bool:
-    """True when the view's primary proposed this digest and a quorum, the primary included, agreed (section 4.2)."""
+def prepared_certificate_holds(
+    certificate: PreparedCertificate, committee: Committee, verifier: Verifier, keys_at: Height | None = None
+) -> bool:
+    """True when the view's primary proposed this digest and a quorum, the primary included, agreed (section 4.2).
+
+    The keys are those of its sequence, or of the height `keys_at`.
+    """
     view, sequence, digest = certificate.view, certificate.sequence, certificate.digest
     if not (committee.has_view(view) and _is_number(sequence) and len(digest) == 32):
         return False
     primary = committee.primary_of(view)
-    verifier = verifier.about(sequence)
+    verifier = verifier.about(sequence if keys_at is None else keys_at)
     # The primary's vote is its PRE-PREPARE; a PREPARE of its own would count it twice.
     return (
         primary not in certificate.signers

@@ -48,7 +48,7 @@ def view_change_refusal(
         previous = certificate.sequence
     if not checkpoint_certificate_holds(stable, committee, verifier):
         return refusals.BAD_CERTIFICATE
-    if not all(prepared_certificate_holds(certificate, committee, verifier) for certificate in message.prepared):
+    if not all(_was_prepared(certificate, low, committee, verifier) for certificate in message.prepared):
         return refusals.BAD_CERTIFICATE
     statement = view_change_statement(
         message.view, message.office, view_change_content(message.stable, message.prepared)
@@ -56,6 +56,21 @@ def view_change_refusal(
     if not verifier.verify(message.office, PURPOSE, statement, message.signature):
         return refusals.BAD_SIGNATURE
     return None
+
+
+def _was_prepared(certificate: PreparedCertificate, low: int, committee: Committee, verifier: Verifier) -> bool:
+    """True if the certificate holds under the keys of its sequence, or under those of the checkpoint `low`.
+
+    The consortium file can replace a key while requests above the last block are prepared. They must be carried over,
+    or no later VIEW-CHANGE would be valid. Committing them takes the new key.
+    """
+    if prepared_certificate_holds(certificate, committee, verifier):
+        return True
+    began = committee.beginning.sequence
+    height = began + 1 if low == began > 0 else low  # a key that the ledger has ended never counts
+    return verifier.about(height) is not verifier and prepared_certificate_holds(
+        certificate, committee, verifier, height
+    )
 
 
 def highest_stable(view_changes: Sequence[ViewChange]) -> CheckpointCertificate:

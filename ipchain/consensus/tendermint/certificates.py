@@ -22,8 +22,13 @@ def verify_decision(
     return is_about_it and certificate_holds(certificate, Validators(membership), verifier)
 
 
-def certificate_holds(certificate: Polka | CommitCertificate, validators: Validators, verifier: Verifier) -> bool:
-    """True when distinct members with a quorum of the power signed this vote for a value."""
+def certificate_holds(
+    certificate: Polka | CommitCertificate, validators: Validators, verifier: Verifier, keys_at: Height | None = None
+) -> bool:
+    """True when distinct members with a quorum of the power signed this vote for a value.
+
+    The keys are those of its height, or of `keys_at`.
+    """
     height, round_, digest = certificate.height, certificate.round, certificate.digest
     signers, signatures = certificate.signers, certificate.signatures
     if not (1 <= height <= LARGEST and 0 <= round_ <= LARGEST and len(digest) == 32 and digest != NIL):
@@ -36,4 +41,4 @@ def certificate_holds(certificate: Polka | CommitCertificate, validators: Valida
         return False
     kind = PREVOTE if isinstance(certificate, Polka) else PRECOMMIT
     statement = vote_statement(kind, height, round_, digest)
-    return not verifier.about(height).forged(PURPOSE, statement, signers, signatures)
+    return not verifier.about(height if keys_at is None else keys_at).forged(PURPOSE, statement, signers, signatures)

@@ -108,10 +108,23 @@ class MessageLog:
         round_ = self._round_of(sender, message, out)
         if round_ is None or round_.prevotes.certificate is not None:
             return
-        if certificate_holds(message, self._state.validators, self._state.seat.verifier):
+        if self._polka_holds(message):
             round_.prevotes.certificate = message
         else:
             self._state.refuse(sender, message, refusals.BAD_CERTIFICATE, out)
+
+    def _polka_holds(self, polka: Polka) -> bool:
+        """True if the polka is valid under the keys of its height, or under those of the last block.
+
+        The consortium file can replace a key while validators are locked. Without their polka the others would never
+        vote for that value. Committing it takes the new key.
+        """
+        validators, seat, last = self._state.validators, self._state.seat, self._state.height - 1
+        if certificate_holds(polka, validators, seat.verifier):
+            return True
+        # A key that the ledger has ended never counts.
+        is_renewed = seat.verifier.about(last) is not seat.verifier and not seat.roster.since(last) == last > 0
+        return is_renewed and certificate_holds(polka, validators, seat.verifier, last)
 
     # ---- proposals ------------------------------------------------------------------------------
 
@@ -166,7 +179,7 @@ class MessageLog:
             polka.height == message.height
             and polka.round < message.round
             and polka.digest == message.digest
-            and certificate_holds(polka, state.validators, state.seat.verifier)
+            and self._polka_holds(polka)
         ):
             return refusals.BAD_CERTIFICATE
         return ""

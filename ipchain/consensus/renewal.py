@@ -1,0 +1,19 @@
+"""A start after the consortium file has begun an epoch (`Model.renewal_begins_epoch`).
+
+Source: our design.
+
+Not here: counting epochs (`ipchain.identity.roster`), and what a protocol drops.
+"""
+
+from ipchain.consensus.core import CoreContext
+from ipchain.errors import ComputerError
+
+
+def check_last_block(seat: CoreContext, epoch: int) -> None:
+    """Raise ComputerError if the last block, signed in this epoch, lies above a renewal: the others have dropped it."""
+    height = seat.history.height
+    if epoch < seat.roster.epoch_at(height - 1):
+        raise ComputerError(
+            f"{seat.me} has block {height:,} under the old keys, but the consortium file changes a key after an "
+            f"earlier block; stop all offices, and renew the previous file with '--after {height}'"
+        )
