@@ -7,6 +7,7 @@ from typing import Final, Literal, assert_never
 from ipchain.checkers.accusations import OnlyLiarsAccused
 from ipchain.checkers.at_end import AtEndChecker
 from ipchain.checkers.ballot_recount import DecisionsFollowFromBallots
+from ipchain.checkers.counted_votes import votes_under
 from ipchain.checkers.decision import DecisionChecker
 from ipchain.checkers.ended_keys import KeysEndInTime
 from ipchain.checkers.eventually import EventuallyChecker
@@ -143,7 +144,7 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "signed-by-its-office": lambda _scenario, verifier: SignedByItsOffice(verifier),
     "votes-once": lambda _scenario, _verifier: VotesOnce(),
     "no-final-without-quorum": lambda scenario, _verifier: NoFinalWithoutQuorum(
-        scenario.consensus.model, voters_of(scenario)
+        scenario.consensus.model, voters_of(scenario), votes_under(scenario.consensus), byzantine_offices(scenario)
     ),
     "one-leader": lambda scenario, _verifier: OneLeader(terms=scenario.consensus.model == "raft"),
     "protocol-rules": lambda scenario, _verifier: rules_of(scenario),

@@ -197,7 +197,8 @@ def _cycle(office: OfficeLaw, kind: Kind) -> LifeCycle:
 def _moves(cycle: LifeCycle, verb: str) -> frozenset[tuple[str, str]]:
     """Every (before, after) that an act under this verb may show, dates between the two included."""
     if verb in {"register", "answer"}:
-        opened = {cycle.opened.value}
+        # The term of an extension runs from the request, so a late answer may find it over.
+        opened = set(by_the_calendar(cycle, cycle.opened.value)) if verb == "answer" else {cycle.opened.value}
         declined = cycle.row(State.NONE, Transition.DECLINE)
         if verb == "answer" and declined is not None:
             opened.add(declined.to.value)
@@ -207,6 +208,9 @@ def _moves(cycle: LifeCycle, verb: str) -> frozenset[tuple[str, str]]:
         for reached in by_the_calendar(cycle, state.value):
             for happening in TRANSITIONS.get(verb, ()):
                 row = cycle.row(State(reached), happening)
-                if row is not None:
+                if row is not None and verb == "decide":
+                    # The term goes on during an examination or a challenge, and may be over when that ends.
+                    moves.update((state.value, after) for after in by_the_calendar(cycle, row.to.value))
+                elif row is not None:
                     moves.add((state.value, row.to.value))
     return frozenset(moves)

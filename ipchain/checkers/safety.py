@@ -5,6 +5,7 @@
 `NoFinalWithoutQuorum`: enough distinct members acknowledge a block before it is committed (R-I8, R-I10, P-I4). Under
 Raft the counted entry is of the leader's term (R-I9). A membership decision applies from the next epoch. A Raft office
 reports its own voters, but they must be admitted members (R-I12, R-I19).
+The counted members must have voted so (`counted_votes`).
 
 A quorum of liars is not detected: Raft trusts its members, and PBFT bounds the number of liars.
 """
@@ -12,6 +13,7 @@ A quorum of liars is not detected: Raft trusts its members, and PBFT bounds the 
 from collections.abc import Callable, Mapping
 from typing import Final
 
+from ipchain.checkers.counted_votes import Votes
 from ipchain.checkers.verdict import CheckCount
 from ipchain.checkers.voters import Groups, Voters, in_force
 from ipchain.consensus.quorum import byzantine_quorum, majority
@@ -161,21 +163,25 @@ class NoFinalWithoutQuorum:
     """Every committed batch was acknowledged for its height by a quorum of the members before.
 
     `model` and `seats` decide how many that is. Where the model's decisions carry names (PBFT), those names are a
-    quorum too.
+    quorum too. With `votes`, every counted member except the `liars` must have voted for the decision.
     """
 
-    __slots__ = ("_certifies", "_proven", "_quorum", "_quorums", "_reached", "_said", "_say", "_seats", "tally")
+    __slots__ = (
+        "_certifies", "_compared", "_liars", "_proven", "_quorum", "_quorums", "_reached", "_said", "_say", "_seats",
+        "_votes", "tally", "watches",
+    )  # fmt: skip
     name: Final = "no-final-without-quorum"
-    watches: Final[tuple[type[Event], ...]] = (
-        QuorumReached,
-        BlockCommitted,
-        VotersChanged,
-        DecisionEnacted,
-        OfficeStarted,
-    )
 
-    def __init__(self, model: str, seats: Voters) -> None:
+    def __init__(
+        self, model: str, seats: Voters, votes: Votes | None = None, liars: frozenset[OfficeId] = frozenset()
+    ) -> None:
         self.tally = CheckCount()
+        own = (QuorumReached, BlockCommitted, VotersChanged, DecisionEnacted, OfficeStarted)
+        self.watches: tuple[type[Event], ...] = tuple(dict.fromkeys((*own, *(votes.watches if votes else ()))))
+        self._votes = votes
+        self._liars = liars
+        self._compared: tuple[Height, str, tuple[OfficeId, ...]] = (0, "", ())
+        """The decision whose votes were compared last."""
         self._quorum = QUORUM[model]
         self._seats = seats
         self._say = model in REPORT_THEIR_VOTERS
@@ -183,18 +189,24 @@ class NoFinalWithoutQuorum:
         """The voters that each office reports, with their first height; newest last."""
         self._quorums: dict[frozenset[OfficeId], int] = {}
         self._certifies = model in CERTIFIES
-        self._reached: set[tuple[Height, str]] = set()
+        self._reached: dict[tuple[Height, str], int] = {}
+        """The round in which each decision was first counted."""
         self._proven: tuple[tuple[OfficeId, ...], Groups] = ((), ())
         """The quorum seen last: an office mostly shows the very same one when it counts it and when it commits."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """A quorum was counted, an office committed, or others vote from now on."""
+        if self._votes is not None and type(event) in self._votes.watches:
+            self._votes.observe(event)
+            if type(event) is VoteCast:  # by far the most frequent event
+                return
         match event:
             case QuorumReached():
                 if event.counted_round not in {NO_SUCH_RULE, event.round}:
                     self._violation(now, event, "quorum.old-round", event.members)
                 elif self._is_quorum(event.members, event):
-                    self._reached.add((event.height, event.batch))
+                    self._reached.setdefault((event.height, event.batch), event.round)
+                    self._compare(now, event, event.members, event.round)
                 else:
                     self._violation(now, event, "quorum.not-one", event.members)
             case BlockCommitted():
@@ -203,6 +215,8 @@ class NoFinalWithoutQuorum:
                     self._violation(now, event, "quorum.missing", ())
                 elif self._certifies and not self._is_quorum(event.certified_by, event):
                     self._violation(now, event, "quorum.not-certified", event.certified_by)
+                elif self._certifies and self._compared != (event.height, event.batch, event.certified_by):
+                    self._compare(now, event, event.certified_by, self._reached[event.height, event.batch])
             case VotersChanged():
                 self._changed(now, event)
             case DecisionEnacted():
@@ -215,6 +229,18 @@ class NoFinalWithoutQuorum:
 
     def close(self, end: Micros) -> None:
         """No final check is needed."""
+
+    def _compare(
+        self, now: Micros, event: QuorumReached | BlockCommitted, counted: tuple[OfficeId, ...], round_: int
+    ) -> None:
+        """Check that the counted members voted for this decision. A block's proof may be of any round."""
+        if self._votes is None or self.tally.breach is not None:
+            return
+        self._compared = (event.height, event.batch, counted)
+        honest = [office for office in counted if office not in self._liars] if self._liars else counted
+        missing = self._votes.missing(honest, event.height, event.batch, round_, exactly=type(event) is QuorumReached)
+        if missing:
+            self._violation(now, event, "quorum.not-voted", counted, wrong=tuple(sorted(missing)))
 
     def _changed(self, now: Micros, event: VotersChanged) -> None:
         groups = tuple(frozenset(group) for group in (event.voters, event.outgoing) if group)
@@ -266,8 +292,17 @@ class NoFinalWithoutQuorum:
         return enough
 
     def _violation(
-        self, now: Micros, event: QuorumReached | BlockCommitted, key: str, counted: tuple[OfficeId, ...]
+        self,
+        now: Micros,
+        event: QuorumReached | BlockCommitted,
+        key: str,
+        counted: tuple[OfficeId, ...],
+        wrong: tuple[OfficeId, ...] = (),
     ) -> None:
+        groups = self._needed(event)
+        needed = max(map(self._enough, groups))
+        if key in {"quorum.not-one", "quorum.not-certified"}:
+            key, wrong, needed = self._cause(counted, groups) or (key, wrong, needed)
         self.tally.break_(
             now,
             key,
@@ -276,6 +311,19 @@ class NoFinalWithoutQuorum:
             office=event.office,
             height=event.height,
             counted=counted,
-            needed=max(map(self._enough, self._needed(event))),
+            wrong=wrong,
+            needed=needed,
             at=now,
         )
+
+    def _cause(self, counted: tuple[OfficeId, ...], groups: Groups) -> tuple[str, tuple[OfficeId, ...], int] | None:
+        """Why these are no quorum, if not by their number alone: a sentence, the offices it names, the votes needed."""
+        needed = max(map(self._enough, groups))
+        if outsiders := set(counted).difference(*groups):
+            return "quorum.no-voter", tuple(sorted(outsiders)), needed
+        if twice := {office for office in counted if counted.count(office) > 1}:
+            return "quorum.twice", tuple(sorted(twice)), needed
+        if len(groups) == 1:
+            return None
+        short = next(group for group in groups if self._seats.power_of(group & set(counted)) < self._enough(group))
+        return "quorum.one-group", tuple(sorted(short)), self._enough(short)

@@ -5,6 +5,7 @@ The first office to execute a ledger position defines its owners of record. From
 - The shares are positive and sum to one.
 - Only acts that may transfer title change it.
 - An assignment moves exactly the named share, from a party that holds it.
+- No assignment is refused as `not-owner` to a party that holds the share.
 - Every other office shows the same owners.
 
 `ipchain.rights` decides whether the law allowed the transfer.
@@ -117,6 +118,8 @@ class OneOwner:
     def _why_broken(self, event: EntryExecuted, before: Owners) -> str:
         """The key of the violation, given the previous owners; empty if the title is valid."""
         owners = event.owners
+        if event.reason == "not-owner" and _holds_the_share(asked_for(event.body), owners):
+            return "one-owner.owner-refused"
         if event.outcome not in TAKES_EFFECT:
             return "" if same_owners(owners, before) else "one-owner.moved-without-effect"
         if event.verb not in _MOVES_TITLE:
@@ -151,6 +154,15 @@ class OneOwner:
             self._split.setdefault(action.right, []).append(after)
             return ""
         return "one-owner.not-as-asked"
+
+
+def _holds_the_share(action: Action | None, owners: Owners) -> bool:
+    """True for an assignment to another party of no more than the assignor owns."""
+    if not isinstance(action, Assign) or min(action.share_numerator, action.share_denominator) <= 0:
+        return False
+    share = Fraction(action.share_numerator, action.share_denominator)
+    holds = is_whole(owners) and by_party(owners).get(action.assignor, Fraction(0)) >= share
+    return holds and action.assignor != action.assignee
 
 
 def is_whole(owners: Owners) -> bool:

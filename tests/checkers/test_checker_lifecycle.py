@@ -106,3 +106,11 @@ def test_a_right_split_off_starts_in_the_state_of_the_old_one():
 
 def test_an_entry_of_an_unknown_kind_that_takes_effect_is_flagged():
     assert "no such kind" in checked(replace(PUBLISHED, kind="sonnet")).breach.observed
+
+
+def test_a_late_answer_or_decision_may_find_the_term_over():
+    late = act(Answer("mark", True, ""), "", "expired", signer="DE")
+    assert checked(PUBLISHED, late).breach is None
+    assert checked(PUBLISHED, replace(late, status_after="surrendered")).breach is not None
+    opposed = act(Oppose("mark", "carpathia", ""), "published", "opposed", 2, outcome="pending")
+    assert checked(PUBLISHED, opposed, act(Decide("mark", False, ""), "opposed", "in-grace", 3)).breach is None

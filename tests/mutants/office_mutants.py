@@ -2,7 +2,7 @@
 
 from mutant import Mutant, around, put
 
-from ipchain.consensus.authority import rotation
+from ipchain.consensus.authority import finality, rotation
 from ipchain.governance.electorate import Electorate
 from ipchain.office.mempool import Mempool
 
@@ -35,6 +35,14 @@ MUTANTS = (
         "textbook",
         ("no-final-without-quorum",),
         put(rotation, "majority", lambda members: members // 2),
+        ("authority",),
+    ),
+    Mutant(
+        "A02",
+        "signatures of different laps are added up",
+        "Aura's rolling finality",
+        ("no-final-without-quorum",),
+        put(finality, "turns_of", lambda _lap: range(2**53)),
         ("authority",),
     ),
 )

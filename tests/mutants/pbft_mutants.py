@@ -1,5 +1,7 @@
 """Mistakes in PBFT."""
 
+import sys
+
 from mutant import SETTLES, Mutant, around, does_nothing, put, record_late, together
 
 from ipchain.consensus.core import Broadcast, Commit, Persist
@@ -8,7 +10,7 @@ from ipchain.consensus.pbft import settings as timing
 from ipchain.consensus.pbft.catch_up import CatchUpSession
 from ipchain.consensus.pbft.execution import Checkpoints, Execution
 from ipchain.consensus.pbft.member import PbftMember
-from ipchain.consensus.pbft.messages import CheckpointCertificate
+from ipchain.consensus.pbft.messages import CheckpointCertificate, CommitVote
 from ipchain.consensus.pbft.normal_case import NormalCase
 from ipchain.consensus.pbft.records import Accepted, Prepared
 from ipchain.consensus.pbft.request_bodies import null_request
@@ -177,7 +179,29 @@ def _any_quorum(patches):
             patches.setattr(module, "byzantine_quorum", lambda members: 2 * faulty_at_most(members) + 1)
 
 
+def _prepares_count_as_commits(patches):
+    """The signed bytes do not name the phase, and a PREPARE fills the place of a COMMIT that is missing."""
+    statement, advance = voting.vote_statement, Voting.advance
+
+    def without_phase(kind, *about):
+        return statement("prepare" if kind == "commit" else kind, *about)
+
+    def filled(self, slot, out):
+        if slot.commit_count == self._replica.committee.quorum - 1:
+            for seat, vote in enumerate(slot.prepares):
+                if vote is not None and slot.commits[seat] is None:
+                    slot.commits[seat] = CommitVote(vote.view, vote.sequence, vote.digest, vote.signature)
+                    slot.commit_count += 1
+        advance(self, slot, out)
+
+    for name, module in tuple(sys.modules.items()):
+        if name.startswith("ipchain.consensus.pbft.") and hasattr(module, "vote_statement"):
+            patches.setattr(module, "vote_statement", without_phase)
+    patches.setattr(Voting, "advance", filled)
+
+
 MUTANTS = (
+    Mutant("P24", "a PREPARE is counted as the last COMMIT", "own", FORKS, _prepares_count_as_commits),
     Mutant(
         "m31",
         "PREPARE leaves before the proposal is durable",

@@ -134,6 +134,9 @@ class Watch:
         if receipt.outcome in {"final", "pending"}:
             self.life_cycle(harness, office, receipt)
             self.numbers_are_unique(office, act, receipt)
+        if receipt.verb == "assign" and receipt.reason == "not-owner":
+            held = sum(Fraction(*share) for party, *share in receipt.owners if party == act.assignor)
+            assert held < Fraction(act.share_numerator, act.share_denominator)
         for name in (receipt.right, receipt.divided):
             right = harness.registers.right(name)
             if right is not None:
@@ -167,7 +170,10 @@ class Watch:
         if receipt.verb in {"register", "answer"}:
             assert before is State.NONE
             opened = {cycle.opened, cycle.row(State.NONE, Event.DECLINE).to}
-            assert after in opened or right.divided_from
+            # The term of an extension runs from the request, so a late answer may find it over.
+            ends = right.part(office, harness.today).expires_on
+            is_over = receipt.verb == "answer" and ends is not None and ends <= harness.today
+            assert after in opened or right.divided_from or (is_over and after in calendar_makes(cycle, cycle.opened))
         else:
             rows = [cycle.row(before, event) for event in HAPPENINGS[receipt.verb]]
             assert after in {row.to for row in rows if row is not None} | (

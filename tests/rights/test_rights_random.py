@@ -13,6 +13,12 @@ from ipchain.rights.register import Registers
 SEEDS = range(12)
 
 
+@pytest.mark.parametrize("seed", [12, 34, 46])
+def test_an_extension_that_is_accepted_after_its_term_is_expired_at_once(seed):
+    _, seen = play(seed)
+    assert seen["answer", "final"]
+
+
 @pytest.mark.parametrize("seed", SEEDS)
 def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_same_root(seed):
     harness, _ = play(seed)
@@ -66,7 +72,7 @@ class TestPlantedFaultsAreSeen:
 
     def test_sub_licences_without_bounds(self, monkeypatch):
         monkeypatch.setattr(dealing, "lies_within", lambda *_: True)
-        assert isinstance(caught_within(), AssertionError)
+        assert isinstance(caught_within(range(60, 80)), AssertionError)
 
     def test_numbers_given_twice(self, monkeypatch):
         monkeypatch.setattr(Registers, "number_is_free", lambda *_: True)
