@@ -32,15 +32,18 @@ from ipchain.experiment.tally import VerdictWord
 from ipchain.experiment.workers import WorkerPool
 from ipchain.names import Micros
 from ipchain.report.comparison import progress as comparison_progress
+from ipchain.report.comparison.answer import answer_of, registers_of
+from ipchain.report.comparison.build_summary import comparison_summary
+from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.comparison.tables import expectations_table, runs_table
-from ipchain.report.markdown import VERDICTS
+from ipchain.report.comparison.wording import verdict_word
 
 Watching = bool | Callable[[Standing], None] | None
 """True prints progress; a function is called after every run."""
 
 _NAMES: Final = (
-    *("baseline", "cells", "difference", "ended", "expectations", "figures", "left_over", "made", "ok", "runs"),
-    *("scenario", "seeds", "summary", "verdict", "verdict_of"),
+    *("answer", "baseline", "cells", "difference", "ended", "expectations", "figures", "left_over", "made", "ok"),
+    *("runs", "scenario", "seeds", "summary", "verdict", "verdict_of"),
 )
 
 
@@ -116,6 +119,11 @@ class Comparison:
         """Every figure that the runs have: what `summary` and `difference` can be asked for."""
         return figures_of(self._made.runs)
 
+    @cached_property
+    def answer(self) -> ComparisonAnswer:
+        """What the runs showed: `.text()`, `.text("zh")`, `.register`, `.differences`, and what is `.unknown`."""
+        return answer_of(comparison_summary(self._made))
+
     @property
     def verdict(self) -> VerdictWord:
         """The verdict over all cells: the worst of them."""
@@ -175,20 +183,25 @@ class Comparison:
 
     def __repr__(self) -> str:
         made = f"{len(self.cells)} cells, {len(self.seeds)} seeds, {len(self._made.runs)} runs"
-        return f"Comparison({self.scenario.name}, {made}: {self.verdict}, {self.ended})"
+        # Without figures, nothing is resampled.
+        answer = answer_of(comparison_summary(self._made, figures=()))
+        broken = "" if answer.register == "whole" else f"; {answer.sentences[0].en}"
+        return f"Comparison({self.scenario.name}, {made}: {self.verdict}, {self.ended}{broken})"
 
     def _repr_html_(self) -> Markup:
         made = self._made
+        registers = registers_of(comparison_summary(made, figures=()))
         cells = [
             (
                 name,
-                VERDICTS[made.verdict_of(name)],
+                verdict_word(made.verdict_of(name), registers[name]),
                 sum(made.word_of(run) == "holds" for run in made.runs_of(name)),
                 len(made.runs_of(name)),
             )
             for name in self.cells
         ]
-        return rendered("comparison.html.j2", comparison=self, verdict=VERDICTS[self.verdict], cells=cells)
+        verdict = verdict_word(self.verdict, self.answer.register)
+        return rendered("comparison.html.j2", comparison=self, verdict=verdict, cells=cells)
 
     def __dir__(self) -> list[str]:
         return list(_NAMES)

@@ -19,7 +19,7 @@ from ipchain.report.comparison.folder import is_comparison, read_comparison, wri
 from ipchain.report.comparison.side_by_side import as_json as side_json
 from ipchain.report.comparison.side_by_side import put_side_by_side, side_lines
 from ipchain.report.comparison.summary import as_json
-from ipchain.report.comparison.terminal import comparison_lines, figure_lines
+from ipchain.report.comparison.terminal import answer_lines, broken_line, comparison_lines, figure_lines
 from ipchain.report.run_folder import read_summary
 from ipchain.report.terminal import Voice
 from ipchain.report.visible_text import visible_text
@@ -70,12 +70,14 @@ def _again(folder: Path, baseline: str, metrics: str, out: Path | None, output: 
     summary = comparison_summary(comparison, figures=figures, baseline=baseline or None)
     voice = Voice(sys.stderr if output.json else sys.stdout, colour=False)
     if not output.quiet:
-        voice.say(comparison_lines(summary, made=0, took_us=0, verbose=output.verbose))
+        voice.say(answer_lines(summary))
+        voice.say(comparison_lines(summary, made=0, took_us=0, verbose=output.verbose, tables=True))
     if out is not None:
         words = ["--baseline", baseline] if baseline else []
         words += ["--metrics", metrics] if metrics else []
         write_weighed(comparison, summary, out, shlex.join(["ipchain", "compare", str(folder), *words]))
         voice.say((((f"  written to {visible_text(str(out))}", ""),),))
+    voice.say(broken_line(summary))
     if output.json:
         print_json(as_json(summary))
     return code_of(summary)

@@ -8,6 +8,7 @@ Not here: playing (`ipchain.experiment.comparison`) and filing (`ipchain.report.
 
 import hashlib
 import shlex
+import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass
@@ -30,7 +31,7 @@ from ipchain.report.comparison.junit import comparison_junit
 from ipchain.report.comparison.kept_runs import gone, keep, wanted
 from ipchain.report.comparison.markdown import comparison_sheet
 from ipchain.report.comparison.summary import ComparisonSummary, as_json
-from ipchain.report.comparison.terminal import comparison_lines, conclusion, header
+from ipchain.report.comparison.terminal import answer_lines, broken_line, comparison_lines, conclusion, header
 from ipchain.report.folder_names import LONGEST, slug
 from ipchain.report.provenance import Making
 from ipchain.report.visible_text import visible_text
@@ -58,25 +59,21 @@ class Work:
 def run_comparison(planned: PlannedComparison, settings: RunSettings, work: Work, printer: Printer) -> ComparisonDone:
     """Play, save and print one comparison."""
     quiet, say = printer.output.quiet, printer.voice.say
-    if not quiet:
-        cells, overrides = [cell.name for cell in planned.cells], planned.selection.overrides
-        say(
-            (
-                header(
-                    planned.scenario.name,
-                    VERSION,
-                    cells,
-                    planned.seeds,
-                    overrides,
-                    transport_label(settings, planned.scenario.duration_us * len(planned.cells) * len(planned.seeds)),
-                ),
-            )
-        )
+    cells = [cell.name for cell in planned.cells]
+    how = transport_label(settings, planned.scenario.duration_us * len(cells) * len(planned.seeds))
+    heading = (header(planned.scenario.name, VERSION, cells, planned.seeds, planned.selection.overrides, how),)
+    # The answer is the first line. Only a live comparison says beforehand how long it will take.
+    is_live = settings.transport != "simulated"
+    if is_live and not quiet:
+        say(heading)
     again = planned.command or reproduce(planned, settings)
     display = progress.bar if printer.is_terminal else progress.plain_lines
-    with nullcontext(progress.silence) if quiet else display(printer.voice.stream, "comparing") as look:
+    stream = printer.voice.stream if printer.is_terminal else sys.stderr
+    with nullcontext(progress.silence) if quiet else display(stream, "comparing") as look:
         comparison, filed, took_us = _play_and_save(planned, settings, work, again, look)
     summary, code = filed.summary, code_of(filed.summary)
+    if not quiet:
+        say((*answer_lines(summary), *(() if is_live else heading)))
     printer.print_lines(visible_text(f"  damaged: {damaged}") for damaged in comparison.damaged)
     if not quiet:
         say(comparison_lines(summary, made=comparison.made, took_us=took_us, verbose=printer.output.verbose))
@@ -87,7 +84,8 @@ def run_comparison(planned: PlannedComparison, settings: RunSettings, work: Work
     if not quiet or code is not Exit.HELD:
         say(conclusion(summary, filed.folder, again, code.value))
     junit = comparison_junit(summary, planned.named, again)
-    return ComparisonDone(filed.folder, code, as_json(summary), junit, comparison_sheet(summary, again))
+    sheet = comparison_sheet(summary, again)
+    return ComparisonDone(filed.folder, code, as_json(summary), junit, sheet, broken_line(summary))
 
 
 def _play_and_save(

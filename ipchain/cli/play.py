@@ -20,7 +20,7 @@ from ipchain.report.progress import Look
 from ipchain.report.provenance import Making, reproduce_run
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import Summary
-from ipchain.report.terminal import Shown
+from ipchain.report.terminal import Line, Shown
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
@@ -53,13 +53,14 @@ class Done:
 
 @dataclass(frozen=True, slots=True)
 class ComparisonDone:
-    """A finished, saved comparison, with its summary in each format."""
+    """A finished, saved comparison, with its summary in each format. `last` says so if the register broke."""
 
     folder: Path
     code: Exit
     json: bytes
     junit: bytes
     markdown: str
+    last: tuple[Line, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -251,6 +251,7 @@ def run(
     code = _code(finished, compared, len(planned), len(comparisons), flags)
     if planned:
         printer.conclude(finished, len(planned), code)
+    printer.voice.say(line for done in compared for line in done.last)
     if output.json:
         summaries = [done.shown.summary for done in finished]
         if summaries:

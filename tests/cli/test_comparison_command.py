@@ -72,8 +72,8 @@ def test_a_comparison_is_run_judged_shown_and_filed(here):
     assert said.code == 0, said
     assert "2 cells · 3 seeds · 6 runs" in said.out
     assert re.search(r"HOLDS +near +3 of 3 .* baseline", said.out)
-    assert "time_to_final.p95" in said.out
-    assert "less near" in said.out
+    assert "less near" not in said.out
+    assert "less near" in run(here, "compared.ipchain.yaml", "-v").out
     assert "Simulated, no legal effect." in said.out
     assert "Reproduce: ipchain run compared.ipchain.yaml        exit 0" in said.out
     assert set(files(here / "runs/compared")) >= {

@@ -4,6 +4,8 @@ import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 
+from msgspec.structs import replace
+
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.comparison import Comparison
 from ipchain.experiment.comparison_run import data_of
@@ -14,6 +16,7 @@ from ipchain.metrics.binomial import Count, bounds, sentence
 from ipchain.metrics.bootstrap import Estimate, Precision
 from ipchain.metrics.statistics import NoAnswer
 from ipchain.metrics.table import DEFINITIONS
+from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.summary import (
     FORMAT,
     AxisTold,
@@ -32,7 +35,7 @@ from ipchain.report.comparison.summary import (
 )
 from ipchain.report.summary import LIVE, SIMULATED
 from ipchain.scenario.comparison import Compared
-from ipchain.scenario.expectations import Expectation, Runs
+from ipchain.scenario.expectations import Always, Decision, Expectation, Outcome, Runs
 from ipchain.scenario.figures import share_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.requirements import promise_of
@@ -55,7 +58,8 @@ def comparison_summary(
         manner,
     )
     expected = {one.id: one for one in every_expectation(comparison.cells.values())}
-    return ComparisonSummary(
+    captions = {step.id: " ".join(step.say.split()) for cell in comparison.cells.values() for step in cell.steps}
+    summary = ComparisonSummary(
         schema=FORMAT,
         note=SIMULATED if comparison.transport == "simulated" else LIVE,
         title=scenario.title,
@@ -69,7 +73,7 @@ def comparison_summary(
         axes=tuple(AxisTold(axis.key, _variants(comparison, axis.key)) for axis in comparing.axes),
         baseline=weighed.baseline,
         cells=tuple(_cell(comparison, name, cell) for name, cell in comparison.cells.items()),
-        checks=tuple(_check(check, expected.get(check.id)) for check in comparison.checks),
+        checks=tuple(_check(check, expected.get(check.id), captions) for check in comparison.checks),
         figures=figures_told(weighed),
         only=tuple(_only(comparison, weighed, manner)),
         warm_up=_warm_up(comparison),
@@ -78,6 +82,7 @@ def comparison_summary(
         runs_sha256=_over(comparison.runs),
         beside=beside,
     )
+    return replace(summary, answer=answer_of(summary))
 
 
 def compared_from(comparison: Comparison) -> ComparedFrom:
@@ -147,9 +152,10 @@ def _cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
     )
 
 
-def _check(check: Check, expectation: Expectation | None) -> CheckTold:
+def _check(check: Check, expectation: Expectation | None, captions: Mapping[str, str]) -> CheckTold:
     # A guarantee that the file names for some cells has the same id as the built-in one in the other cells.
     written = None if check.built_in else expectation
+    about, outcome = (check.id, "") if written is None else _about(written, captions)
     return CheckTold(
         id=check.id,
         kind="always" if written is None else written.kind,
@@ -163,7 +169,19 @@ def _check(check: Check, expectation: Expectation | None) -> CheckTold:
         workstream="" if written is None else written.workstream,
         line=0 if written is None else written.line,
         cells=tuple(_check_in(part) for part in check.cells),
+        about=about,
+        outcome=outcome,
     )
+
+
+def _about(expectation: Expectation, captions: Mapping[str, str]) -> tuple[str, str]:
+    match expectation.check:
+        case Always(guarantee):
+            return guarantee, ""
+        case Outcome(step, outcome) | Decision(step, outcome):
+            return captions.get(step) or step, outcome
+        case _:
+            return "", ""
 
 
 def _check_in(part: InCell) -> CheckInCell:

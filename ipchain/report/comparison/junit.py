@@ -5,6 +5,7 @@ The weights are those of single runs: a `must` that does not hold is a failure, 
 
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
+from ipchain.report.comparison.answer import answer_of, registers_of
 from ipchain.report.comparison.summary import CheckInCell, CheckTold, ComparisonSummary
 from ipchain.report.comparison.wording import count_of
 from ipchain.report.visible_text import visible_text
@@ -21,11 +22,14 @@ def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> b
     """The bytes of a JUnit file over the cells, in order. `file` is the scenario file as builds should show it."""
     root = Element("testsuites", name="ipchain")
     totals = dict.fromkeys(("tests", "failures", "errors", "skipped"), 0)
+    answer, registers = answer_of(summary).text(), registers_of(summary)
     for cell in summary.cells:
         name = f"{summary.made_from.scenario} [{cell.name}]"
         suite = SubElement(root, "testsuite", name=visible_text(name))
         properties = SubElement(suite, "properties")
         facts = {
+            "answer": answer,
+            "register": registers[cell.name],
             "note": summary.note,
             "title": summary.title,
             "verdict": cell.verdict,
@@ -44,6 +48,7 @@ def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> b
                 kind = _case(suite, check, part, name, file, reproduce)
                 if kind:
                     counts[kind] += 1
+        SubElement(suite, "system-out").text = visible_text(answer)
         suite.attrib |= {key: str(count) for key, count in counts.items()}
         totals = {key: totals[key] + counts[key] for key in totals}
     root.attrib |= {key: str(count) for key, count in totals.items()}

@@ -2,8 +2,19 @@
 
 from collections.abc import Iterator, Sequence
 
+from ipchain.report.answer.model import RegisterState
+from ipchain.report.comparison.answer import answer_of, registers_of
 from ipchain.report.comparison.summary import CellTold, ComparisonSummary
-from ipchain.report.comparison.wording import assumptions, change, count_of, difference_row, figure_row, interval
+from ipchain.report.comparison.wording import (
+    assumptions,
+    cells_told,
+    change,
+    count_of,
+    difference_row,
+    figure_row,
+    interval,
+    verdict_word,
+)
 from ipchain.report.markdown import VERDICTS
 from ipchain.report.visible_text import markdown, visible_text
 from ipchain.sentences.sentence import terminal_text
@@ -15,12 +26,12 @@ def comparison_sheet(summary: ComparisonSummary, reproduce: str) -> str:
 
 
 def _lines(summary: ComparisonSummary, reproduce: str) -> Iterator[str]:
-    holding = sum(cell.verdict == "holds" for cell in summary.cells)
+    answer, registers = answer_of(summary), registers_of(summary)
     yield f"# {markdown(summary.title)}"
     yield ""
-    broken = [cell.name for cell in summary.cells if summary.broken_in(cell)]
-    but = "; " + terminal_text("broke-in", cells=markdown(", ".join(broken))) if broken else ""
-    yield f"**{VERDICTS[summary.verdict]}**: {holding} of {len(summary.cells)} cells hold{but}."
+    yield from (f"**{markdown(sentence.en)}**" for sentence in answer.sentences)
+    yield ""
+    yield f"**{verdict_word(summary.verdict, answer.register)}**: {markdown(cells_told(summary))}."
     yield summary.note
     if summary.left_over:
         yield terminal_text("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
@@ -28,10 +39,18 @@ def _lines(summary: ComparisonSummary, reproduce: str) -> Iterator[str]:
     if summary.description:
         yield markdown(" ".join(summary.description.split()))
         yield ""
+    for title, sentences in (("What differs", answer.differences), ("What is not known yet", answer.unknown)):
+        if sentences:
+            yield from (f"## {title}", "", *(f"- {markdown(sentence.en)}" for sentence in sentences), "")
     yield "## Cells"
     yield ""
     rows = [
-        (cell.name, _verdict(summary, cell), f"{cell.holding} of {cell.runs + cell.left_over}", cell.promise)
+        (
+            cell.name,
+            _verdict(summary, cell, registers[cell.name]),
+            f"{cell.holding} of {cell.runs + cell.left_over}",
+            cell.promise,
+        )
         for cell in summary.cells
     ]
     yield from _table(("Cell", "Verdict", "Runs that hold", "What the model withstands"), rows)
@@ -67,10 +86,10 @@ def _lines(summary: ComparisonSummary, reproduce: str) -> Iterator[str]:
     yield f"- scenario file `{origin.scenario_sha256}`"
 
 
-def _verdict(summary: ComparisonSummary, cell: CellTold) -> str:
+def _verdict(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:
     broken = summary.broken_in(cell)
     but = "; " + terminal_text("broke", checks=", ".join(broken)) if broken else ""
-    return f"{VERDICTS[cell.verdict]}{but}"
+    return f"{verdict_word(cell.verdict, register)}{but}"
 
 
 def _figures(summary: ComparisonSummary) -> Iterator[str]:

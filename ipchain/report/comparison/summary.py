@@ -10,8 +10,11 @@ import msgspec
 from msgspec import Meta, Struct
 
 from ipchain.experiment.transports import Transport
+from ipchain.report.answer.model import RegisterState
+from ipchain.report.data.localized import LocalizedText
 from ipchain.report.summary import BREAKABLE, CheckWord, Hash, VerdictWord
 from ipchain.report.visible_text import json_visible
+from ipchain.sentences.catalogue import ENGLISH, Language, template
 
 FORMAT: Final = "ipchain.comparison/1"
 
@@ -90,6 +93,8 @@ class CheckTold(Struct, frozen=True, kw_only=True):
     workstream: str
     line: Annotated[int, Meta(description="line in the scenario file; 0: built in")]
     cells: tuple[CheckInCell, ...]
+    about: Annotated[str, Meta(description="the guarantee that it names, or the caption of its step; or empty")] = ""
+    outcome: Annotated[str, Meta(description="how that step or its motion must end; or empty")] = ""
 
 
 class Spread(Struct, frozen=True, kw_only=True):
@@ -162,10 +167,31 @@ class WarmUp(Struct, frozen=True, kw_only=True):
     unsettled: Annotated[int, Meta(description="runs in which no steady state was seen; nothing was left out")]
 
 
+class ComparisonAnswer(Struct, frozen=True, kw_only=True):
+    """What the runs showed, in sentences."""
+
+    sentences: Annotated[tuple[LocalizedText, ...], Meta(description="what matters most: one or two sentences")]
+    register: Annotated[RegisterState, Meta(description="the worst that was seen in any run, whatever the verdict")]
+    differences: Annotated[tuple[LocalizedText, ...], Meta(description="one sentence for each pair of variants")]
+    unknown: Annotated[tuple[LocalizedText, ...], Meta(description="what these runs leave open")]
+
+    def text(self, language: Language = ENGLISH) -> str:
+        """The sentences as one text."""
+        return template(language, "language", "space").join(one.in_language(language) for one in self.sentences)
+
+    def tab(self, language: Language = ENGLISH) -> str:
+        """The text for a browser's tab. A cross in front says that the register is not whole."""
+        return self.text(language) if self.register == "whole" else f"\N{MULTIPLICATION X} {self.text(language)}"
+
+    def __str__(self) -> str:
+        return self.text()
+
+
 class ComparisonSummary(Struct, frozen=True, kw_only=True):
     """What a comparison showed."""
 
     schema: Literal["ipchain.comparison/1"]
+    answer: Annotated[ComparisonAnswer | None, Meta(description="what the runs showed; older files lack it")] = None
     note: str
     title: str
     description: str

@@ -1,14 +1,24 @@
-"""What a comparison says on a terminal: cells with their verdicts, what broke and where, figures side by side."""
+"""A comparison on a terminal: the answer, the cells, what differs and what is not known; tables on request."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from ipchain.names import Micros
+from ipchain.report.answer.model import RegisterState
+from ipchain.report.comparison.answer import answer_of, registers_of
 from ipchain.report.comparison.summary import CheckTold, ComparisonSummary, FigureTold
-from ipchain.report.comparison.wording import assumptions, count_of, difference_row, figure_row
+from ipchain.report.comparison.wording import (
+    assumptions,
+    cells_told,
+    count_of,
+    difference_row,
+    figure_row,
+    verdict_word,
+)
 from ipchain.report.markdown import VERDICTS
 from ipchain.report.moments import wall
-from ipchain.report.terminal import TONES, Line
+from ipchain.report.summary import VerdictWord
+from ipchain.report.terminal import TONES, Line, Tone
 from ipchain.report.visible_text import visible_text
 from ipchain.sentences.sentence import terminal_text
 
@@ -22,7 +32,7 @@ _ENDED = {
 def header(
     name: str, version: str, cells: Sequence[str], seeds: Sequence[int], overrides: Sequence[str], how: str
 ) -> Line:
-    """What is going to be compared. `how` its runs are played: simulated, or live."""
+    """What is compared. `how` its runs are played: simulated, or live."""
     parts = [
         f"ipchain {version}",
         how,
@@ -35,8 +45,17 @@ def header(
     return ((" · ".join(parts), "strong"),)
 
 
-def comparison_lines(summary: ComparisonSummary, *, made: int, took_us: Micros, verbose: int) -> Iterator[Line]:
-    """The whole table. `made` runs were played now, the others were there already."""
+def answer_lines(summary: ComparisonSummary) -> Iterator[Line]:
+    """The first lines: what the runs showed."""
+    answer = answer_of(summary)
+    for sentence in answer.sentences:
+        yield ((visible_text(sentence.en), "strong" if answer.register == "whole" else "bad"),)
+
+
+def comparison_lines(
+    summary: ComparisonSummary, *, made: int, took_us: Micros, verbose: int, tables: bool = False
+) -> Iterator[Line]:
+    """Cells, checks and differences. `made` runs were played now, the others were there already."""
     there = summary.runs - made
     told = f"  played    {made} run{'' if made == 1 else 's'} in {wall(took_us)}"
     yield ((f"{told}, {there} were there already" if there else told, "faint"),)
@@ -44,12 +63,21 @@ def comparison_lines(summary: ComparisonSummary, *, made: int, took_us: Micros, 
     yield from _cells(summary)
     yield ()
     yield from _checks(summary, verbose=verbose)
-    yield from figure_lines(summary.figures, summary.baseline, summary.confidence)
-    for sentence in assumptions(summary):
+    if tables or verbose:
+        yield from figure_lines(summary.figures, summary.baseline, summary.confidence)
+    for sentence in assumptions(summary) if tables or verbose else dict.fromkeys(c.caution for c in summary.cells):
         yield ((f"  {sentence}", "faint"),)
     yield ((f"  {summary.note}", "faint"),)
     if summary.ended in _ENDED:
         yield ((f"  {_ENDED[summary.ended]}", "doubt"),)
+    yield ()
+    answer = answer_of(summary)
+    yield from (((f"  {visible_text(one.en)}", ""),) for one in answer.differences)
+    if answer.unknown:
+        yield (("  " + terminal_text("not-known"), "doubt"),)
+    yield from (((f"    {visible_text(one.en)}", ""),) for one in answer.unknown)
+    if summary.figures and not (tables or verbose):
+        yield (("  " + terminal_text("more-tables"), "faint"),)
     yield ()
 
 
@@ -68,28 +96,42 @@ def figure_lines(figures: Iterable[FigureTold], baseline: str, confidence: float
 
 def conclusion(summary: ComparisonSummary, folder: Path, reproduce: str, code: int) -> Iterator[Line]:
     """The last lines: the verdict over all cells, where to read on, how to do it again."""
-    holding = sum(cell.verdict == "holds" for cell in summary.cells)
     left = f"; {summary.left_over} of {summary.left_over + summary.runs} runs never made" if summary.left_over else ""
-    broken = [cell.name for cell in summary.cells if summary.broken_in(cell)]
-    but = "; " + terminal_text("broke-in", cells=visible_text(", ".join(broken))) if broken else ""
-    said = f"  {holding} of {len(summary.cells)} cells hold{but}{left} · {visible_text(str(folder / 'report.html'))}"
-    yield ((f"  {VERDICTS[summary.verdict]:<14}", "doubt" if broken else TONES[summary.verdict]), (said, ""))
+    said = visible_text(f"  {cells_told(summary)}{left} · {folder / 'report.html'}")
+    word, tone = _word(summary.verdict, answer_of(summary).register)
+    yield ((f"  {word:<14}", tone), (said, ""))
     yield ((f"  Reproduce: {visible_text(reproduce)}        exit {code}", ""),)
 
 
+def broken_line(summary: ComparisonSummary) -> tuple[Line, ...]:
+    """The very last line of a command, if the register did not stay whole: the exit code may be 0 all the same."""
+    answer = answer_of(summary)
+    if answer.register == "whole":
+        return ()
+    said = visible_text(f"  {summary.made_from.scenario}: {answer.sentences[0].en}")
+    return (((f"  {answer.register.upper():<14}", "bad"), (said, "")),)
+
+
+def _word(verdict: VerdictWord, register: RegisterState) -> tuple[str, Tone]:
+    """A broken register is never shown as success, even if the file expected it."""
+    return verdict_word(verdict, register), TONES[verdict] if register == "whole" else "bad"
+
+
 def _cells(summary: ComparisonSummary) -> Iterator[Line]:
+    registers = registers_of(summary)
     width = max(len(cell.name) for cell in summary.cells)
     for cell in summary.cells:
         total = cell.runs + cell.left_over
-        word = f"  {VERDICTS[cell.verdict]:<14}"
+        word, tone = _word(cell.verdict, registers[cell.name])
         mark = "  baseline" if cell.name == summary.baseline else ""
         runs = "run holds" if total == 1 else "runs hold"
+        if registers[cell.name] != "whole":
+            runs = terminal_text("runs-meet", total=total)
         told = f"  {visible_text(cell.name):<{width}}  {cell.holding} of {total} {runs}"
         left = f", {cell.left_over} never played" if cell.left_over else ""
         broken = summary.broken_in(cell)
         but = "; " + terminal_text("broke", checks=visible_text(", ".join(broken))) if broken else ""
-        # A broken guarantee is never shown as success, even if the model did not promise it.
-        yield ((word, "doubt" if broken else TONES[cell.verdict]), (f"{told}{left}{but}", ""), (mark, "faint"))
+        yield ((f"  {word:<14}", tone), (f"{told}{left}{but}", ""), (mark, "faint"))
 
 
 def _checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Line]:
@@ -115,7 +157,11 @@ def _checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Line]:
         told = f"  {waiting} check{'' if waiting == 1 else 's'}: nothing broke, and runs were never played"
         yield (("  NOT TESTED    ", "doubt"), (told, "faint"))
     if silent:
-        yield (("  HOLDS         ", "good"), (f"  {silent} check{'' if silent == 1 else 's'} in every cell", "faint"))
+        other = "other " if any(map(summary.broken_in, summary.cells)) else ""
+        yield (
+            ("  HOLDS         ", "good"),
+            (f"  {silent} {other}check{'' if silent == 1 else 's'} in every cell", "faint"),
+        )
     yield ()
 
 

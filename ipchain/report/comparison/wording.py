@@ -6,6 +6,7 @@ from typing import Final
 
 from ipchain.metrics.binomial import per_cent
 from ipchain.names import SECOND
+from ipchain.report.answer.model import RegisterState
 from ipchain.report.comparison.summary import (
     CheckInCell,
     CheckTold,
@@ -15,13 +16,29 @@ from ipchain.report.comparison.summary import (
     FigureTold,
     Spread,
 )
+from ipchain.report.markdown import VERDICTS
 from ipchain.report.moments import figure as worded
+from ipchain.report.summary import VerdictWord
 from ipchain.sentences.sentence import terminal_text
 
 FEWEST_SEEDS: Final = 20
 """Below, intervals are known to be too narrow; see docs/statistics.md."""
 
 _MOST_SEEDS: Final = 8
+
+
+def verdict_word(verdict: VerdictWord, register: RegisterState) -> str:
+    """The verdict; in place of HOLDS, what became of a register that did not stay whole."""
+    return register.upper() if verdict == "holds" and register != "whole" else VERDICTS[verdict]
+
+
+def cells_told(summary: ComparisonSummary) -> str:
+    """How many cells hold. Where a guarantee broke in one of them, they only meet the expectations."""
+    count, total = sum(cell.verdict == "holds" for cell in summary.cells), len(summary.cells)
+    broken = ", ".join(cell.name for cell in summary.cells if summary.broken_in(cell))
+    if not broken:
+        return f"{count} of {total} cells hold"
+    return terminal_text("cells-meet", count=count, total=total) + "; " + terminal_text("broke-in", cells=broken)
 
 
 def amount(value: float, unit: str) -> str:

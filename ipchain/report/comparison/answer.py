@@ -1,0 +1,340 @@
+"""The answer of a comparison: where the register broke, else what differs between the cells, and what is not known.
+
+It is computed from the summary alone, so stored comparisons have one too. The headline takes the first two of: broken
+guarantees, failed checks, missing runs, the greatest difference, and steps that end differently.
+
+Not here: which figures differ (`contrasts`), and the answer of a single run (`ipchain.report.answer`).
+"""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from fractions import Fraction
+from typing import Final
+
+from ipchain.report.answer.model import RegisterState
+from ipchain.report.comparison.contrasts import Contrast, Shift, contrasts_of
+from ipchain.report.comparison.summary import CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
+from ipchain.report.comparison.wording import FEWEST_SEEDS
+from ipchain.report.data.localized import LocalizedText, in_every_language
+from ipchain.report.page.words import Words
+from ipchain.report.summary import BREAKABLE
+from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, GUARANTEES, NEVER
+from ipchain.sentences.catalogue import LANGUAGES, find
+from ipchain.sentences.sentence import Sentence, format_fact, translate
+
+_SAME_LEDGER: Final = "same-ledger"
+_BREAKS: Final = {
+    _SAME_LEDGER: "compared.split",
+    "nothing-lost": "compared.lost",
+    "one-owner": "compared.two-owners",
+    AGREE_AFTER_FAULTS: "compared.stalled",
+}
+_WORST_FIRST: Final = (
+    *dict.fromkeys(name for name in (*_BREAKS, *GUARANTEES) if name not in {AGREE_AFTER_FAULTS, "faults-strike"}),
+    "",
+    AGREE_AFTER_FAULTS,
+)
+"""`faults-strike` is about the scenario, not the register. The empty name is for an unnamed guarantee."""
+
+_MOST_NAMED: Final = 4
+_CLOSE: Final = (0.8, 1.25)
+"""Between these ratios a difference is given in per cent."""
+
+
+def answer_of(summary: ComparisonSummary) -> ComparisonAnswer:
+    """The answer in every language."""
+    breaks, contrasts = tuple(_breaks(summary)), contrasts_of(summary)
+    writers = {language: _Writer(summary, breaks, contrasts, Words(language)) for language in LANGUAGES}
+    headlines = {language: writer.headlines() for language, writer in writers.items()}
+    return ComparisonAnswer(
+        sentences=_localized({language: said[:2] for language, said in headlines.items()}),
+        register=_state(breaks),
+        differences=_localized({language: writer.differences() for language, writer in writers.items()}),
+        unknown=_localized({language: tuple(writer.unknown()) for language, writer in writers.items()}),
+    )
+
+
+def registers_of(summary: ComparisonSummary) -> Mapping[str, RegisterState]:
+    """The worst that became of the register in any run, by cell."""
+    breaks = tuple(_breaks(summary))
+    return {cell.name: _state([one for one in breaks if one.broke.get(cell.name)]) for cell in summary.cells}
+
+
+def _localized(texts: Mapping[str, Sequence[str]]) -> tuple[LocalizedText, ...]:
+    rows = (dict(zip(texts, row, strict=True)) for row in zip(*texts.values(), strict=True))
+    return tuple(in_every_language(row.__getitem__) for row in rows)
+
+
+@dataclass(frozen=True, slots=True)
+class _Break:
+    """A guarantee that broke: by cell, the runs in which it broke and the runs that tested it."""
+
+    guarantee: str
+    broke: Mapping[str, int]
+    tested: Mapping[str, int]
+
+
+def _breaks(summary: ComparisonSummary) -> Iterator[_Break]:
+    for guarantee in _WORST_FIRST:
+        found = _counted(summary, guarantee)
+        if any(found.broke.values()):
+            yield found
+
+
+def _counted(summary: ComparisonSummary, guarantee: str) -> _Break:
+    """Several checks may watch one guarantee in a cell; the one that saw most breaks counts."""
+    counts: dict[str, tuple[int, int]] = {}
+    for check in summary.checks:
+        for part in check.cells if _guarantee_of(check) == guarantee else ():
+            seen = (part.held if check.kind == "violates" else part.broke, part.held + part.broke)
+            counts[part.cell] = max(seen, counts.get(part.cell, seen))
+    return _Break(guarantee, {cell: n for cell, (n, _) in counts.items()}, {cell: n for cell, (_, n) in counts.items()})
+
+
+def _guarantee_of(check: CheckTold) -> str | None:
+    """None for a check of another kind. A summary without `about` names the guarantee only in `required`."""
+    if check.kind not in {*BREAKABLE, "violates"}:
+        return None
+    if check.built_in or check.about:
+        return check.about or check.id
+    meanings = (*GUARANTEES.items(), *NEVER.values())
+    return next((name for name, meaning in meanings if meaning in check.required), "")
+
+
+def _state(breaks: Sequence[_Break]) -> RegisterState:
+    if not breaks:
+        return "whole"
+    worst = breaks[0].guarantee
+    return "split" if worst == _SAME_LEDGER else "stalled" if worst == AGREE_AFTER_FAULTS else "broken"
+
+
+class _Writer:
+    """Writes the sentences in one language."""
+
+    def __init__(
+        self, summary: ComparisonSummary, breaks: Sequence[_Break], contrasts: Sequence[Contrast], words: Words
+    ) -> None:
+        self._summary, self._breaks, self._contrasts, self._words = summary, breaks, contrasts, words
+        self._say = words.say
+        self._cells = {cell.name: cell for cell in summary.cells}
+        self._broken = {cell for one in breaks for cell, count in one.broke.items() if count}
+
+    def headlines(self) -> tuple[str, ...]:
+        """Every sentence that could open the report, the most important first."""
+        if not self._summary.runs:
+            return (self._say("compared.no-runs"),)
+        trouble = (*self._broken_guarantees(), *self._failed_checks(), *self._gaps())
+        # The figures of a broken register make no headline.
+        greatest = () if self._broken else tuple(self._greatest_difference())
+        found = (*trouble, *greatest, *self._outcomes())
+        if found:
+            return found
+        if len(self._cells) == 1:
+            return (self._say("compared.one-cell", where=self._where(self._cells)),)
+        key = "compared.no-difference" if self._summary.figures else "compared.no-figures"
+        return (self._say(key, seeds=len(self._summary.made_from.seeds)),)
+
+    def differences(self) -> tuple[str, ...]:
+        """One sentence for each pair of variants, and one for each step that ends differently."""
+        return (*(self._contrast(one, one.shifts, one.same) for one in self._contrasts), *self._outcomes())
+
+    def unknown(self) -> Iterator[str]:
+        """What these runs leave open."""
+        summary = self._summary
+        open_in: dict[str, list[str]] = {}
+        for contrast in self._contrasts:
+            if contrast.open:
+                open_in.setdefault(self._figures(contrast.open), []).append(self._pair(contrast))
+        for figures, pairs in open_in.items():
+            yield self._say("compared.open", pairs=self._some(pairs), figures=figures)
+        if self._broken and self._contrasts:
+            yield self._say("compared.broken-figures", where=self._where(self._broken))
+        watched = _counted(summary, _SAME_LEDGER).tested
+        if unwatched := [name for name, cell in self._cells.items() if cell.runs and not watched.get(name)]:
+            yield self._say("compared.unwatched", where=self._where(unwatched))
+        whole = [
+            (part.at_most, part.held)
+            for check in summary.checks
+            for part in check.cells
+            if _guarantee_of(check) == _SAME_LEDGER and check.kind != "violates"
+            if part.at_most is not None and part.cell not in self._broken
+        ]
+        if whole:
+            most, runs = max(whole)
+            yield self._say("compared.rare", runs=runs, share=self._words.share(most))
+        if (seeds := len(summary.made_from.seeds)) < FEWEST_SEEDS:
+            yield self._say("compared.few-seeds", seeds=seeds, enough=FEWEST_SEEDS)
+
+    # ---- what went wrong ------------------------------------------------------------------------
+
+    def _broken_guarantees(self) -> Iterator[str]:
+        """The worst break of each cell: a split ledger breaks many other guarantees with it."""
+        told: set[str] = set()
+        for one in self._breaks:
+            cells = [cell for cell, count in one.broke.items() if count and cell not in told]
+            if not cells:
+                continue
+            runs = self._runs(sum(one.broke[cell] for cell in cells), sum(one.tested[cell] for cell in cells))
+            if one.guarantee in _BREAKS:
+                what = self._say(_BREAKS[one.guarantee], runs=runs)
+            elif one.guarantee:
+                meaning = Sentence(GUARANTEES[one.guarantee], "guarantees", one.guarantee)
+                what = self._say("compared.broke", guarantee=translate(meaning, self._words.language), runs=runs)
+            else:
+                what = self._say("compared.broke-unnamed", runs=runs)
+            yield self._here_not_there(what, cells, {c: n for c, n in one.tested.items() if c not in self._broken})
+            told.update(cells)
+
+    def _failed_checks(self) -> Iterator[str]:
+        for check in self._summary.checks:
+            is_told = check.kind in BREAKABLE and _guarantee_of(check) in _WORST_FIRST
+            failed = [part for part in check.cells if part.verdict == "does-not-hold" and part.broke]
+            if check.needed and failed and not is_told:
+                runs = self._runs(sum(part.broke for part in failed), sum(part.held + part.broke for part in failed))
+                what = self._say("compared.failed", check=check.id, runs=runs)
+                spared = {part.cell: part.held for part in check.cells if not part.broke}
+                yield self._here_not_there(what, [part.cell for part in failed], spared)
+
+    def _here_not_there(self, what: str, cells: Collection[str], spared: Mapping[str, int]) -> str:
+        others = [cell for cell, runs in spared.items() if runs]
+        if not others:
+            return self._say("compared.here", where=self._where(cells), what=what)
+        there, runs = self._where(others), sum(spared.values())
+        return self._say("compared.here-not-there", where=self._where(cells), what=what, there=there, runs=runs)
+
+    def _runs(self, count: int, total: int) -> str:
+        if total == 1:
+            return self._say("compared.only-run")
+        if count == total:
+            return self._say("compared.all-runs", total=total)
+        return self._say("compared.some-runs", count=count, total=total)
+
+    def _gaps(self) -> Iterator[str]:
+        summary = self._summary
+        if summary.left_over:
+            yield self._say("comparison.unfinished", count=summary.runs, total=summary.runs + summary.left_over)
+        untested = [
+            check.id
+            for check in summary.checks
+            if check.needed and any(part.verdict == "not-tested" and part.untested for part in check.cells)
+        ]
+        if untested:
+            yield self._say("compared.untested", checks=self._some(untested))
+
+    # ---- what differs ---------------------------------------------------------------------------
+
+    def _outcomes(self) -> Iterator[str]:
+        """Steps and motions that end one way in every run of some cells, and another way in others."""
+        ends: dict[str, dict[str, set[str]]] = {}
+        for check in self._summary.checks:
+            for part in check.cells if check.outcome else ():
+                if part.held and not part.broke and not part.untested:
+                    ends.setdefault(check.about, {}).setdefault(check.outcome, set()).add(part.cell)
+        for step, by_outcome in ends.items():
+            if len(by_outcome) > 1 and not set.intersection(*by_outcome.values()):
+                among = set.union(*by_outcome.values())
+                told = tuple(
+                    self._say("compared.ends", outcome=outcome, where=self._where(cells, among))
+                    for outcome, cells in by_outcome.items()
+                )
+                said = format_fact(told, "s", self._words.language)
+                if len(among) == len(self._cells):
+                    yield self._say("compared.step", step=step, ends=said)
+                else:
+                    yield self._say("compared.step-under", step=step, where=self._where(among), ends=said)
+
+    def _greatest_difference(self) -> Iterator[str]:
+        differing = [one for one in self._contrasts if one.shifts]
+        if differing:
+            contrast = max(differing, key=lambda one: max(shift.size for shift in one.shifts))
+            greatest = sorted(contrast.shifts, key=lambda shift: -shift.size)[:2]
+            yield self._contrast(contrast, [shift for shift in contrast.shifts if shift in greatest], ())
+
+    def _contrast(self, contrast: Contrast, shifts: Sequence[Shift], same: Sequence[FigureTold]) -> str:
+        clauses = [self._shift(contrast, shift) for shift in shifts]
+        if same:
+            clauses.append(self._say("compared.same", figures=self._figures(same)))
+        said = format_fact(tuple(clauses), "s", self._words.language) or self._say("compared.nothing-shown")
+        pair = self._pair(contrast)
+        if doubtful := [shift.seeds for shift in shifts if not shift.is_significant]:
+            return self._say("compared.contrast-doubtful", pair=pair, differences=said, seeds=min(doubtful))
+        return self._say("compared.contrast", pair=pair, differences=said)
+
+    def _shift(self, contrast: Contrast, shift: Shift) -> str:
+        figure, ratios = self._figure(shift.figure), shift.ratios
+        if not ratios:
+            after, before = (
+                self._span([self._amount(value, shift.figure.unit) for value in sorted(values)])
+                for values in (shift.after, shift.before)
+            )
+            said = self._say("compared.instead", figure=figure, after=after, before=before)
+        elif all(_CLOSE[0] < ratio < _CLOSE[1] for ratio in ratios):
+            shares = [self._words.units(f"{_short(100 * by)} %") for by in sorted(abs(ratio - 1) for ratio in ratios)]
+            said = self._say(
+                "compared.higher" if ratios[0] > 1 else "compared.lower", figure=figure, share=self._span(shares)
+            )
+        else:
+            said = self._say("compared.times", figure=figure, ratio=self._span([_ratio(ratio) for ratio in ratios]))
+        if len(shift.cells) == len(contrast.cells):
+            return said
+        return self._say("compared.only-under", what=said, where=self._where(shift.cells, contrast.cells))
+
+    def _amount(self, value: float, unit: str) -> str:
+        if unit == "us":
+            return self._words.length(round(value))
+        return self._words.share(Fraction(value)) if unit == "share" else self._words.number(value)
+
+    def _span(self, ascending: Sequence[str]) -> str:
+        low, high = ascending[0], ascending[-1]
+        return low if low == high else self._say("compared.span", low=low, high=high)
+
+    # ---- names ----------------------------------------------------------------------------------
+
+    def _figure(self, figure: FigureTold) -> str:
+        name = self._words.word("figure", figure.metric)
+        return name if figure.stat in {"mean", "total"} else self._say("compared.stat", figure=name, stat=figure.stat)
+
+    def _figures(self, figures: Sequence[FigureTold]) -> str:
+        return format_fact(tuple(map(self._figure, figures)), "and", self._words.language)
+
+    def _pair(self, contrast: Contrast) -> str:
+        after, before = (
+            self._variants(contrast.axis, [name]) if contrast.axis else name
+            for name in (contrast.after, contrast.before)
+        )
+        return self._say("compared.against", after=after, before=before)
+
+    def _where(self, cells: Collection[str], among: Collection[str] = ()) -> str:
+        """Cells by the variants that set them apart from the rest of `among` (all cells); by name if none do."""
+        others = [self._cells[name].choice for name in among or self._cells]
+        own = [cell.choice for name, cell in self._cells.items() if name in cells]
+        taken = {axis.key: list(dict.fromkeys(choice[axis.key] for choice in own)) for axis in self._summary.axes}
+        if sum(all(choice[axis] in taken[axis] for axis in taken) for choice in others) != len(own):
+            return self._some([name for name in self._cells if name in cells])
+        telling = [axis for axis in taken if any(choice[axis] not in taken[axis] for choice in others)]
+        named = [self._variants(axis, taken[axis]) for axis in telling or [a for a in taken if len(taken[a]) == 1]]
+        if len(named) < 2:
+            return named[0] if named else self._say("compared.everywhere")
+        return self._say("compared.with", first=named[0], rest=self._some(named[1:]))
+
+    def _variants(self, axis: str, names: Sequence[str]) -> str:
+        """`Raft and PBFT` for variants that are named after their protocol, else `weighted governance`."""
+        models = {cell.choice[axis]: cell.model for cell in self._summary.cells}
+        if axis == "consensus" and all(models[name] == name for name in names):
+            return self._some([find(self._words.language, "terms", f"{name}.term") or name for name in names])
+        return self._say("compared.variant", variants=self._some(names), axis=axis)
+
+    def _some(self, names: Sequence[str]) -> str:
+        if len(names) > _MOST_NAMED + 1:
+            names = [*names[:_MOST_NAMED], self._say("compared.more", count=len(names) - _MOST_NAMED)]
+        return format_fact(tuple(names), "and", self._words.language)
+
+
+def _short(value: float) -> str:
+    """Whole from 1 on, else one significant digit."""
+    return f"{value:.0f}" if value >= 1 else f"{float(f'{value:.1g}'):f}".rstrip("0").rstrip(".")
+
+
+def _ratio(value: float) -> str:
+    """Two significant digits, and every whole one."""
+    return f"{value:,.0f}" if value >= 10 else f"{float(f'{value:.2g}'):f}".rstrip("0").rstrip(".")

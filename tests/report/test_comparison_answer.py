@@ -1,0 +1,180 @@
+"""The answer of a comparison follows from its runs, comes first everywhere, and says what is not known."""
+
+import json
+from dataclasses import replace
+from fractions import Fraction
+from xml.etree import ElementTree as ET
+
+import msgspec
+import pytest
+from comparison_story import COMPARED, HOLDING, LIED_TO, comparison, shown
+
+from ipchain.api.comparison import Comparison
+from ipchain.api.play import asked_of
+from ipchain.cli.app import main
+from ipchain.experiment.comparison import again
+from ipchain.report.comparison.answer import answer_of
+from ipchain.report.comparison.build_summary import comparison_summary
+from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.scenario.comparison import Compared
+from ipchain.scenario.metric_words import METRICS
+from ipchain.sentences.catalogue import section
+
+EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
+SPLIT = "Under trusting consensus the register split in all 2 runs; under wary consensus in none of 2."
+MESSAGES = Compared("messages_per_final", "mean")
+
+
+def planted(value, seeds, cells=None):
+    """The answer for real runs in which one figure is replaced by `value(cell, seed)`."""
+    real = comparison(HOLDING)
+    first = [run for run in real.runs if run.seed == 1]
+    runs = [
+        msgspec.structs.replace(run, seed=seed, figures={MESSAGES.name: str(Fraction(value(run.cell, seed)))})
+        for run in first
+        for seed in range(1, seeds + 1)
+    ]
+    made = again(
+        real.scenario, runs, cells=cells or list(real.cells), seeds=range(1, seeds + 1), signatures="ideal",
+        strict=False, ended="completed",
+    )  # fmt: skip
+    return comparison_summary(made, figures=[MESSAGES]).answer
+
+
+def english(sentences):
+    return [one.en for one in sentences]
+
+
+def noise(cell, seed):
+    return 100 + (seed * (7 + 4 * len(cell)) + ord(cell[2])) % 23
+
+
+@pytest.mark.parametrize(
+    ("factor", "said"),
+    [
+        (3, "3 times the messages per entry"),
+        (Fraction(1, 4), "0.25 times the messages per entry"),
+        (Fraction(11, 10), "messages per entry 10 % higher"),
+        (Fraction(999, 1000), "messages per entry 0.1 % lower"),
+    ],
+)
+def test_a_planted_difference_is_found_with_its_size_on_its_axis(factor, said):
+    answer = planted(lambda cell, seed: (100 + seed) * (factor if "pbft" in cell else 1), seeds=20)
+    assert answer.text() == f"Qqpbft consensus against qqraft consensus: {said}."
+    assert answer.differences[1].en == "Far network against near network: no change in messages per entry."
+
+
+@pytest.mark.parametrize("seeds", [1, 3, 5])
+def test_with_few_seeds_the_headline_itself_says_that_it_may_be_chance(seeds):
+    answer = planted(lambda cell, seed: (100 + seed) * (3 if "pbft" in cell else 1), seeds)
+    assert f"3 times the messages per entry. With only {seeds} seed" in answer.text()
+    assert "--seeds 1-20" in answer.unknown[-1].en
+
+
+@pytest.mark.parametrize("seeds", [5, 23])
+def test_noise_is_called_neither_a_difference_nor_equality(seeds):
+    answer = planted(lambda cell, seed: noise(cell, seed) + Fraction(len(cell), 100), seeds)
+    assert answer.text() == f"No difference between the cells was shown with {seeds} seeds."
+    assert "messages per entry" in answer.unknown[0].en
+
+
+def test_a_difference_in_some_cells_names_them():
+    answer = planted(lambda cell, seed: (100 + seed) * (2 if cell == "qqpbft+far" else 1), seeds=20)
+    assert english(answer.differences) == [
+        "Qqpbft consensus against qqraft consensus: 2 times the messages per entry under far network.",
+        "Far network against near network: 2 times the messages per entry under qqpbft consensus.",
+    ]
+
+
+def test_from_zero_there_is_no_ratio():
+    assert "5 messages per entry instead of 0" in planted(lambda cell, _: 5 * ("far" in cell), seeds=20).text()
+
+
+def test_cells_that_differ_on_two_axes_are_compared_by_name_and_one_cell_with_nothing():
+    def value(cell, seed):
+        return (100 + seed) * (2 if "far" in cell else 1)
+
+    assert "against qqraft+near: 2 times" in planted(value, 20, ["qqraft+near", "qqpbft+far"]).text()
+    assert "nothing is compared" in planted(value, 2, ["qqpbft+far"]).text()
+
+
+def test_a_failed_expectation_comes_before_any_difference():
+    said = "Under qqraft consensus the expectation qqraftonly failed in all 8 runs."
+    assert said in english(shown(COMPARED).summary.answer.sentences)
+
+
+def test_missing_runs_are_in_the_headline():
+    real = comparison(HOLDING)
+    assert comparison_summary(replace(real, runs=real.runs[:3]), figures=()).answer.text().startswith("Not finished")
+    assert "nothing is known" in comparison_summary(replace(real, runs=()), figures=()).answer.text()
+
+
+@pytest.mark.parametrize("text", [LIED_TO, EXPECTED])
+def test_a_split_is_the_answer_whether_or_not_the_file_expected_it(text):
+    summary = shown(text).summary
+    assert (summary.verdict, summary.answer.register, summary.answer.text()) == ("holds", "split", SPLIT)
+    assert "分裂" in summary.answer.text("zh")
+
+
+def test_a_summary_that_was_stored_without_an_answer_gives_the_same_one():
+    summary = shown(EXPECTED).summary
+    stored = msgspec.to_builtins(summary)
+    del stored["answer"]
+    for check in stored["checks"]:
+        del check["about"], check["outcome"]
+    assert answer_of(msgspec.convert(stored, ComparisonSummary)) == summary.answer
+
+
+def test_without_guarantees_a_whole_register_is_not_claimed():
+    summary = shown(LIED_TO).summary
+    unchecked = msgspec.structs.replace(summary, checks=tuple(one for one in summary.checks if not one.built_in))
+    assert any("it was not checked" in said for said in english(answer_of(unchecked).unknown))
+
+
+def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path, monkeypatch, capsys):
+    def lines(command):
+        assert main(command.split()) == 0
+        return capsys.readouterr().out.splitlines()
+
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "lies.ipchain.yaml").write_text(EXPECTED)
+    run = "run --jobs 1 lies.ipchain.yaml"
+    assert lines(run)[0] == SPLIT
+    for command in (run, f"{run} -q", f"{run} healthy", "compare runs/lies"):
+        assert lines(command)[-1].endswith(SPLIT)
+    folder = tmp_path / "runs/lies"
+    assert json.loads((folder / "summary.json").read_bytes())["answer"]["sentences"][0]["en"] == SPLIT
+    assert SPLIT in (folder / "summary.md").read_text().splitlines()[2]
+    assert {one.text for one in ET.parse(folder / "junit.xml").iter("system-out")} == {SPLIT}
+
+
+def test_python_shows_the_split_wherever_it_shows_the_verdict(tmp_path):
+    (tmp_path / "lies.ipchain.yaml").write_text(EXPECTED)
+    made = Comparison(comparison(EXPECTED), asked_of(tmp_path / "lies.ipchain.yaml"))
+    assert str(made.answer) == SPLIT
+    assert SPLIT in repr(made)
+    assert SPLIT in made._repr_html_()
+
+
+def test_a_motion_that_ends_differently_is_told_by_its_caption():
+    text = """\
+ipchain: 1
+title: Who may suspend?
+duration: 20 s
+offices: {EM: {}, JP: {}, QX: {name: Examplia, near: SG}}
+variants: {governance: {lax: {quota: 2/3}, strict: {quota: 100 %, quota_of: all}}}
+compare: {axes: {governance: [lax, strict]}, seeds: 1-1, metrics: [decision_time]}
+steps:
+  - {id: motion, at: 3 s, say: Suspend QX,
+     propose: {at_office: EM, decision: suspend-office, office: QX, open_for: 9 s}}
+  - vote: {proposal: motion, ballots: {EM: yes, JP: yes, QX: no}}
+expect:
+  - {id: out, decision: {proposal: motion, is: adopted}, where: {governance: lax}}
+  - {id: stays, decision: {proposal: motion, is: rejected}, where: {governance: strict}}
+"""
+    said = "“Suspend QX”: adopted under lax governance; rejected under strict governance."
+    assert shown(text).summary.answer.sentences[-1].en == said
+
+
+def test_every_metric_has_its_name_in_both_languages():
+    assert set(section("en", "word-figure")) == set(section("zh", "word-figure")) == set(METRICS)
