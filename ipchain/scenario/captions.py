@@ -121,7 +121,7 @@ def _step(verb: str, act: StepAction, names: Names) -> Sentence:
         case RotateKey():
             return _say("rotates-key", office=office, which=act.role.value)
         case Propose():
-            return _say("proposes", office=office, purpose=_purpose(act.content, names))
+            return _say("proposes", office=office, purpose=purpose_of(act.content, names))
         case Vote():
             sides = {
                 choice: names.of_offices(code for code, cast in act.ballots if cast == choice) for choice in CHOICES
@@ -132,7 +132,8 @@ def _step(verb: str, act: StepAction, names: Names) -> Sentence:
             assert_never(act)
 
 
-def _purpose(content: Content, names: Names) -> Sentence:
+def purpose_of(content: Content, names: Names) -> Sentence:
+    """What a motion asks for: `suspend Examplia`."""
     match content:
         case AdmitOffice(office):
             return _say("admit", office=names.office(office))

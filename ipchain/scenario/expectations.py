@@ -199,6 +199,8 @@ class Expectation:
     where: tuple[tuple[str, tuple[str, ...]], ...] = ()
     """The cells of a comparison it applies to, as axes with their variants; empty: all of them."""
     runs: Runs = ALL_RUNS
+    answers: Literal["", "yes", "no", "neither"] = ""
+    """For the check that answers the title: the answer if it holds."""
 
 
 GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(

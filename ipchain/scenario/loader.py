@@ -15,6 +15,7 @@ from ipchain.names import OfficeId
 from ipchain.rights.law import law_in
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.scenario.advice import advise, advise_comparison
+from ipchain.scenario.answers import check_answers, with_answer
 from ipchain.scenario.binding import Context, read_fields
 from ipchain.scenario.captions import fault_caption, step_caption
 from ipchain.scenario.comparison import (
@@ -155,6 +156,8 @@ def _examined(
     tree = _tree(found, overrides, report, allow_large=allow_large)
     top = read(tree, TOP, report) if tree is not None else None
     scenario: Scenario | None = None
+    if top is not None:
+        check_answers(top, report)
     if isinstance(tree, MapNode) and top is not None and "compare" in top.key_positions:
         scenario = _compared(tree, top, found, overrides, report, allow_large=allow_large)
     elif top is not None:
@@ -307,7 +310,7 @@ def _scenario(top: ParsedMapping, found: Found, report: ProblemReport, *, allow_
         load=parse_load(top, duration_us, context),
         faults=parse_faults(top, duration_us, context),
         chaos=parse_chaos(top, context),
-        expect=parse_expectations(top, replace(context, steps={step.id: step for step in steps})),
+        expect=with_answer(parse_expectations(top, replace(context, steps={step.id: step for step in steps})), top),
         built_in=top.get("built_in", str) != "off",
         warm_up_us=measure.get("warm_up", int) or 0,
         budget=Budget(

@@ -156,6 +156,11 @@ def _at_end(check: AtEnd, names: Names) -> Sentence:
 def _limit(check: Limit, names: Names) -> Sentence:
     if check.metric == "final_entries" and check.at_office is not None and check.stat == "total":
         return _say("makes-entries", office=names.office(check.at_office), bound=_bounds(check))
+    return _say("figure-is", what=figure_of(check, names), bound=_bounds(check))
+
+
+def figure_of(check: Limit, names: Names) -> Sentence:
+    """The figure that a limit bounds, as a noun."""
     what = _say(f"metric-{check.metric}")
     if check.of:
         what = _say("for-verb", what=what, verb=check.of)
@@ -164,7 +169,7 @@ def _limit(check: Limit, names: Names) -> Sentence:
         what = _say("stat-of", figure=what, stat=_say(f"stat-{check.stat}"))
     if check.at_office is not None:
         what = _say("at-office", what=what, office=names.office(check.at_office))
-    return _say("figure-is", what=what, bound=_bounds(check))
+    return what
 
 
 def _bounds(check: Limit) -> Sentence:

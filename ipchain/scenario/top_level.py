@@ -2,6 +2,7 @@
 
 from typing import Final
 
+from ipchain.scenario.answers import ANSWERS
 from ipchain.scenario.binding import (
     ByForm,
     Context,
@@ -155,6 +156,7 @@ TOP: Final = Group(
         Key("load", Items(LOAD, least=0), "background traffic", default="none"),
         Key("faults", Items(FAULT, least=0), "what goes wrong", default="none"),
         Key("expect", Items(CHECK, least=0), "what must hold", default="nothing to judge"),
+        ANSWERS,
         Key(
             "built_in",
             OneOf("switch", {"on": "built-in guarantees are judged", "off": "only what is written is judged"}),

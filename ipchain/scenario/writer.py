@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from ipchain.scenario.answers import answers_lines
 from ipchain.scenario.binding import write_fields
 from ipchain.scenario.comparison import Choice, ComparisonPlan, compare_lines
 from ipchain.scenario.consensus import consensus_lines
@@ -169,6 +170,7 @@ def _compared(scenario: Scenario, plan: ComparisonPlan) -> Iterator[Line]:
         found["expect"] = (
             list(expect_lines(every_expectation(of_variant))) if dict(cell.cell).get("expect") else expected
         )
+        found["answers"] = list(answers_lines(every_expectation(cells)))
         written[cell.cell] = found
     return comparison_lines(scenario, plan, written)
 
@@ -247,6 +249,7 @@ def _lines(scenario: Scenario, origin: _Origin) -> Iterator[Line]:
         yield from chaos_lines(chaos)
     # A single cell has no comparison that `where` and `runs` could refer to.
     yield from expect_lines([replace(one, where=(), runs=ALL_RUNS) for one in scenario.expect])
+    yield from answers_lines(scenario.expect)
     yield Line(f"built_in: {'on' if scenario.built_in else 'off'}", "built_in")
     yield Line("measure:")
     yield Line(f"  warm_up: {span_text(scenario.warm_up_us)}", "measure.warm_up")

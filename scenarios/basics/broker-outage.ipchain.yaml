@@ -93,3 +93,6 @@ expect:
   - id: the-end-of-the-story
     at_end: {right: kaze-mark, owner: aurora, at_offices: all}
     workstream: use-cases
+
+# ---- the check that answers the title ---------------------------------------
+answers: nothing-lost

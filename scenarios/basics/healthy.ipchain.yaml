@@ -123,3 +123,6 @@ expect:
       licensees: [daintree]
       at_offices: all
     workstream: use-cases
+
+# ---- the check that answers the title ---------------------------------------
+answers: same-ledger

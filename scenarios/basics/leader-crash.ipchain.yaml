@@ -118,3 +118,6 @@ expect:
   - id: the-end-of-the-story
     at_end: {right: carioca-mark, owner: borealis, at_offices: all}
     workstream: use-cases
+
+# ---- the check that answers the title ---------------------------------------
+answers: nothing-lost

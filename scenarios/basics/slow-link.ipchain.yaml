@@ -124,3 +124,6 @@ expect:
   - id: the-end-of-the-story
     at_end: {right: alpina-mark, owner: carioca, at_offices: all}
     workstream: use-cases
+
+# ---- the check that answers the title ---------------------------------------
+answers: {check: the-others-hardly-notice, if_holds: no}

@@ -114,3 +114,6 @@ expect:
     outcome: {step: filing-after-pacifica, is: final}
     workstream: use-cases
     why: The office that led is gone, and another one goes on without a gap
+
+# ---- the check that answers the title ---------------------------------------
+answers: pacifica-is-expelled

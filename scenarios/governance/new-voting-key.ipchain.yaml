@@ -98,3 +98,6 @@ expect:
   - id: the-mark-stands-everywhere
     at_end: {right: aurora-mark, owner: aurora, at_offices: all}
     workstream: regulation
+
+# ---- the check that answers the title ---------------------------------------
+answers: the-planned-change-is-final

@@ -109,3 +109,6 @@ expect:
     outcome: {step: filing-at-norland, is: final}
     within: 10 s
     workstream: governance
+
+# ---- the check that answers the title ---------------------------------------
+answers: the-first-forgery-stands

@@ -125,3 +125,6 @@ expect:
     limit: {metric: decision_time, stat: max, below: 10 s}
     workstream: governance
     severity: should
+
+# ---- the check that answers the title ---------------------------------------
+answers: four-of-seven-suspend

@@ -155,3 +155,6 @@ expect:
   - id: the-end-of-the-story
     at_end: {right: gozo-mark, owner: gozo, at_offices: all}
     workstream: use-cases
+
+# ---- the check that answers the title ---------------------------------------
+answers: {check: malta-is-heard, if_holds: neither}

@@ -91,3 +91,6 @@ expect:
   - id: everybody-sees-the-licence
     at_end: {right: lumen-mark, owner: lumen, licensees: [nordlys], at_offices: all}
     workstream: use-cases
+
+# ---- the check that answers the title ---------------------------------------
+answers: only-two-offices-read-the-terms

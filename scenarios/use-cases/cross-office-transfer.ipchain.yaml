@@ -170,3 +170,6 @@ expect:
   - id: one-owner
     always: one-owner
     workstream: regulation
+
+# ---- the check that answers the title ---------------------------------------
+answers: the-portfolio-is-half-sold

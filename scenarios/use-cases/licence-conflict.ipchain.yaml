@@ -127,3 +127,6 @@ expect:
   - id: one-owner
     always: one-owner
     workstream: regulation
+
+# ---- the check that answers the title ---------------------------------------
+answers: switzerland-stops-the-second

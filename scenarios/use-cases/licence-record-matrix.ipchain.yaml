@@ -157,3 +157,6 @@ expect:
   - id: one-owner
     always: one-owner
     workstream: regulation
+
+# ---- the check that answers the title ---------------------------------------
+answers: effect-in-three-of-eleven

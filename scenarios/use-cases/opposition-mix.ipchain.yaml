@@ -162,3 +162,6 @@ expect:
   - id: life-cycle
     always: life-cycle
     workstream: regulation
+
+# ---- the check that answers the title ---------------------------------------
+answers: when-it-is-safe

@@ -148,3 +148,6 @@ expect:
   - id: nothing-lost
     always: nothing-lost
     workstream: regulation
+
+# ---- the check that answers the title ---------------------------------------
+answers: jp-loses-the-priority

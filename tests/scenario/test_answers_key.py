@@ -1,0 +1,65 @@
+"""The key `answers` marks one expectation, survives being written out, and breaks no override."""
+
+import pytest
+
+from ipchain.scenario.loader import cells_of, examine, load, parse
+from ipchain.scenario.writer import resolved
+
+FILE = """\
+ipchain: 1
+title: {title}
+offices: [EM, JP, AU]
+duration: 20 s
+expect:
+  - {{id: one-ledger, always: same-ledger}}
+  - {{id: kept, always: nothing-lost}}
+answers: {answers}
+"""
+
+
+def marks(scenario):
+    return {one.id: one.answers for one in scenario.expect if one.answers}
+
+
+def parsed(title="Is anything lost?", answers="kept"):
+    return parse(FILE.format(title=title, answers=answers), "asked.ipchain.yaml")
+
+
+@pytest.mark.parametrize(
+    ("title", "answers", "meaning"),
+    [
+        ("Does the register keep what it has when a line is cut?", "kept", "yes"),
+        ("Is anything lost?", "{check: kept, if_holds: no}", "no"),
+        ("Is anything lost?", "{check: kept, if_holds: neither}", "neither"),
+        ("What is lost?", "kept", "neither"),
+        ("For how long is it kept?", "{check: kept}", "neither"),
+        ('"A cut line: who loses?"', "kept", "neither"),
+        ("线路中断时会丢失什么", "kept", "neither"),
+        ("What, nothing is lost?", "{check: kept, if_holds: yes}", "yes"),
+    ],
+)
+def test_a_check_that_holds_means_yes_unless_the_file_or_an_open_question_says_otherwise(title, answers, meaning):
+    scenario, _ = parsed(title, answers)
+    assert marks(scenario) == {"kept": meaning}
+    assert marks(parse(resolved(scenario), "again")[0]) == {"kept": meaning}
+
+
+def test_an_unknown_check_is_an_error_with_a_suggestion():
+    scenario, (problem,) = parsed(answers="kep")
+    assert scenario is None
+    assert (problem.code, problem.spot.line) == ("E404", 8)
+    assert problem.message == "there is no expectation 'kep'"
+    assert "kept" in problem.note
+
+
+def test_replacing_the_expectations_drops_the_key_and_naming_an_unknown_one_does_not():
+    assert marks(load("healthy"))
+    assert marks(load("healthy", overrides=("expect=[{always: one-owner}]",))) == {}
+    assert examine("healthy", overrides=("answers=nothing",))[0] is None
+
+
+def test_in_a_comparison_only_the_cells_with_the_check_have_the_mark():
+    compared = load("two-stories", overrides=("answers=bft-stays-correct",))
+    for scenario in (compared, parse(resolved(compared), "again")[0]):
+        marked = {dict(cell.cell)["consensus"] for cell in cells_of(scenario) if marks(cell)}
+        assert marked == {"pbft", "hotstuff"}
