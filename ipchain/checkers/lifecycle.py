@@ -13,6 +13,7 @@ from typing import Final
 
 from ipchain.checkers.title import POSITION_SHIFT, TAKES_EFFECT, asked_for
 from ipchain.checkers.verdict import CheckCount, Record
+from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.rights.actions import Assign
@@ -36,14 +37,14 @@ TRANSITIONS: Final[Mapping[str, tuple[Transition, ...]]] = {
     "freeze": (Transition.FREEZE,),
     "unfreeze": (Transition.UNFREEZE,),
 }
-"""The transitions that each verb may cause. `register` and `answer` open the part instead (see `_moves`)."""
+"""The transitions that each verb may cause. `register`, `answer` and `take` open the part (see `_moves`)."""
 
 _TABLE_WHERE_NOT_KEPT: Final = OppositionMode.NONE
 """An office that keeps no such right can only decline it; every table has that row."""
 
 
 class LifeCycles:
-    """Finds the table for an entry: that of the law in force when the right entered the signer's register."""
+    """Finds the table for an entry: that of the law in force when the right entered its register."""
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
         self._offices = tuple(profiles)
@@ -58,14 +59,14 @@ class LifeCycles:
 
     def of(self, event: EntryExecuted) -> LifeCycle | None:
         """Return the table. Call it for the entries of a right in ledger order."""
-        first = self._by_height[0].get((event.signer, event.kind))
+        first = self._by_height[0].get((event.register, event.kind))
         if len(self._by_height) == 1 or first is None:
             return first
         # `X/2` is split off `X` and inherits its parts.
-        part = (event.right.partition("/")[0], event.signer)
+        part = (event.right.partition("/")[0], event.register)
         if event.status_after and not event.status_before and part[0] == event.right:
             since = max(height for height in self._by_height if height <= event.height)
-            self._opened[part] = self._by_height[since][event.signer, event.kind]
+            self._opened[part] = self._by_height[since][event.register, event.kind]
         return self._opened.get(part, first)
 
 
@@ -109,17 +110,17 @@ class LifeCycleRespected:
                 (event.office,),
                 ((now, event),) if shown is None else (shown, (now, event)),
                 office=event.office,
-                register=event.signer,
+                register=event.register,
                 right=event.right,
                 verb=event.verb,
                 outcome=event.outcome,
-                left=self._states.get((event.right, event.signer), ""),
+                left=self._states.get((event.right, event.register), ""),
                 before=event.status_before,
                 after=event.status_after,
                 at=now,
             )
         if shown is None and event.verb not in NON_RIGHT_VERBS:
-            self._states[event.right, event.signer] = event.status_after
+            self._states[event.right, event.register] = event.status_after
 
     def close(self, end: Micros) -> None:
         """No final check is needed."""
@@ -137,6 +138,8 @@ class LifeCycleRespected:
             if before == after or (cycle is not None and after in by_the_calendar(cycle, before)):
                 return ""
             return "life-cycle.moved-without-effect"
+        if event.verb in BORDER_VERBS and before == after:
+            return ""  # Of what crosses a link, only a new part changes a state.
         if cycle is None:
             return "life-cycle.no-table"
         key = (cycle.name, event.verb)
@@ -162,7 +165,7 @@ class LifeCycleRespected:
 
     def _follows(self, event: EntryExecuted, cycle: LifeCycle | None) -> bool:
         """True if the entry found the previous state, or one that the calendar led to."""
-        left = self._states.get((event.right, event.signer))
+        left = self._states.get((event.right, event.register))
         if left is None:
             # Never seen: not there yet, or split off from a right that was.
             return not event.status_before or self._is_split_off(event.right)
@@ -196,9 +199,9 @@ def _cycle(office: OfficeLaw, kind: Kind) -> LifeCycle:
 
 def _moves(cycle: LifeCycle, verb: str) -> frozenset[tuple[str, str]]:
     """Every (before, after) that an act under this verb may show, dates between the two included."""
-    if verb in {"register", "answer"}:
+    if verb in {"register", "answer", "take"}:
         # The term of an extension runs from the request, so a late answer may find it over.
-        opened = set(by_the_calendar(cycle, cycle.opened.value)) if verb == "answer" else {cycle.opened.value}
+        opened = set(by_the_calendar(cycle, cycle.opened.value)) if verb != "register" else {cycle.opened.value}
         declined = cycle.row(State.NONE, Transition.DECLINE)
         if verb == "answer" and declined is not None:
             opened.add(declined.to.value)

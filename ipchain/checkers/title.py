@@ -6,6 +6,7 @@ The first office to execute a ledger position defines its owners of record. From
 - Only acts that may transfer title change it.
 - An assignment moves exactly the named share, from a party that holds it.
 - No assignment is refused as `not-owner` to a party that holds the share.
+- A packet of another ledger brings the owners that it names, or leaves them as they were.
 - Every other office shows the same owners.
 
 `ipchain.rights` decides whether the law allowed the transfer.
@@ -15,7 +16,10 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.checkers.verdict import CheckCount, Record
+from ipchain.encoding import decode
 from ipchain.errors import EncodingError
+from ipchain.interop.packets import Packet, Take
+from ipchain.interop.proofs import Proof
 from ipchain.ledger.transaction import transaction_of
 from ipchain.names import Micros
 from ipchain.office.state import NON_RIGHT_VERBS
@@ -122,6 +126,8 @@ class OneOwner:
             return "one-owner.owner-refused"
         if event.outcome not in TAKES_EFFECT:
             return "" if same_owners(owners, before) else "one-owner.moved-without-effect"
+        if event.verb == "take" and not same_owners(owners, before):
+            return "" if is_whole(owners) and same_owners(owners, _brought(event.body)) else "one-owner.not-as-asked"
         if event.verb not in _MOVES_TITLE:
             return "" if same_owners(owners, before) else "one-owner.moved-by-other-act"
         if not is_whole(owners):
@@ -163,6 +169,23 @@ def _holds_the_share(action: Action | None, owners: Owners) -> bool:
     share = Fraction(action.share_numerator, action.share_denominator)
     holds = is_whole(owners) and by_party(owners).get(action.assignor, Fraction(0)) >= share
     return holds and action.assignor != action.assignee
+
+
+def _brought(body: bytes) -> Owners:
+    """The owners that the packet in a `take` names."""
+    packet = packet_in(body)
+    if packet is None or packet.dossier is None:
+        return NOBODY
+    return tuple((owner, share, whole) for _, _, owner, share, whole in packet.dossier.tokens)
+
+
+def packet_in(body: bytes) -> Packet | None:
+    """The packet that a `take` hands in; None when its bytes have none."""
+    try:
+        item = decode(decode(transaction_of(body).payload, Take).proof, Proof).item
+    except EncodingError:
+        return None
+    return item if isinstance(item, Packet) else None
 
 
 def is_whole(owners: Owners) -> bool:

@@ -77,7 +77,7 @@ def broken(ledger, events=None, courts=None):
         if type(event) is EntryExecuted:
             for checker in checkers:
                 checker.observe(0, event)
-    return [checker.name for checker in checkers if checker.tally.violations]
+    return [checker.name for checker in checkers if checker.tally.breach]
 
 
 class TestExtension:
