@@ -21,7 +21,7 @@ from ipchain.scenario.metric_words import METRICS
 from ipchain.sentences.catalogue import section
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
-SPLIT = "Under trusting consensus the register split in all 2 runs; under wary consensus in none of 2."
+SPLIT = "Under trusting consensus the register split in both runs; under wary consensus in none of 2."
 MESSAGES = Compared("messages_per_final", "mean")
 
 
@@ -86,8 +86,18 @@ def test_a_difference_in_some_cells_names_them():
     ]
 
 
+def test_the_headline_is_about_the_first_axis_unless_its_difference_is_small():
+    def first_words(factor):
+        def value(cell, seed):
+            return (100 + seed) * (factor if "pbft" in cell else 1) * (9 if "far" in cell else 1)
+
+        return planted(value, seeds=20).text().split()[0]
+
+    assert (first_words(2), first_words(Fraction(101, 100))) == ("Qqpbft", "Far")
+
+
 def test_from_zero_there_is_no_ratio():
-    assert "5 messages per entry instead of 0" in planted(lambda cell, _: 5 * ("far" in cell), seeds=20).text()
+    assert "messages per entry at 5 instead of 0" in planted(lambda cell, _: 5 * ("far" in cell), seeds=20).text()
 
 
 def test_cells_that_differ_on_two_axes_are_compared_by_name_and_one_cell_with_nothing():

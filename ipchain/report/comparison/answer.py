@@ -1,7 +1,7 @@
 """The answer of a comparison: where the register broke, else what differs between the cells, and what is not known.
 
 It is computed from the summary alone, so stored comparisons have one too. The headline takes the first two of: broken
-guarantees, failed checks, missing runs, the greatest difference, and steps that end differently.
+guarantees, failed checks, missing runs, the main difference, and steps that end differently.
 
 Not here: which figures differ (`contrasts`), and the answer of a single run (`ipchain.report.answer`).
 """
@@ -37,6 +37,7 @@ _WORST_FIRST: Final = (
 """`faults-strike` is about the scenario, not the register. The empty name is for an unnamed guarantee."""
 
 _MOST_NAMED: Final = 4
+_LARGE: Final = 0.1
 _CLOSE: Final = (0.8, 1.25)
 """Between these ratios a difference is given in per cent."""
 
@@ -125,8 +126,8 @@ class _Writer:
             return (self._say("compared.no-runs"),)
         trouble = (*self._broken_guarantees(), *self._failed_checks(), *self._gaps())
         # The figures of a broken register make no headline.
-        greatest = () if self._broken else tuple(self._greatest_difference())
-        found = (*trouble, *greatest, *self._outcomes())
+        main = () if self._broken else tuple(self._main_difference())
+        found = (*trouble, *main, *self._outcomes())
         if found:
             return found
         if len(self._cells) == 1:
@@ -146,7 +147,9 @@ class _Writer:
             if contrast.open:
                 open_in.setdefault(self._figures(contrast.open), []).append(self._pair(contrast))
         for figures, pairs in open_in.items():
-            yield self._say("compared.open", pairs=self._some(pairs), figures=figures)
+            yield self._say(
+                "compared.open", pairs=format_fact(tuple(pairs), "s", self._words.language), figures=figures
+            )
         if self._broken and self._contrasts:
             yield self._say("compared.broken-figures", where=self._where(self._broken))
         watched = _counted(summary, _SAME_LEDGER).tested
@@ -205,6 +208,8 @@ class _Writer:
     def _runs(self, count: int, total: int) -> str:
         if total == 1:
             return self._say("compared.only-run")
+        if count == total == 2:
+            return self._say("compared.both-runs")
         if count == total:
             return self._say("compared.all-runs", total=total)
         return self._say("compared.some-runs", count=count, total=total)
@@ -243,12 +248,20 @@ class _Writer:
                 else:
                     yield self._say("compared.step-under", step=step, where=self._where(among), ends=said)
 
-    def _greatest_difference(self) -> Iterator[str]:
-        differing = [one for one in self._contrasts if one.shifts]
-        if differing:
-            contrast = max(differing, key=lambda one: max(shift.size for shift in one.shifts))
-            greatest = sorted(contrast.shifts, key=lambda shift: -shift.size)[:2]
-            yield self._contrast(contrast, [shift for shift in contrast.shifts if shift in greatest], ())
+    def _main_difference(self) -> Iterator[str]:
+        """The file names first what it asks about: the first axis and figure with a large difference, else any."""
+        axes, figures = [*(axis.key for axis in self._summary.axes), ""], self._summary.figures
+        found = [(contrast, shift) for contrast in self._contrasts for shift in contrast.shifts]
+        if large := [one for one in found if one[1].size >= _LARGE]:
+            contrast, main = min(
+                large, key=lambda one: (axes.index(one[0].axis), figures.index(one[1].figure), -one[1].size)
+            )
+        elif found:
+            contrast, main = max(found, key=lambda one: one[1].size)
+        else:
+            return
+        others = sorted((shift for shift in contrast.shifts if shift is not main), key=lambda shift: -shift.size)
+        yield self._contrast(contrast, [main, *others[:1]], ())
 
     def _contrast(self, contrast: Contrast, shifts: Sequence[Shift], same: Sequence[FigureTold]) -> str:
         clauses = [self._shift(contrast, shift) for shift in shifts]
