@@ -16,6 +16,7 @@ _FIRST_FILE: Final = "my-question.ipchain.yaml"
 _FIRST: Final = b"""\
 ipchain: 1
 title: Who owns a design that is sold while its office is down?
+answers: birch-owns-it           # the expectation that answers the title
 duration: 2 min
 offices: [JP, KR, GB]            # more: ipchain list offices
 

@@ -1,4 +1,4 @@
-# A sample for the tests of the scenario language.
+# To change this scenario: ipchain scenarios copy cable-cut
 ipchain: 1
 title: A sale and a licence while one office is cut off
 description: >

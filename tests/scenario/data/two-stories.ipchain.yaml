@@ -1,4 +1,4 @@
-# A sample for the tests of the scenario language.
+# To change this scenario: ipchain scenarios copy two-stories
 ipchain: 1
 title: Three ways to agree, two ways to vote, one dishonest office
 description: >
