@@ -40,6 +40,13 @@ VERBS: Final = (
     ),
     Verb("explain", "ipchain.cli.explain:explain", "Start here", "Explain a scenario, a keyword or an error code."),
     Verb(
+        "import",
+        "ipchain.cli.import_preview:preview",
+        "Start here",
+        "Show which rights a scenario would take from the files of a register, and which not.",
+        "Exit codes: 0 all can be taken, 1 some records cannot, 2 wrong usage or unreadable files.",
+    ),
+    Verb(
         "run",
         "ipchain.cli.run:run",
         "Start here",

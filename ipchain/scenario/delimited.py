@@ -43,10 +43,15 @@ _GROUPED: Final = re.compile(r"[+-]?\d{1,3}([ '.,])\d{3}(?:\1\d{3})*(?:(?!\1)[.,
 
 
 class TableRow(NamedTuple):
-    """The cells of a row without surrounding space and trailing empty cells, and the line on which it begins."""
+    """The cells of a row without surrounding space and trailing empty cells, and the line on which it begins.
+
+    `number` counts rows as a spreadsheet does, and `width` the cells as written.
+    """
 
     line: int
     cells: tuple[str, ...]
+    number: int = 0
+    width: int = 0
 
     def cell(self, column: int) -> str:
         """The cell in a column; empty if the row is shorter."""
@@ -70,25 +75,42 @@ class Table:
         return Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice)
 
 
-def read_table(raw: bytes, name: str, *header_tests: Callable[[Sequence[str]], object], example: str = "") -> Table:
+def read_table(
+    raw: bytes,
+    name: str,
+    *header_tests: Callable[[Sequence[str]], object],
+    example: str = "",
+    encoding: str = "",
+    allow_stray_quotes: bool = False,
+) -> Table:
     """The table under the first row that passes a header test; earlier tests win.
 
+    `encoding` counts for a text without a byte order mark. `allow_stray_quotes` is for exports that quote nothing: a
+    quote that does not enclose a cell is then part of its text.
     Raises ScenarioError, which suggests the header `example` if no row passes.
     """
-    text, is_guessed = _decoded(raw, name)
-    source = Source.of(name, re.sub(r"\r+\n|\r", "\n", text.replace("\ufeff", "").removesuffix("\x1a")))
+    text, is_guessed = _decoded(raw, name, encoding)
+    source = Source.of(name, re.sub(r"\r+\n?", _line_ends, text.replace("\ufeff", "").removesuffix("\x1a")))
+    rows_of = _rows_with_stray_quotes if allow_stray_quotes else _rows
     declared = re.match(r'"?sep=(.)', source.lines[0], re.IGNORECASE) if source.lines else None
     separators = (declared[1],) if declared and declared[1] != '"' else _SEPARATORS
     for is_header, separator in product(header_tests, separators):
         # A wrong separator can make quotes look unbalanced.
         top: list[TableRow] = []
         with suppress(ScenarioError):
-            top.extend(islice(_rows(source, separator), MOST_TITLE_ROWS + 1))
+            top.extend(islice(rows_of(source, separator), MOST_TITLE_ROWS + 1))
         at = next((at for at, row in enumerate(top) if is_header(row.cells)), None)
         if at is not None:
-            rows = [top[at], *(row for row in islice(_rows(source, separator), at, None) if row.cells != top[at].cells)]
+            rows = [
+                top[at],
+                *(row for row in islice(rows_of(source, separator), at, None) if row.cells != top[at].cells),
+            ]
             margin = min(next(column for column, cell in enumerate(row.cells) if cell) for row in rows)
-            header, *body = (TableRow(row.line, row.cells[margin:]) for row in rows)
+            header, *body = (
+                (TableRow(row.line, row.cells[margin:], row.number, row.width - margin) for row in rows)
+                if margin
+                else rows
+            )
             return Table(source, separator, is_guessed, tuple(top[:at]), header, tuple(body))
     note = f"write '{example}'" if example else ""
     raise ScenarioError([Problem("E203", Position(source, 1, 1), "no line names the columns", note)])
@@ -123,7 +145,11 @@ class NumberReader:
         return Fraction(text.replace(",", "."))
 
 
-def _decoded(raw: bytes, name: str) -> tuple[str, bool]:
+def _line_ends(found: re.Match[str]) -> str:
+    return "\n" if found[0][-1] == "\n" else "\n" * len(found[0])
+
+
+def _decoded(raw: bytes, name: str, stated: str) -> tuple[str, bool]:
     """The text, and whether its encoding is a guess."""
     start = Position(Source(name, ()), 1, 1)
     for signature, kind in _NOT_TEXT.items():
@@ -133,6 +159,7 @@ def _decoded(raw: bytes, name: str) -> tuple[str, bool]:
     even, odd = raw[:1024:2].count(0), raw[1:1024:2].count(0)
     if not encoding and abs(even - odd) * 8 > len(raw[:1024]):
         encoding = "utf-16-le" if odd > even else "utf-16-be"
+    encoding = encoding or stated
     try:
         return raw.decode(encoding or "utf-8"), False
     except UnicodeDecodeError as error:
@@ -147,18 +174,57 @@ def _rows(source: Source, separator: str) -> Iterator[TableRow]:
     reader = csv.reader((f"{line}\n" for line in (*source.lines, "")), delimiter=separator, skipinitialspace=True)
     line = 1
     with suppress(csv.Error):  # a cell above the size limit
-        for written in reader:
+        for number, written in enumerate(reader, 1):
             if reader.line_num > len(source.lines) and written:
                 break  # an open quote has swallowed the empty line that was added above
-            cells = [_unwrapped(cell.strip().strip("\u200b")) for cell in written]
-            while cells and not cells[-1]:
-                cells.pop()
-            if cells:
-                yield TableRow(line, tuple(cells))
+            if cells := _cells(written):
+                yield TableRow(line, cells, number, len(written))
             line = reader.line_num + 1
     if line <= len(source.lines):
         said = "a quote in this row is never closed, or a cell is too long"
         raise ScenarioError([Problem("E101", Position(source, line, 1), said, "close it with the same quote")])
+
+
+def _rows_with_stray_quotes(source: Source, separator: str) -> Iterator[TableRow]:
+    """Like `_rows`. A quoted cell spans lines only if it is closed properly, and holds no whole row of the table."""
+    mark = re.escape(separator)
+    cell = re.compile(rf' *"((?:[^"]|"")*+)" *(?:{mark}|\Z)|([^{mark}]*)(?:{mark}|\Z)')
+    lines, at, number, width = source.lines, 0, 0, 0
+    while at < len(lines):
+        line, number, first = lines[at], number + 1, at + 1
+        at += 1
+        if '"' not in line:
+            written = line.split(separator)
+        else:
+            following = (f"{lines[one]}\n" for one in range(at - 1, min(at + _MOST_LINES, len(lines))))
+            reader = csv.reader(following, delimiter=separator, skipinitialspace=True, strict=True)
+            try:
+                written = next(reader)
+            except csv.Error:
+                written = []
+            spanned = lines[at - 1 : at - 1 + reader.line_num] if reader.line_num > 1 else ()
+            if written and sum(one.count(separator) + 1 >= width > 2 for one in spanned) < 2:
+                at += reader.line_num - 1
+            else:
+                found = cell.finditer(f"{line}{separator}")
+                written = [one[2] if one[1] is None else one[1].replace('""', '"') for one in found][:-1]
+        if cells := _cells(written):
+            width = max(width, len(written)) if number <= MOST_TITLE_ROWS else width
+            yield TableRow(first, cells, number, len(written))
+
+
+_MOST_LINES: Final = 500
+"""Of one row that may hold stray quotes."""
+
+
+def _cells(written: Sequence[str]) -> tuple[str, ...]:
+    cells = list(map(str.strip, written))
+    whole = "".join(cells)
+    if "\u200b" in whole or '="' in whole:
+        cells = [_unwrapped(cell.strip("\u200b")) for cell in cells]
+    while cells and not cells[-1]:
+        cells.pop()
+    return tuple(cells)
 
 
 def _unwrapped(cell: str) -> str:

@@ -1,7 +1,8 @@
 """Find scenario files, the files they refer to, and the data shipped with the package.
 
 An existing path wins over a shipped scenario, which wins over the path with the suffix added. A scenario can refer
-(`extends`, `delays`) only to regular files in its own folder or below, so an untrusted one cannot read other files.
+(`extends`, `delays`, `holdings`) only to regular files in its own folder or below, so an untrusted one cannot read
+other files.
 
 A wheel holds `nodes/` and `scenarios/` inside the package; a checkout keeps them beside it. `importlib.resources` reads
 both, and zipped wheels too.
@@ -64,12 +65,31 @@ Neighbour = Callable[[str], bytes]
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """A scenario file: its short name, display path and bytes, and a reader for the files it refers to."""
+    """A scenario file: its short name, display path and bytes, and a reader for the files it refers to.
+
+    `folder` gives the names of the data files in a folder beside it; none if the name is not that of a folder.
+    """
 
     name: str
     path: str
     raw: bytes
     neighbour: Neighbour
+    folder: Callable[[str], tuple[str, ...]] = lambda _: ()
+
+
+MOST_DATA_BYTES: Final = 256 << 20
+_DATA_SUFFIXES: Final = (".csv", ".tsv", ".tab", ".txt", ".psv", ".xml", ".xlsx", ".xls", ".ods", ".zip", ".gz")
+
+
+def is_data_file(name: str) -> bool:
+    """True for the path of a table, an XML file or an archive that is neither hidden nor a program's lock file."""
+    return name.lower().endswith(_DATA_SUFFIXES) and not re.search(r"(?:^|/)(?:\.[^./]|~\$|__MACOSX)", name)
+
+
+def data_files_in(folder: Path) -> tuple[str, ...]:
+    """The data files in a folder and below, as sorted relative paths. Links to folders are not followed."""
+    found = (Path(place, name) for place, _, names in os.walk(folder) for name in names)
+    return tuple(sorted(filter(is_data_file, (path.relative_to(folder).as_posix() for path in found))))
 
 
 def find(name_or_path: str | Path) -> Found:
@@ -81,14 +101,14 @@ def find(name_or_path: str | Path) -> Found:
         raise UsageError("the name of this file is not UTF-8; rename it")
     path = Path(wanted)
     if _is_file(path):
-        return Found(short_name(path.name), wanted, _read(path), _beside(path.parent))
+        return Found(short_name(path.name), wanted, _read(path), _beside(path.parent), _folders_beside(path.parent))
     shipped = shipped_scenarios()
     same = [(name, file) for name, file in shipped if wanted in {name, name.rpartition("/")[2]}]
     if len(same) > 1:
         raise UsageError(f"'{shortened(wanted)}' means several scenarios: {listed(name for name, _ in same)}")
     if same:
         full, file = same[0]
-        return Found(full.rpartition("/")[2], full, file.read_bytes(), _shipped_beside(full, dict(shipped)))
+        return Found(full.rpartition("/")[2], full, file.read_bytes(), _shipped_beside(full))
     if path.name and _is_file(written := path.with_name(path.name + SUFFIX)):
         return find(written)
     if _is_folder(path):
@@ -139,7 +159,10 @@ def from_text(text: ScenarioText) -> Found:
             raise NotReadable(f"'{shortened(wanted)}' was not carried along")
         return files[wanted]
 
-    return Found(text.name, text.path, text.source, read)
+    def folder(wanted: str) -> tuple[str, ...]:
+        return tuple(name for name in sorted(files) if name.startswith(f"{wanted}/") and is_data_file(name))
+
+    return Found(text.name, text.path, text.source, read, folder)
 
 
 def no_neighbour(name: str) -> bytes:
@@ -165,18 +188,29 @@ def _beside(folder: Path) -> Neighbour:
             raise NotReadable(f"'{shortened(name)}' leads out of this scenario's folder")
         if not _is_file(path):
             raise NotReadable(f"there is no file '{shortened(name)}' in this scenario's folder")
-        if path.stat().st_size > LARGE_SCENARIO.size_bytes:
-            raise NotReadable(f"'{shortened(name)}' is larger than {LARGE_SCENARIO.size_bytes >> 20} MiB")
-        return _read(path)
+        most_bytes = MOST_DATA_BYTES if is_data_file(name) else LARGE_SCENARIO.size_bytes
+        if path.stat().st_size > most_bytes:
+            raise NotReadable(f"'{shortened(name)}' is larger than {most_bytes >> 20} MiB")
+        return _read(path, most_bytes)
 
     return read
 
 
-def _shipped_beside(full: str, shipped: dict[str, Traversable]) -> Neighbour:
+def _folders_beside(folder: Path) -> Callable[[str], tuple[str, ...]]:
+    def names(name: str) -> tuple[str, ...]:
+        path = folder.joinpath(*checked_parts(name)).resolve()
+        is_inside = path.is_relative_to(folder.resolve()) and _is_folder(path)
+        return tuple(f"{name}/{inner}" for inner in data_files_in(path)) if is_inside else ()
+
+    return names
+
+
+def _shipped_beside(full: str) -> Neighbour:
     def read(name: str) -> bytes:
         parts = (*full.split("/")[:-1], *checked_parts(name))
-        file = shipped.get("/".join(parts).removesuffix(SUFFIX))
-        if file is None:
+        path = "/".join(parts)
+        file = shipped("scenarios").joinpath(path if is_data_file(path) else path.removesuffix(SUFFIX) + SUFFIX)
+        if not file.is_file():
             raise NotReadable(f"there is no shipped file '{shortened(name)}' beside this one")
         return file.read_bytes()
 
@@ -197,10 +231,10 @@ def _is_folder(path: Path) -> bool:
         return False
 
 
-def _read(path: Path) -> bytes:
+def _read(path: Path, most_bytes: int = LARGE_SCENARIO.size_bytes) -> bytes:
     """At most one byte more than the guard allows: it refuses the rest without reading it."""
     try:
         with path.open("rb") as file:
-            return file.read(LARGE_SCENARIO.size_bytes + 1)
+            return file.read(min(most_bytes, path.stat().st_size or most_bytes) + 1)
     except OSError as error:
         raise ComputerError(f"{path}: {error.strerror or 'cannot be read'}") from error

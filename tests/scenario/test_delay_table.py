@@ -75,7 +75,7 @@ def test_a_table_that_cannot_be_read_with_certainty_names_the_cause(raw, code, l
 def test_rows_keep_their_text_and_line_in_every_encoding(encoding, separator):
     text = 'Marks\r\n\r\nnumber/owner\r\n="007"/"Müller,\r\nKöln"\r\nnumber/owner\r\n8/ Ann /\r\n'
     table = read_table(text.replace("/", separator).encode(encoding), "x", lambda cells: "number" in cells)
-    assert table.rows == ((4, ("007", "Müller,\nKöln")), (7, ("8", "Ann")))
+    assert tuple(row[:2] for row in table.rows) == ((4, ("007", "Müller,\nKöln")), (7, ("8", "Ann")))
     assert table.is_encoding_guessed == (encoding == "cp1252")
 
 
