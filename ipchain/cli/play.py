@@ -135,7 +135,8 @@ def play(
     again = reproduce_run(filed.summary, planned.scenario)
     again += " --allow-large" if planned.allow_large else ""
     in_all_us = (monotonic_ns() - began_ns) // 1000
-    return Done(planned, Shown(filed.summary, filed.folder, filed.outcome, again, in_all_us), code_of(filed.summary))
+    shown = Shown(filed.summary, filed.folder, filed.outcome, again, in_all_us, filed.language)
+    return Done(planned, shown, code_of(filed.summary))
 
 
 def code_of(summary: Summary) -> Exit:

@@ -17,7 +17,7 @@ from ipchain.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.github import annotations, is_github
 from ipchain.report.summary import together
-from ipchain.report.terminal import Voice, conclusion, failures, header, one_of_several, one_run
+from ipchain.report.terminal import Line, Shown, Voice, conclusion, failures, header, one_of_several, one_run
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.figures import span_text
 from ipchain.version import VERSION
@@ -47,15 +47,21 @@ class Printer:
         self.is_terminal = stream.isatty() and os.environ.get("TERM") != "dumb" and not is_ci()
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
         self.voice = Voice(stream, colour=colour)
+        self._head: Line = ()
+        self._before: Shown | None = None
 
     def open(self, planned: Plan, settings: RunSettings) -> None:
-        """The first line, before anything runs. Several simulated runs have a line each instead."""
+        """Say how long live runs will take. A simulated run prints its answer first, and its header below."""
         if self.output.quiet or not planned:
             return
         label = transport_label(settings, sum(scenario.duration_us for _, scenario in planned))
         if self._alone:
             run, scenario = planned[0]
-            self.voice.say((header(replace(scenario, seed=run.seed), VERSION, label),))
+            head = header(replace(scenario, seed=run.seed), VERSION, label)
+            if settings.transport == "simulated":
+                self._head = head
+            else:
+                self.voice.say((head,))
         elif settings.transport != "simulated":
             self.voice.say((((f"ipchain {VERSION} · {label}", "strong"),),))
 
@@ -64,8 +70,8 @@ class Printer:
         if self.output.quiet:
             return nullcontext(progress.silence)
         name = "running" if self._alone else f"{visible_text(Path(planned.scenario).name)} seed {planned.seed}"
-        shown = progress.bar if self.is_terminal else progress.plain_lines
-        return shown(self.voice.stream, name)
+        # In a pipe the answer is the first line, however long the run takes.
+        return progress.bar(self.voice.stream, name) if self.is_terminal else progress.plain_lines(sys.stderr, name)
 
     def print_run(self, done: Done) -> None:
         """The verdicts of a run that is over."""
@@ -73,9 +79,10 @@ class Printer:
         if self.output.quiet:
             self.voice.say(failures(shown))
         elif self._alone:
-            self.voice.say(one_run(shown, verbose=verbose))
+            self.voice.say(one_run(shown, verbose=verbose, head=self._head))
         else:
-            self.voice.say(one_of_several(shown, verbose=verbose))
+            self.voice.say(one_of_several(shown, verbose=verbose, before=self._before))
+            self._before = shown
         if is_github(os.environ):
             self.print_lines(annotations(shown.summary, done.planned.scenario))
 

@@ -369,7 +369,9 @@ def _write_reports(finished: Sequence[Done], compared: Sequence[ComparisonDone],
     names = Counter(Path(path).name for path in {done.planned.scenario for done in finished})
     paths = [(done.shown.summary, Path(done.planned.scenario)) for done in finished]
     pages = [(summary, path.name if names[path.name] == 1 else str(path)) for summary, path in paths]
-    markdown = "\n".join([*([sheets(pages)] if pages else []), *(done.markdown for done in compared)])
+    markdown = "\n".join(
+        [*([sheets(pages, finished[0].shown.language)] if pages else []), *(done.markdown for done in compared)]
+    )
     if files.summary_md is not None:
         write_whole(files.summary_md, markdown, _ANOTHER)
     if is_github(os.environ):

@@ -21,7 +21,15 @@ def is_github(environment: Mapping[str, str]) -> bool:
 
 
 def annotations(summary: "Summary", path: str) -> Iterator[str]:
-    """One workflow command for every check that does not hold: an error for a `must`, a warning otherwise."""
+    """Workflow commands: the answer, then every check that does not hold, as an error if it is a `must`.
+
+    The answer is a notice, and a warning if the register failed.
+    """
+    if (answer := summary.answer) is not None:
+        command = "notice" if answer.register == "whole" else "warning"
+        title = _property(f"{summary.title} (seed {summary.made_from.seed})")
+        text = "%0A".join(map(_text, (answer.text(), answer.law.en, answer.expected.en)))
+        yield f"::{command} file={_property(path)},line=1,title={title}::{text}"
     for check in summary.checks:
         if not check.needs_attention:
             continue

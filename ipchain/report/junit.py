@@ -5,6 +5,9 @@ was not tested an error, because a skip would be a silent green. A `should` that
 and a built-in guarantee with nothing to check, is skipped with its sentence. Seed, trace hash and reproduce
 command also stand in the text of a failure, because some viewers drop properties.
 
+The answer of the run stands in the suite's properties and output, and begins the text of every failure. A check that
+holds because the register failed as expected has it as its own output.
+
 The copy in a run folder has no times: equal runs leave equal bytes. A copy asked for with `--junit` has them.
 """
 
@@ -13,8 +16,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from xml.etree.ElementTree import Element, SubElement, fromstring, indent, tostring
 
+from ipchain.report.markdown import answer_lines, expected, headword
 from ipchain.report.provenance import reproduce_run
-from ipchain.report.summary import Judged, Summary
+from ipchain.report.summary import Judged, Summary, shows_a_break
 from ipchain.report.visible_text import visible_text
 
 
@@ -69,6 +73,7 @@ def _suite(root: Element, suite: Suite) -> None:
     facts = {
         "note": summary.note,
         "title": summary.title,
+        **_answer(summary),
         "seed": str(origin.seed),
         "verdict": summary.verdict,
         "ended": summary.ended,
@@ -85,6 +90,18 @@ def _suite(root: Element, suite: Suite) -> None:
         if kind:
             counts[kind] += 1
     element.attrib |= {key: str(count) for key, count in counts.items()}
+    SubElement(element, "system-out").text = _output(summary)
+
+
+def _answer(summary: Summary) -> dict[str, str]:
+    answer = summary.answer
+    if answer is None:
+        return {}
+    return {"answer": answer.text(), "law": answer.law.en, "expected": answer.expected.en, "register": answer.register}
+
+
+def _output(summary: Summary) -> str:
+    return "\n".join((*answer_lines(summary), f"{headword(summary)}  {expected(summary)}"))
 
 
 def _case(parent: Element, check: Judged, suite: Suite, name: str) -> str:
@@ -94,6 +111,8 @@ def _case(parent: Element, check: Judged, suite: Suite, name: str) -> str:
     if check.line:
         case.set("line", str(check.line))
     if check.verdict == "holds":
+        if shows_a_break(check.kind, check.verdict):
+            SubElement(case, "system-out").text = _output(suite.summary)
         return ""
     weight = "should" if check.is_idle else "must" if suite.summary.strict else check.severity
     tag, kind, word = _OUTCOMES[weight, check.verdict]
@@ -114,6 +133,8 @@ _OUTCOMES = {
 
 def _why(check: Judged, suite: Suite) -> Iterable[str]:
     summary = suite.summary
+    if summary.answer is not None:
+        yield summary.answer.text()
     yield f"required: {check.required}"
     yield f"observed: {check.observed}"
     if check.line:

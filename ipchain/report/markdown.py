@@ -1,13 +1,17 @@
-"""`summary.md`: the verdict for an e-mail, a pull request or the summary of a build."""
+"""`summary.md`: the answer and the verdict for an e-mail, a pull request or the summary of a build."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
+from ipchain.report.answer.model import Answer
+from ipchain.report.answer.words import say
 from ipchain.report.moments import clock, figure
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import SIMULATED, FaultStruck, Judged, Measured, PlayedLive, StepTaken, Summary, VerdictWord
 from ipchain.report.visible_text import markdown, visible_text
 from ipchain.rights.reasons import REASONS
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import terminal_text
 
 VERDICTS: Final[dict[VerdictWord, str]] = {
@@ -43,16 +47,16 @@ DIFFERENCES: Final = {
 """What may differ from an earlier run of the same name and seed, in words."""
 
 
-def sheet(summary: Summary, file: str) -> str:
-    """One run as Markdown, one sentence per line. `file` is the scenario file's name."""
-    return "\n".join(_lines(summary, file)) + "\n"
+def sheet(summary: Summary, file: str, language: Language = ENGLISH) -> str:
+    """One run as Markdown. `file` is the scenario file's name, and `language` that of the answer."""
+    return "\n".join(_lines(summary, file, language)) + "\n"
 
 
-def sheets(runs: Sequence[tuple[Summary, str]]) -> str:
-    """Several runs as one document: a table first, then every run that does not hold, folded."""
+def sheets(runs: Sequence[tuple[Summary, str]], language: Language = ENGLISH) -> str:
+    """Several runs as one document: a table first, then every run that failed, folded."""
     if len(runs) == 1:
-        return sheet(*runs[0])
-    return "\n".join(_overview(runs)) + "\n"
+        return sheet(*runs[0], language)
+    return "\n".join(_overview(runs, language)) + "\n"
 
 
 def differences(what: Iterable[str]) -> str:
@@ -74,6 +78,50 @@ def lateness(live: PlayedLive) -> str:
         slower = "" if live.speed in ("1", "max") else " " + terminal_text("slower")
         return terminal_text("too-late", late=late, allowed=allowed, advice=slower)
     return terminal_text("late", late=late, allowed=allowed)
+
+
+def headword(summary: Summary) -> str:
+    """The verdict in capitals. SPLIT, BROKEN or STALLED replaces any that would not read as a failure."""
+    if summary.has_failed and summary.verdict != "does-not-hold":
+        return "BROKEN" if summary.answer is None else summary.answer.register.upper()
+    return VERDICTS[summary.verdict]
+
+
+def expected(summary: Summary, language: Language = ENGLISH) -> str:
+    """Whether the file expected what happened, with the count of expectations that hold."""
+    return (
+        how_many_hold(summary)
+        if summary.answer is None
+        else visible_text(summary.answer.expected.in_language(language))
+    )
+
+
+def answer_lines(summary: Summary, language: Language = ENGLISH) -> Iterator[str]:
+    """What happened, the law, refusals and remarks, as lines of plain text that are safe to print."""
+    answer = summary.answer
+    if answer is None:
+        return
+    yield visible_text(answer.text(language))
+    yield visible_text(say("labelled", label=say("label-law"), text=answer.law).in_language(language))
+    for step in answer.steps:
+        if step.tone == "refused":
+            yield visible_text(say("labelled", label=step.step, text=step.became).in_language(language))
+    for remark in answer.remarks:
+        yield visible_text(remark.in_language(language))
+
+
+def failed_registers(runs: Sequence[Summary], language: Language = ENGLISH) -> str:
+    """A sentence on how many of these runs ended with a register that failed; empty if none did."""
+    states: Counter[str] = Counter(
+        "broken" if run.answer is None else run.answer.register for run in runs if run.has_failed
+    )
+    return failures_among(states, len(runs), language)
+
+
+def failures_among(states: Mapping[str, int], total: int, language: Language = ENGLISH) -> str:
+    """`Of 3 runs, the register split in 2.` from the counts by `Answer.register`; empty without a failure."""
+    found = [say(f"runs-{state}", count=states[state]) for state in ("split", "broken", "stalled") if state in states]
+    return say("runs-failed", failures=tuple(found), total=total).in_language(language) if found else ""
 
 
 def how_many_hold(summary: Summary) -> str:
@@ -106,11 +154,13 @@ def _count(summary: Summary) -> str:
     return terminal_text("guarantees-hold", count=holding, total=put_to_test)
 
 
-def _lines(summary: Summary, file: str) -> Iterator[str]:
+def _lines(summary: Summary, file: str, language: Language) -> Iterator[str]:
     origin = summary.made_from
     yield f"# {markdown(summary.title)}"
     yield ""
-    yield f"**{VERDICTS[summary.verdict]}**: {how_many_hold(summary)}."
+    if summary.answer is not None:
+        yield from _answer(summary.answer, language)
+    yield f"**{headword(summary)}** · {markdown(expected(summary, language))}."
     yield from summary.notices
     yield summary.note
     if summary.ended in ENDED:
@@ -133,7 +183,7 @@ def _lines(summary: Summary, file: str) -> Iterator[str]:
     if summary.description:
         yield markdown(" ".join(summary.description.split()))
         yield ""
-    yield from _story(summary.steps)
+    yield from _story(summary.steps, summary.answer, language)
     yield from _faults(summary.faults)
     yield from _checks("Expectations", [check for check in summary.checks if not check.built_in])
     yield from _checks("Built-in guarantees", [check for check in summary.checks if check.built_in])
@@ -150,8 +200,19 @@ def _lines(summary: Summary, file: str) -> Iterator[str]:
     yield f"- scenario file `{origin.scenario_sha256}`"
 
 
-def _story(steps: Sequence[StepTaken]) -> Iterator[str]:
-    """The steps with their outcomes. Unexpected refusals appear only here."""
+def _answer(answer: Answer, language: Language) -> Iterator[str]:
+    law = say("labelled", label=say("label-law"), text=answer.law).in_language(language)
+    paragraphs = (law[0].upper() + law[1:], *(remark.in_language(language) for remark in answer.remarks))
+    yield f"**{markdown(answer.text(language))}**"
+    yield ""
+    for paragraph in paragraphs:
+        yield markdown(paragraph)
+        yield ""
+
+
+def _story(steps: Sequence[StepTaken], answer: Answer | None, language: Language) -> Iterator[str]:
+    """The steps with their outcomes, and what the answer remarks on them."""
+    lines = {line.step: line for line in answer.steps} if answer else {}
     if not steps:
         return
     yield "## What happened"
@@ -162,6 +223,9 @@ def _story(steps: Sequence[StepTaken]) -> Iterator[str]:
         result = step.outcome or "no result"
         if step.reason:
             result = f"{result}: {step.reason}. {REASONS.get(step.reason, '')}".rstrip()
+        line = lines.get(step.id)
+        if line is not None and line.tone in ("doubt", "refused") and line.became.en != result.partition(".")[0]:
+            result = f"{result} ({line.became.in_language(language)})"
         at = clock(step.decided_us) if step.decided_us is not None else ""
         yield f"| {' | '.join(markdown(text) for text in (step.id, step.say, result))} | {at} |"
     yield ""
@@ -212,27 +276,30 @@ def _metrics(metrics: Sequence[Measured]) -> Iterator[str]:
     yield ""
 
 
-def _overview(runs: Sequence[tuple[Summary, str]]) -> Iterator[str]:
+def _overview(runs: Sequence[tuple[Summary, str]], language: Language) -> Iterator[str]:
     holding = sum(summary.verdict == "holds" for summary, _ in runs)
     yield "# Scenarios"
     yield ""
+    if failed := failed_registers([summary for summary, _ in runs], language):
+        yield f"**{failed}**"
     yield f"{holding} of {len(runs)} runs hold."
     yield runs[0][0].note if runs else SIMULATED
     yield ""
-    yield "| Verdict | Scenario | Seed | Expectations |"
-    yield "|---|---|---|---|"
+    yield "| Scenario | Seed | What happened | Verdict | Expectations |"
+    yield "|---|---|---|---|---|"
     for summary, _ in runs:
         origin = summary.made_from
-        word = VERDICTS[summary.verdict]
-        yield f"| {word} | {markdown(origin.scenario)} | {origin.seed} | {how_many_hold(summary)} |"
+        said = "" if summary.answer is None else summary.answer.text(language)
+        cells = (origin.scenario, str(origin.seed), said, headword(summary), expected(summary, language))
+        yield f"| {' | '.join(map(markdown, cells))} |"
     yield ""
     for summary, file in runs:
-        if summary.verdict in ("holds", "nothing-to-judge"):
+        if summary.verdict in ("holds", "nothing-to-judge") and not summary.has_failed:
             continue
         yield "<details>"
         yield f"<summary>{markdown(summary.made_from.scenario)}, seed {summary.made_from.seed}</summary>"
         yield ""
-        yield from _lines(summary, file)
+        yield from _lines(summary, file, language)
         yield ""
         yield "</details>"
         yield ""

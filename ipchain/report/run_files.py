@@ -29,7 +29,7 @@ from ipchain.report.page.render import page
 from ipchain.report.provenance import Making, provenance
 from ipchain.report.summary import Summary, as_json, made_from, summarise
 from ipchain.scenario.writer import kept_beside, kept_source, resolved
-from ipchain.sentences.catalogue import Language
+from ipchain.sentences.catalogue import ENGLISH, Language, or_english
 from ipchain.version import code_sha256
 
 FORMAT: Final = "ipchain.ledger/1"
@@ -98,6 +98,7 @@ class Filed:
     folder: Path
     outcome: Outcome
     summary: Summary
+    language: Language = ENGLISH
 
 
 def file_run(
@@ -108,6 +109,7 @@ def file_run(
     Raises ComputerError. Raises InvariantViolation, after writing, if the same code and inputs gave another trace
     before. If a bug prevents the page, all other files and the trace are written before the error propagates.
     """
+    language = language or or_english(result.scenario.language)
     resolved_yaml = resolved(result.scenario).encode()
     origin = made_from(result, resolved_yaml)
     inputs = {INPUTS + name: hashlib.sha256(raw).hexdigest() for name, raw in kept_beside(result.scenario)}
@@ -116,7 +118,7 @@ def file_run(
         place = place_for(runs, result.scenario.name, kept)
         summary = summarise(result, origin, place.differs)
         pages, bug = _pages(result, summary, language)
-        files = _files(result, summary, resolved_yaml, pages, keep_trace=keep_trace or bug is not None)
+        files = _files(result, summary, resolved_yaml, pages, language, keep_trace=keep_trace or bug is not None)
         contents = _with_provenance(files, result, making)
         try:
             outcome = _write(place, contents)
@@ -128,7 +130,7 @@ def file_run(
         if place.contradicts:
             told = "run.same-seed-same-trace"
             raise InvariantViolation(told, seed=result.seed, folder=str(place.folder), differs=place.differs)
-        return Filed(place.folder, outcome, summary)
+        return Filed(place.folder, outcome, summary, language)
 
 
 def _write(place: Place, contents: Contents) -> Outcome:
@@ -148,14 +150,20 @@ def _pages(result: Result, summary: Summary, language: Language | None) -> tuple
 
 
 def _files(
-    result: Result, summary: Summary, resolved_yaml: bytes, pages: dict[str, bytes], *, keep_trace: bool
+    result: Result,
+    summary: Summary,
+    resolved_yaml: bytes,
+    pages: dict[str, bytes],
+    language: Language,
+    *,
+    keep_trace: bool,
 ) -> Iterator[tuple[str, Iterable[bytes]]]:
     scenario = result.scenario
     file = PurePath(scenario.path).name
     for name, content in pages.items():
         yield name, (content,)
     yield "summary.json", (as_json(summary),)
-    yield "summary.md", (sheet(summary, file).encode(),)
+    yield "summary.md", (sheet(summary, file, language).encode(),)
     yield "junit.xml", (junit((Suite(summary, file),)),)
     yield "scenario.yaml", (kept_source(scenario),)
     for name, raw in kept_beside(scenario):

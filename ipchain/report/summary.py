@@ -19,6 +19,8 @@ from ipchain.experiment.runner import Result
 from ipchain.experiment.transports import LiveRun, Transport
 from ipchain.metrics.metric import Measurement
 from ipchain.names import Micros
+from ipchain.report.answer.compose import answer_of
+from ipchain.report.answer.model import Answer
 from ipchain.report.visible_text import json_visible
 from ipchain.scenario.guarantees import promises
 from ipchain.scenario.model import Scenario
@@ -178,6 +180,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     note: str
     title: str
     description: Annotated[str, Meta(description="of the scenario, by its author; may be empty")]
+    answer: Annotated[Answer | None, Meta(description="what happened; null in runs of the first release")] = None
     made_from: MadeFrom
     verdict: VerdictWord
     strict: Annotated[bool, Meta(description="true when every 'should' was judged as a 'must'")]
@@ -206,6 +209,11 @@ class Summary(Struct, frozen=True, kw_only=True):
     live: Annotated[PlayedLive | None, Meta(description="null for a simulated run")] = None
     lost_votes: tuple[LostVote, ...] = ()
     notices: Annotated[tuple[str, ...], Meta(description="lost_votes and their consequences, as sentences")] = ()
+
+    @property
+    def has_failed(self) -> bool:
+        """True if the register split, broke a guarantee or stalled, whatever the verdict."""
+        return bool(self.broken) if self.answer is None else self.answer.register != "whole"
 
     @property
     def broken(self) -> tuple[str, ...]:
@@ -259,6 +267,7 @@ def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summ
         note=SIMULATED if result.live is None else LIVE,
         title=scenario.title,
         description=scenario.description,
+        answer=answer_of(result),
         made_from=origin,
         verdict=WORDS[result.finding] if result.verdicts else "nothing-to-judge",
         strict=result.strict,

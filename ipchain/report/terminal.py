@@ -1,4 +1,4 @@
-"""Terminal output of a run: header, verdicts, conclusion and the command to reproduce it.
+"""Terminal output of a run: the answer, the steps, what does not hold, and the command to reproduce it.
 
 Colour only repeats what the words say. Lines are values (text with a tone), so pipes, terminals and tests get the same
 text.
@@ -8,15 +8,28 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final, Literal, TextIO
+from unicodedata import east_asian_width
 
 from ipchain.names import Micros
+from ipchain.report.answer.model import Answer, StepLine
+from ipchain.report.answer.words import say
 from ipchain.report.folder import PAGE
-from ipchain.report.markdown import ENDED, VERDICTS, differences, how_many_hold, how_played, lateness
+from ipchain.report.markdown import (
+    ENDED,
+    VERDICTS,
+    differences,
+    expected,
+    failed_registers,
+    headword,
+    how_played,
+    lateness,
+)
 from ipchain.report.moments import clock, wall
 from ipchain.report.run_files import Outcome
-from ipchain.report.summary import Judged, Summary, VerdictWord
+from ipchain.report.summary import Judged, Summary, VerdictWord, shows_a_break
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.model import Scenario
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import terminal_text
 
 Tone = Literal["", "good", "bad", "doubt", "faint", "strong"]
@@ -32,18 +45,25 @@ TONES: Final[dict[VerdictWord, Tone]] = {
 
 _SHORT: Final[dict[VerdictWord, str]] = {**VERDICTS, "does-not-hold": "NOT HELD"}
 _STYLES: Final = {"good": "green", "bad": "bold red", "doubt": "yellow", "faint": "dim", "strong": "bold", "": ""}
+_STEP_TONES: Final[dict[str, Tone]] = {"done": "", "doubt": "doubt", "refused": "bad", "open": "doubt"}
 _WIDEST_NAME: Final = 36
+_MOST_STEPS: Final = 8
+"""Of more steps, those that simply went through share one line."""
 
 
 @dataclass(frozen=True, slots=True)
 class Shown:
-    """One finished run as the terminal shows it. `reproduce` is the command that makes it again."""
+    """One finished run as the terminal shows it. `reproduce` is the command that makes it again.
+
+    `language` is that of the page; the answer follows it.
+    """
 
     summary: Summary
     folder: Path
     outcome: Outcome
     reproduce: str
     took_us: Micros
+    language: Language = ENGLISH
 
 
 class Voice:
@@ -83,34 +103,46 @@ def header(scenario: Scenario, version: str, played: str = "simulated") -> Line:
     return ((" · ".join(visible_text(part) for part in parts), "strong"),)
 
 
-def one_run(shown: Shown, *, verbose: int) -> Iterator[Line]:
-    """The verdicts of one run, one line each. Guarantees that hold share a line unless `verbose`.
+def one_run(shown: Shown, *, verbose: int, head: Line = ()) -> Iterator[Line]:
+    """The answer of one run, then the checks that need attention; all of them if `verbose`. `head` is its header.
 
     A failed check is followed by its requirement.
     """
-    summary = shown.summary
-    how = how_played(summary.live)
-    played = f"  played    {clock(summary.ended_at_us)} of {clock(summary.duration_us)} {how} in {wall(shown.took_us)}"
-    yield ((played, "faint"),)
-    yield ()
-    told = [check for check in summary.checks if verbose or not check.built_in or check.needs_attention]
+    summary, answer = shown.summary, shown.summary.answer
+    if answer is not None:
+        yield _first_line(answer, shown.language)
+        yield from _below(answer, shown.language, _steps_to_show(answer, verbose=verbose), counted=True)
+        yield ()
+    told = [check for check in summary.checks if verbose or _is_remarkable(check)]
     yield from _checks(told, verbose=verbose, whole=True)
-    if not verbose:
-        yield from _guarantees(summary)
-    yield ()
+    if told:
+        yield ()
+    if head:
+        yield (("  " + "".join(text for text, _ in head), "faint"),)
+    played = f"{clock(summary.ended_at_us)} of {clock(summary.duration_us)} {how_played(summary.live)}"
+    more = "" if verbose else "; -v shows every check"
+    yield ((f"  played {played} in {wall(shown.took_us)}{more}", "faint"),)
     yield from _remarks(shown)
 
 
-def one_of_several(shown: Shown, *, verbose: int) -> Iterator[Line]:
-    """A run among others: one line, and below it what does not hold."""
-    summary = shown.summary
+def one_of_several(shown: Shown, *, verbose: int, before: Shown | None = None) -> Iterator[Line]:
+    """A run among others: its answer, its verdict, and what does not hold.
+
+    The law, refusals and remarks are left out if the run `before` was of the same scenario and had the same.
+    """
+    summary, answer = shown.summary, shown.summary.answer
     origin = summary.made_from
     name = f"{visible_text(origin.scenario)} · seed {origin.seed}"
+    if answer is not None:
+        yield ((f"{name}: ", "faint"), *_first_line(answer, shown.language))
+        if verbose or before is None or _details(before.summary) != _details(summary):
+            steps = [step for step in answer.steps if verbose or step.tone in ("refused", "open")]
+            yield from _below(answer, shown.language, steps, counted=False)
     yield (
-        (f"{VERDICTS[summary.verdict]:<16}", _tone(summary)),
-        (f"{name:<40} {how_many_hold(summary)} · {visible_text(str(shown.folder))}", ""),
+        (f"{headword(summary):<16}", _tone(summary)),
+        (f"{name:<40} {expected(summary, shown.language)} · {visible_text(str(shown.folder))}", ""),
     )
-    wanted = [check for check in summary.checks if verbose or check.needs_attention]
+    wanted = [check for check in summary.checks if verbose or _is_remarkable(check)]
     yield from _checks(wanted, verbose=verbose)
     yield from _notices(summary)
     if wanted:
@@ -125,35 +157,93 @@ def failures(shown: Shown) -> Iterator[Line]:
 
 
 def conclusion(runs: Sequence[Shown], verdict: VerdictWord, code: int) -> Iterator[Line]:
-    """The last lines: the verdict over everything, where to read on, how to do it again, the exit code."""
+    """The last lines: the verdict, where to read on, the command, the exit code. A failed register comes last."""
     if len(runs) == 1:
-        shown = runs[0]
+        shown, summary = runs[0], runs[0].summary
         place = visible_text(str(shown.folder / PAGE))
         yield (
-            (f"  {VERDICTS[verdict]:<14}", _tone(shown.summary)),
-            (f"  {how_many_hold(shown.summary)} · {place}", ""),
+            (f"  {headword(summary):<14}", _tone(summary)),
+            (f"  {expected(summary, shown.language)} · {place}", ""),
         )
         yield ((f"  Reproduce: {visible_text(shown.reproduce)}        exit {code}", ""),)
+        if summary.answer is not None and summary.answer.register != "whole":
+            yield ((visible_text(summary.answer.sentences[0].in_language(shown.language)), "bad"),)
         return
-    holding = sum(shown.summary.verdict == "holds" for shown in runs)
+    summaries = [shown.summary for shown in runs]
+    holding = sum(summary.verdict == "holds" for summary in summaries)
+    failed = failed_registers(summaries, runs[0].language)
+    word = next((headword(one) for one in summaries if one.has_failed), "") if verdict != "does-not-hold" else ""
+    counted = f"the checks hold in {holding} of {len(runs)} runs" if failed else f"{holding} of {len(runs)} runs hold"
     yield ()
-    yield ((f"{VERDICTS[verdict]:<16}", TONES[verdict]), (f"{holding} of {len(runs)} runs hold        exit {code}", ""))
+    yield (
+        (f"{word or VERDICTS[verdict]:<16}", "bad" if failed else TONES[verdict]),
+        (f"{counted}        exit {code}", ""),
+    )
+    if failed:
+        yield ((failed, "bad"),)
 
 
 def _tone(summary: Summary) -> Tone:
-    """A broken guarantee is never shown as success, even if the model did not promise it."""
-    return "doubt" if summary.broken else TONES[summary.verdict]
+    """A failed register is never shown as success, even if the file expected it."""
+    return "bad" if summary.has_failed else TONES[summary.verdict]
+
+
+def _is_remarkable(check: Judged) -> bool:
+    return check.needs_attention or shows_a_break(check.kind, check.verdict)
+
+
+def _first_line(answer: Answer, language: Language) -> Line:
+    return ((visible_text(answer.text(language)), "strong" if answer.register == "whole" else "bad"),)
+
+
+def _details(summary: Summary) -> object:
+    """What stands below the answer of a run among others, without its times."""
+    answer = summary.answer
+    if answer is None:
+        return None
+    steps = [(step.step, step.became) for step in answer.steps if step.tone in ("refused", "open")]
+    return summary.made_from.scenario, answer.law, answer.remarks, steps
+
+
+def _steps_to_show(answer: Answer, *, verbose: int) -> Sequence[StepLine]:
+    if verbose or len(answer.steps) <= _MOST_STEPS:
+        return answer.steps
+    return [step for step in answer.steps if step.tone != "done" or step.step == answer.step]
+
+
+def _below(answer: Answer, language: Language, steps: Sequence[StepLine], *, counted: bool) -> Iterator[Line]:
+    """The law, these steps, and the remarks. If `counted`, a line says how many other steps there are."""
+    left = max([len("note"), *(len(step.when.en) for step in steps)])
+    width = min(_WIDEST_NAME, max((len(visible_text(step.step)) for step in steps), default=0))
+
+    def labelled(key: str) -> tuple[str, Tone]:
+        label = say(key).in_language(language)
+        columns = sum(2 if east_asian_width(sign) == "W" else 1 for sign in label)
+        return f"  {label}{' ' * (left - columns)}  ", "faint"
+
+    yield labelled("label-law"), (visible_text(answer.law.in_language(language)), "")
+    for step in steps:
+        yield (
+            (f"  {step.when.in_language(language):>{left}}  ", "faint"),
+            (f"{visible_text(step.step):<{width}}  ", ""),
+            (visible_text(step.became.in_language(language)), _STEP_TONES[step.tone]),
+        )
+    if counted and (others := len(answer.steps) - len(steps)):
+        yield ((f"  {'':{left}}  {say('other-steps', count=others).in_language(language)}", "faint"),)
+    for remark in answer.remarks:
+        yield labelled("label-note"), (visible_text(remark.in_language(language)), "doubt")
 
 
 def _checks(checks: Sequence[Judged], *, verbose: int, whole: bool = False) -> Iterator[Line]:
     width = min(_WIDEST_NAME, max((len(visible_text(check.id)) for check in checks), default=0))
     for check in checks:
-        word = f"  {_SHORT[check.verdict]:<10}  "
+        is_expected_break = check.verdict == "holds" and shows_a_break(check.kind, check.verdict)
+        word = f"  {'BROKE' if is_expected_break else _SHORT[check.verdict]:<10}  "
         observed = visible_text(check.observed)
         mark = "  (should)" if check.severity == "should" and check.verdict != "holds" else ""
         line = f"  line {check.line}" if check.line and check.verdict != "holds" else ""
         yield (
-            (word, TONES[check.verdict]),
+            (word, "bad" if is_expected_break else TONES[check.verdict]),
             (f"{visible_text(check.id):<{width}}  {observed}", ""),
             (f"{mark}{line}", "faint"),
         )
@@ -161,21 +251,6 @@ def _checks(checks: Sequence[Judged], *, verbose: int, whole: bool = False) -> I
             yield ((f"              required: {visible_text(check.required)}", "faint"),)
         if verbose > 1 and check.why:
             yield ((f"              why: {visible_text(check.why)}", "faint"),)
-
-
-def _guarantees(summary: Summary) -> Iterator[Line]:
-    """Count the built-in guarantees that need no attention."""
-    built_in = [check for check in summary.checks if check.built_in]
-    holding = sum(check.verdict == "holds" for check in built_in)
-    if holding:
-        every = "every" if holding == len(built_in) else f"{holding}"
-        yield (
-            ("  HOLDS       ", "good"),
-            (f"… and {every} built-in guarantee{'' if every in ('every', '1') else 's'}", "faint"),
-        )
-    idle = sum(check.is_idle for check in built_in)
-    if idle:
-        yield (("              " + terminal_text("idle-guarantees", count=idle), "faint"),)
 
 
 def _notices(summary: Summary) -> Iterator[Line]:

@@ -29,6 +29,7 @@ from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
+from ipchain.testing.answers import properties
 from ipchain.testing.lock import difference
 from ipchain.testing.unmet import Unmet, WishUnmet
 from ipchain.version import VERSION
@@ -37,8 +38,8 @@ REGRESSIONS: Final = "regressions"
 """Scenarios in a folder of this name run first."""
 
 MOST_LINES: Final = 25
-_MOST_CHECKS: Final = 4
-"""Each has up to five lines; five more stand around them."""
+_MOST_CHECKS: Final = 3
+"""Each has up to five lines; six more stand around them."""
 _MOST_TOGETHER: Final = 20
 
 
@@ -87,6 +88,9 @@ def _failure(
 ) -> Iterator[str]:
     origin = summary.made_from
     cell = f", {'+'.join(origin.cell.values())}" if origin.cell else ""
+    if summary.answer is not None:
+        # pytest's short summary shows only this line.
+        yield visible_text(summary.answer.text())
     yield visible_text(f"{origin.scenario}{cell}, seed {origin.seed}: {_WORDS[word]}, {how_many_hold(summary)}")
     if summary.ended in ENDED:
         yield ENDED[summary.ended]
@@ -213,6 +217,7 @@ class RunItem(_ScenarioItem):
             ("seed", str(self.seed)),
             ("verdict", word),
             ("trace_sha256", summary.trace_sha256),
+            *properties(summary.answer),
         ]
         lines = result.scenario.source.decode(errors="replace").splitlines()
         again = reproduce_run(summary, self.scenario.path)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from ipchain.testing.answers import Answers
 from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
 from ipchain.version import VERSION
 
@@ -43,6 +44,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Validate the options before collection."""
+    config.pluginmanager.register(Answers(), "ipchain-answers")
     if config.getoption("ipchain_update_lock") and not hasattr(config, "workerinput"):
         from ipchain.testing.lock import Writer, check_writable  # noqa: PLC0415 - see above
 
@@ -86,7 +88,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture
 def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
-    """`ipchain.run`, which also notes seed, verdict and trace hash in the JUnit file."""
+    """`ipchain.run`, which also notes answer, seed, verdict and trace hash in the JUnit file."""
     from ipchain.api import play  # noqa: PLC0415 - see above
 
     def run(scenario: "Playable", **how: Any) -> "Result":

@@ -79,4 +79,6 @@ def summary(checks=EVERY_KIND, verdict="does-not-hold", **changes):
     made = summarise(played, made_from(played, b"resolved"), None)
     written = [one.verdict for one in checks if not one.built_in]
     counts = Counts(*(written.count(word) for word in ("holds", "does-not-hold", "not-tested")))
-    return msgspec.structs.replace(made, checks=tuple(checks), verdict=verdict, expectations=counts, **changes)
+    return msgspec.structs.replace(
+        made, checks=tuple(checks), verdict=verdict, expectations=counts, **{"answer": None, **changes}
+    )

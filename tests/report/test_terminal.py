@@ -34,9 +34,10 @@ def test_an_office_alone_is_one_office():
     assert " · 1 office · " in spoken([header(alone, "0.1.0")])
 
 
-def test_every_written_check_has_a_line_and_failing_ones_their_place():
+def test_every_check_that_needs_attention_has_a_line_with_its_place():
     text = spoken(one_run(shown(), verbose=0))
-    assert "  HOLDS       kept            kept was observed\n" in text
+    assert "kept was observed" not in text
+    assert "  HOLDS       kept                 kept was observed\n" in spoken(one_run(shown(), verbose=1))
     assert "  NOT HELD    broken          agreed after 41 s, 30 s allowed  line 130\n" in text
     assert "  NOT TESTED  never-tried     never-tried was observed  line 10\n" in text
     assert "  NOT HELD    wished          wished was observed  (should)  line 140\n" in text
@@ -49,11 +50,9 @@ def test_below_what_does_not_hold_stands_what_was_required():
     assert "required: kept is required." not in "\n".join(lines)
 
 
-def test_guarantees_share_lines_until_one_breaks_or_more_is_asked():
+def test_guarantees_are_left_out_until_one_breaks_or_more_is_asked():
     text = spoken(one_run(shown(), verbose=0))
     assert "one-owner" not in text
-    assert "… and 1 built-in guarantee\n" in text
-    assert "1 more found nothing to check" in text
     assert "one-owner" in spoken(one_run(shown(), verbose=1))
     broken = summary((check("one-owner", "does-not-hold", built_in=True, line=0),))
     assert "NOT HELD    one-owner" in spoken(one_run(shown(broken), verbose=0))

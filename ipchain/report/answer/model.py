@@ -9,7 +9,7 @@ from ipchain.sentences.catalogue import ENGLISH, Language, template
 
 RegisterState = Literal["whole", "split", "broken", "stalled"]
 Topic = Literal[
-    "split", "break", "stall", "check", "effect", "deal", "conflict", "priority", "status", "secret", "key",
+    "split", "break", "stall", "check", "figure", "effect", "deal", "conflict", "priority", "status", "secret", "key",
     "motion", "right", "fault", "requests",
 ]  # fmt: skip
 

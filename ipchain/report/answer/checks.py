@@ -1,0 +1,124 @@
+"""Tells what the run shows on the subject of one check, whether the check holds or not."""
+
+from fractions import Fraction
+
+from ipchain.checkers.verdict import Finding, Verdict
+from ipchain.report.answer import faults, members, rights
+from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.words import Text, Told, as_clause, rounded, say, without_stop
+from ipchain.report.data.localized import in_every_language, with_names
+from ipchain.scenario.expectations import Always, AtEnd, Decision, Eventually, Expectation, Limit, Outcome
+from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Settles
+from ipchain.scenario.requirements import figure_of, requirement
+from ipchain.scenario.steps import Step, Vote
+from ipchain.sentences.amounts import Amount
+from ipchain.sentences.sentence import Sentence, translate
+
+_SHARES = {"median": 50, "p50": 50, "p90": 90, "p95": 95, "p99": 99}
+
+
+def of_check(run: RunFacts, check: Expectation, verdict: Verdict) -> Told:
+    """The topic that fits the kind of check; where none does, what the checker observed."""
+    told = None if verdict.finding is Finding.NOT_TESTED else _on_subject(run, check, verdict)
+    return told or _as_observed(run, check, verdict)
+
+
+def _as_observed(run: RunFacts, check: Expectation, verdict: Verdict) -> Told:
+    """What was required and what was observed, in the words of the check."""
+    key = {Finding.HOLDS: "check-holds", Finding.DOES_NOT_HOLD: "check-fails", Finding.NOT_TESTED: "check-untested"}
+    required = with_names(run.scenario, lambda names: without_stop(requirement(check, names)))
+    first = say(key[verdict.finding], required=required, observed=as_clause(verdict.observed))
+    return Told("check", first, None, f"the check {verdict.id}", at_us=verdict.first_bad_at)
+
+
+def _on_subject(run: RunFacts, expectation: Expectation, verdict: Verdict) -> Told | None:
+    check, holds = expectation.check, verdict.finding is Finding.HOLDS
+    told = None
+    match check:
+        case Always("nothing-lost"):
+            told = faults.of_loss(run)
+        case Always("same-ledger"):
+            told = faults.of_ledger(run)
+        case Outcome():
+            told = of_outcome(run, run.steps[check.step])
+        case Eventually("same_ledger") if holds:
+            told = _of_agreement(run, expectation, check, verdict)
+        case AtEnd(right=str() as right, owner=str()) if holds or (check.licensees, check.status) == (None, None):
+            told = rights.of_owner(run, right)
+        case Limit():
+            told = _of_limit(run, expectation, check, verdict)
+        case Decision():
+            told = members.of_membership(run, check.proposal) or members.of_motion(run, run.steps[check.proposal])
+        case LegalEffect():
+            told = rights.of_effect(run, run.steps[check.step]) or of_outcome(run, run.steps[check.step])
+        case DealEnds():
+            told = next((rights.of_deal(run, deal) for deal in rights.deals(run) if deal.deal == check.deal), None)
+        case Settles():
+            told = rights.of_status(run, check.right)
+        case ReadBy():
+            told = rights.of_secret(run, run.steps[check.step])
+        case _:
+            pass
+    return told
+
+
+def of_outcome(run: RunFacts, step: Step) -> Told:
+    """How a step ended, by the topic that it belongs to."""
+    claim = next((one for one in rights.claims(run) if one.reference == step.id), None)
+    if claim is not None:
+        return rights.of_claim(run, claim)
+    told = None
+    if step.by_thief:
+        told = members.of_theft(run)
+    elif any(step in steps for steps in rights.conflicts(run)):
+        told = rights.of_conflicts(run)
+    elif isinstance(step.act, Vote) and run.outcome(step.id) != "refused":
+        told = members.of_motion(run, run.steps[step.act.proposal])
+    return told or members.of_new_key(run, step) or rights.of_step(run, step)
+
+
+def _fact(verdict: Verdict, name: str) -> object:
+    """A fact of the checker's sentence; None for a verdict that was read from a file."""
+    return verdict.observed.facts.get(name) if isinstance(verdict.observed, Sentence) else None
+
+
+def _of_agreement(run: RunFacts, expectation: Expectation, check: Eventually, verdict: Verdict) -> Told | None:
+    took = _fact(verdict, "took")
+    if not isinstance(took, int) or expectation.after is None or expectation.after_edge != "ends":
+        return None
+    is_all = len(check.offices) in (0, len(run.profiles))
+    offices = say("all-offices", count=len(run.profiles)) if is_all else run.offices(check.offices)
+    first = say(
+        "agreed" if took else "agreed-at-once", offices=offices, took=rounded(took, up=True), name=expectation.after
+    )
+    at = next((one.until_us for one in run.faults if one.fault.id == expectation.after), None)
+    source = f"FaultEnded {expectation.after}, BlockCommitted: the check {verdict.id}"
+    return Told("fault", first, faults.cost(run), source, at_us=at)
+
+
+def _of_limit(run: RunFacts, expectation: Expectation, check: Limit, verdict: Verdict) -> Told | None:
+    value = _fact(verdict, "value")
+    if not isinstance(value, Amount):
+        return None
+    first: Text
+    if check.metric == "time_to_final" and check.stat in _SHARES and check.of is None:
+        facts = {"share": _SHARES[check.stat], "time": rounded(int(value.value), up=True)}
+        where = say("final-at", office=run.office(check.at_office)) if check.at_office else ""
+        first = say("final-within", where=where, **facts)
+    else:
+        amount = Amount(Fraction(rounded(int(value.value))), "time") if value.unit == "time" else value
+        what = with_names(run.scenario, lambda names: translate(figure_of(check, names), names.language))
+        first = say("figure", what=what, value=in_every_language(amount.in_language))
+    struck = next((one for one in run.faults if one.fault.id == expectation.during), None)
+    window = None
+    if struck is not None:
+        window = run.circumstance(struck)
+    elif expectation.during or expectation.after:
+        window = say(
+            "window-during" if expectation.during else "window-after", name=expectation.during or expectation.after
+        )
+    elif expectation.outside_faults:
+        window = say("window-outside")
+    first = say("with-circumstance", circumstance=window, clause=first) if window else first
+    source = f"the metric {check.metric}: the check {verdict.id}"
+    return Told("figure", first, faults.cost(run), source, at_us=struck.from_us if struck else None)

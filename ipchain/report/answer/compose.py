@@ -1,0 +1,143 @@
+"""Chooses what a run says first.
+
+A failure of the register comes before everything. Then comes the check that the file names under `answers`, and
+without one the first topic that the run has something on. The second sentence tells what went against the file,
+else more on the topic, else the first refusal, else what the faults cost.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from ipchain.checkers.verdict import Finding, Verdict
+from ipchain.experiment.runner import Result
+from ipchain.metrics.coexisting_marks import coexisting_marks
+from ipchain.report.answer import checks, failures, faults, members, rights
+from ipchain.report.answer.expected import expected_of
+from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.law import identical_marks, law_of
+from ipchain.report.answer.model import Answer, RegisterState
+from ipchain.report.answer.split import split_of
+from ipchain.report.answer.steps import refused_load, step_lines
+from ipchain.report.answer.words import Text, Told, as_sentence, rounded, say
+from ipchain.scenario.expectations import Expectation, is_needed
+from ipchain.scenario.steps import Assign, License
+
+_STATES: dict[str, RegisterState] = {"split": "split", "break": "broken", "stall": "stalled"}
+_ON_LAW = ("deal", "settles", "confidential", "legal_effect", "decision")
+"""Kinds of check that show what a file is about, the most telling first."""
+
+
+def answer_of(result: Result) -> Answer:
+    """The answer of a run."""
+    run = RunFacts(
+        result.scenario,
+        result.trace.compact,
+        result.verdicts,
+        overall=result.finding,
+        strict=result.strict,
+        ended=result.ended,
+        end_us=result.ended_at_us,
+    )
+    return answer_from(run)
+
+
+def answer_from(run: RunFacts) -> Answer:
+    """The answer that follows from these facts."""
+    split = split_of(run.scenario, run.records)
+    failure = failures.of_split(run, split) if split else failures.of_break(run) or failures.of_stall(run)
+    asked = next(((one, verdict) for one, verdict in _judged(run) if one.answers), None)
+    told = failure or _with_second(run, checks.of_check(run, *asked) if asked else next(_topics(run)))
+    first = told.first
+    if asked and (failure is None or _saw_failure(run, asked[1])):
+        first = _with_yes_or_no(first, *asked)
+    register = _STATES.get(told.topic, "whole")
+    remarks = (*identical_marks(run, coexisting_marks(run.scenario, run.records)), *refused_load(run))
+    return Answer(
+        sentences=tuple(map(as_sentence, filter(None, (first, told.more)))),
+        register=register,
+        law=as_sentence(law_of(run, told, split)),
+        remarks=tuple(map(as_sentence, remarks)),
+        expected=expected_of(run, register),
+        steps=tuple(step_lines(run, split)),
+        topic=told.topic,
+        step=told.step,
+        at_us=told.at_us,
+        source=told.source,
+    )
+
+
+def _judged(run: RunFacts) -> Iterator[tuple[Expectation, Verdict]]:
+    verdicts = {verdict.id: verdict for verdict in run.verdicts if not verdict.built_in}
+    return ((one, verdicts[one.id]) for one in run.scenario.expect if one.id in verdicts)
+
+
+def _saw_failure(run: RunFacts, verdict: Verdict) -> bool:
+    """True if the check is one that saw the register fail. No other may put "Yes" in front of a failure."""
+    return any(verdict is one for _, one in failures.breaks(run)) or (
+        verdict.kind == "eventually" and verdict.finding is Finding.DOES_NOT_HOLD
+    )
+
+
+def _with_yes_or_no(clause: Text, check: Expectation, verdict: Verdict) -> Text:
+    if check.answers == "neither" or verdict.finding is Finding.NOT_TESTED:
+        return clause
+    return say("yes" if (verdict.finding is Finding.HOLDS) == (check.answers == "yes") else "no", clause=clause)
+
+
+def _topics(run: RunFacts) -> Iterator[Told]:
+    """What the run has to tell, the most telling first. There is always something."""
+    judged = [pair for pair in _judged(run) if pair[0].kind in _ON_LAW and pair[1].finding is not Finding.NOT_TESTED]
+    claims = rights.claims(run)
+    if theft := members.of_theft(run):
+        yield theft
+    yield from (rights.of_claim(run, claim) for claim in claims if claim.was_in_time and not claim.taken)
+    if rights.conflicts(run)[0] and (conflict := rights.of_conflicts(run)):
+        yield conflict
+    if motions := members.of_motions(run):
+        yield motions
+    yield from (checks.of_check(run, *pair) for pair in sorted(judged, key=lambda pair: _ON_LAW.index(pair[0].kind)))
+    yield from (rights.of_deal(run, deal) for deal in rights.deals(run))
+    yield from filter(None, (faults.of_lost_vote(run), rights.of_conflicts(run)))
+    steps = run.scenario.steps
+    yield from filter(None, (rights.of_secret(run, step) for step in steps if step.confidential))
+    yield from filter(None, (rights.of_owner(run, step.act.right) for step in steps if isinstance(step.act, Assign)))
+    yield from filter(None, (rights.of_effect(run, step) for step in steps if isinstance(step.act, License)))
+    yield from filter(None, (rights.of_status(run, getattr(s.act, "right", "")) for s in steps if s.verb == "oppose"))
+    yield from filter(None, (rights.of_refusals(run),))
+    yield from (rights.of_claim(run, claim) for claim in claims)
+    yield from filter(None, (members.of_new_key(run, step) for step in steps))
+    if run.faults and not run.liars:
+        yield faults.of_loss(run)
+    if not run.faults and not run.scenario.load and len(run.filings) == 1:
+        yield from filter(None, (rights.of_owner(run, right) for right in run.filings))
+    yield faults.of_ledger(run)
+
+
+def _with_second(run: RunFacts, told: Told) -> Told:
+    """The topic with the clause that a reader needs most after its first."""
+    if run.ended != "completed":
+        return replace(told, more=say("cut-short", at=rounded(run.end_us), planned=run.scenario.duration_us))
+    if (against := next(_against_the_file(run, told), None)) is not None:
+        return replace(told, more=against.first, source=f"{told.source}; {against.source}")
+    if waiting := failures.undecided(run):
+        return replace(told, more=failures.left_waiting(run, waiting), source=f"{told.source}; Requested")
+    if told.more is not None:
+        return told
+    main = next(_topics(run))
+    for other in filter(None, (rights.of_refusals(run), None if main.topic in ("fault", "requests") else main)):
+        if other.first != told.first and (other.step != told.step or not told.step):
+            return replace(told, more=other.first, source=f"{told.source}; {other.source}")
+    return replace(told, more=faults.cost(run)) if run.faults else told
+
+
+def _against_the_file(run: RunFacts, told: Told) -> Iterator[Told]:
+    """The checks that fail the run, unless the first sentence is on the same subject."""
+    for check, verdict in _judged(run):
+        if verdict.finding is Finding.DOES_NOT_HOLD and is_needed(verdict.severity, strict=run.strict):
+            other = checks.of_check(run, check, verdict)
+            if other.first != told.first:
+                yield (
+                    replace(other, first=say("against-the-file", clause=other.first))
+                    if other.topic != "check"
+                    else other
+                )

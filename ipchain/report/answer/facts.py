@@ -1,0 +1,236 @@
+"""The facts of a finished run that answers are drawn from, and the names of its offices, rights and steps.
+
+Only what honest offices report counts, as for the guarantees.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any, TypeVar
+
+from ipchain.checkers.verdict import Finding, Record, Verdict
+from ipchain.experiment.runner import Ended
+from ipchain.metrics.requests import ENTERS_NOTHING, TAKES_EFFECT
+from ipchain.names import Micros, OfficeId
+from ipchain.report.answer.words import Text, listed, plain, say
+from ipchain.report.data.localized import in_every_language, names_of
+from ipchain.rights.legal_profile import Kind
+from ipchain.scenario.faults import Broker, Fault, FullDisk, Partition
+from ipchain.scenario.guarantees import byzantine_offices
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.steps import Assign, License, Register, Step
+from ipchain.sentences.catalogue import LANGUAGES
+from ipchain.trace import EffectShown, EntryExecuted, Event, FaultBegan, FaultEnded, Requested, StepDecided
+from ipchain.trace.events import Lied
+
+E = TypeVar("E", bound=Event)
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """A step or a request of the load. `decided_us` is None while it waits; `entry` is None if it left none."""
+
+    id: str
+    office: OfficeId
+    is_step: bool
+    due_us: Micros
+    decided_us: Micros | None
+    entry: EntryExecuted | None
+
+
+@dataclass(frozen=True, slots=True)
+class Struck:
+    """A fault that began, and the offices that it hit."""
+
+    fault: Fault
+    from_us: Micros
+    until_us: Micros
+    offices: tuple[OfficeId, ...]
+
+
+class RunFacts:
+    """One run. A stored run gives the same facts as it did when it was played."""
+
+    def __init__(
+        self,
+        scenario: Scenario,
+        records: Sequence[Record],
+        verdicts: Sequence[Verdict],
+        *,
+        overall: Finding,
+        strict: bool,
+        ended: Ended,
+        end_us: Micros,
+    ) -> None:
+        self.scenario = scenario
+        self.records = records
+        self.verdicts = verdicts
+        self.overall = overall
+        self.strict = strict
+        self.ended = ended
+        self.end_us = end_us
+        self.liars = byzantine_offices(scenario)
+        self.honest = tuple(office.code for office in scenario.offices if office.code not in self.liars)
+        self.profiles = {office.code: office for office in scenario.offices}
+        self.steps = {step.id: step for step in scenario.steps}
+        self._names = {language: names_of(scenario, language) for language in LANGUAGES}
+        self._events: dict[type[Event], list[Any]] = defaultdict(list)
+        for record in records:
+            kind = type(record[1])
+            # A request of a dishonest office was still made, and its law is still its law.
+            if kind in (Lied, Requested, EffectShown) or getattr(record[1], "office", None) not in self.liars:
+                self._events[kind].append(record)
+
+    # ---- what happened -----------------------------------------------------------------------------
+
+    def events(self, kind: type[E]) -> Sequence[tuple[Micros, E]]:
+        """The events of one kind, in order."""
+        return self._events[kind]
+
+    @cached_property
+    def decisions(self) -> Mapping[str, tuple[Micros, StepDecided]]:
+        """The result of each step that has one."""
+        return {event.step: (at, event) for at, event in reversed(self.events(StepDecided))}
+
+    def outcome(self, step: str) -> str:
+        """How a step ended; empty if it did not."""
+        return self.decisions[step][1].outcome if step in self.decisions else ""
+
+    @cached_property
+    def entries(self) -> Mapping[str, tuple[Micros, EntryExecuted]]:
+        """Every entry by its digest, where it was first executed."""
+        found: dict[str, tuple[Micros, EntryExecuted]] = {}
+        for at, event in self.events(EntryExecuted):
+            if event.outcome != "repeated":
+                found.setdefault(event.entry, (at, event))
+        return found
+
+    def entered_after(self, moment: Micros) -> int:
+        """How many entries first took effect after this moment."""
+        return sum(at > moment and event.outcome in TAKES_EFFECT for at, event in self.entries.values())
+
+    @cached_property
+    def requests(self) -> Mapping[str, Request]:
+        """The requests for an entry, in order. One is decided when its own office has it, else when any has."""
+        anywhere = {(event.signer, event.reference): (at, event) for at, event in self.entries.values()}
+        at_home = {
+            (event.signer, event.reference): at
+            for at, event in self.events(EntryExecuted)
+            if event.office == event.signer and event.outcome != "repeated"
+        }
+        found: dict[str, Request] = {}
+        for _, asked in self.events(Requested):
+            if asked.verb in ENTERS_NOTHING or asked.verb == "vote":
+                continue
+            key = (asked.office, asked.request)
+            at, entry = anywhere.get(key, (None, None))
+            decided = at_home.get(key, at)
+            if decided is None and asked.step and asked.request in self.decisions:
+                decided = self.decisions[asked.request][0]
+            found.setdefault(asked.request, Request(asked.request, asked.office, asked.step, asked.due, decided, entry))
+        return found
+
+    def waited(self, request: Request) -> Micros:
+        """From the request to its decision, or to the end of the run."""
+        return max(0, (self.end_us if request.decided_us is None else request.decided_us) - request.due_us)
+
+    @cached_property
+    def effects(self) -> Mapping[str, Sequence[EffectShown]]:
+        """What the offices say of each step under their law, in the order of the scenario's offices."""
+        shown = {(event.act, event.office): event for _, event in self.events(EffectShown)}
+        acts = {act for act, _ in shown}
+        return {
+            step: [shown[step, office] for office in self.profiles if (step, office) in shown]
+            for step in self.steps
+            if step in acts
+        }
+
+    @cached_property
+    def faults(self) -> Sequence[Struck]:
+        """The faults that began, in order."""
+        planned = {fault.id: fault for fault in self.scenario.faults}
+        ends = {event.fault: at for at, event in self.events(FaultEnded)}
+        began: dict[str, Struck] = {}
+        for at, event in self.events(FaultBegan):
+            if (fault := planned.get(event.fault)) is not None:
+                hit = _cut_off(fault.what) if isinstance(fault.what, Partition) and fault.what.groups else event.targets
+                began.setdefault(fault.id, Struck(fault, at, ends.get(fault.id, self.end_us), hit))
+        return tuple(began.values())
+
+    # ---- names -------------------------------------------------------------------------------------
+
+    def office(self, code: str) -> Text:
+        """The name of an office."""
+        return in_every_language(lambda language: self._names[language].office(code))
+
+    def offices(self, codes: Iterable[str]) -> Text:
+        """Several offices, each once."""
+        return listed(map(self.office, dict.fromkeys(codes)))
+
+    def marked(self, code: OfficeId, *, unverified: bool) -> Text:
+        """The name of an office, with a mark if what is said of it rests on an unverified fact."""
+        if not unverified:
+            return self.office(code)
+        return say("invented-law" if self.profiles[code].invented else "unverified", what=self.office(code))
+
+    def party(self, name: str) -> Text:
+        """The name of a party."""
+        return plain(self._names[LANGUAGES[0]].party(name) or name)
+
+    @cached_property
+    def filings(self) -> Mapping[str, Register]:
+        """The rights that steps file."""
+        return {step.act.right: step.act for step in reversed(self.scenario.steps) if isinstance(step.act, Register)}
+
+    def right(self, name: str) -> Text:
+        """A mark by its words, any other right by its name in the file."""
+        filing = self.filings.get(name)
+        if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
+            return plain(filing.words)
+        return say("quoted", name=name)
+
+    def act(self, step: Step) -> Text:
+        """A step as a noun: `the sale of AURORA to Borealis`."""
+        act = step.act
+        match act:
+            case Assign():
+                is_whole = act.share == 1 and not act.part_of
+                key = "act-sale" if is_whole else "act-part-sale"
+                return say(key, right=self.right(act.right), to=self.party(act.assignee))
+            case License():
+                key = "act-exclusive-licence" if act.exclusive else "act-licence"
+                return say(key, right=self.right(act.right), to=self.party(act.licensee))
+            case _ if step.verb in ("register", "extend", "oppose", "renew"):
+                return say(f"act-{step.verb}", right=self.right(getattr(act, "right", "")))
+            case _:
+                return say("act-step", step=step.id)
+
+    def during(self, moment: Micros, office: OfficeId | None, *, is_named: bool = False) -> Text | None:
+        """`while IP Australia was cut off`: a fault in force at this moment that hit the office; None means any.
+
+        An office that `is_named` already is called `it`.
+        """
+        for struck in self.faults:
+            is_hit = office is None or office in struck.offices or isinstance(struck.fault.what, Broker)
+            if is_hit and struck.from_us <= moment < struck.until_us:
+                return self.circumstance(struck, is_named=is_named and struck.offices == (office,))
+        return None
+
+    def circumstance(self, struck: Struck, *, is_named: bool = False) -> Text:
+        """A fault as a clause of time."""
+        what, kind = struck.fault.what, struck.fault.kind
+        if isinstance(what, Broker) and what.state == "down":
+            return say("while-broker")
+        is_cut = isinstance(what, Partition) and (what.groups or what.isolate is not None) and not what.every_us
+        is_stopped = kind in ("crash", "pause") and not struck.fault.can_miss
+        if struck.offices and (is_cut or is_stopped or isinstance(what, FullDisk) or kind == "slow"):
+            key = f"while-own-{kind}" if is_named else f"while-{kind}"
+            return say(key, offices=self.offices(struck.offices), count=len(struck.offices))
+        return say("while-fault", fault=struck.fault.id)
+
+
+def _cut_off(partition: Partition) -> tuple[OfficeId, ...]:
+    """All but the largest group."""
+    largest = max(partition.groups, key=len)
+    return tuple(office for group in partition.groups if group is not largest for office in group)

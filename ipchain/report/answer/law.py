@@ -1,0 +1,162 @@
+"""The one line on what the law of the offices concerned makes of a run. An unverified fact marks its office."""
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from ipchain.metrics.coexisting_marks import CoexistingMarks
+from ipchain.report.answer import rights
+from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.split import Split
+from ipchain.report.answer.unverified import effect_is_unverified
+from ipchain.report.answer.words import Text, Told, day, joined, listed, say
+from ipchain.trace import EffectShown, LifeShown, RegisterShown
+
+_WHY: Final = {
+    "not-made-without-entry": "no-entry",
+    "not-against-others-without-entry": "no-entry",
+    "not-recorded-in-time": "no-entry",
+    "note-only": "note-only",
+    "international-entry-ignored-by-law": "records-none",
+    "international-entry-ignored-by-declaration": "ignores-wipo",
+    "international-entry-ignored": "ignores-wipo",
+    "not-registered-yet": "not-registered",
+    "not-answered": "not-registered",
+    "office-refused": "refused",
+    "right-ended": "ended",
+}
+"""Why an act has no effect, in the few groups that a line has room for."""
+
+
+def law_of(run: RunFacts, told: Told, split: Split | None) -> Text:
+    """The law on what the answer is about; else on the act with the least effect; else on the rights filed."""
+    if split is not None and len(split.sides) > 1:
+        return _of_split(run, split)
+    return _on_topic(run, told) or _of_acts(run, told) or _of_filings(run) or _of_nothing(run)
+
+
+def _on_topic(run: RunFacts, told: Told) -> Text | None:
+    match told.topic:
+        case "priority":
+            claim = next(one for one in rights.claims(run) if one.reference == told.step)
+            return say("law-priority", last=day(claim.last_day), asked=day(claim.asked_on), judged=day(claim.judged_on))
+        case "conflict":
+            refused, noted = rights.conflicts(run)
+            rules = (("law-blocks", refused), ("law-blocks-not", noted))
+            blocks = [say(key, offices=rights.conflict_offices(run, steps)) for key, steps in rules if steps]
+            return joined((*blocks, _of_act(run, noted[0].id) if noted else None))
+        case "deal":
+            deal = run.steps[told.step].deal
+            steps = [step for step in run.effects if run.steps[step].deal == deal]
+            rows = [row for step in steps for row in run.effects[step]]
+            return _reach(run, say("act-deal", deal=deal), rows) if rows else None
+        case "effect":
+            return _reach(run, run.act(run.steps[told.step]), run.effects[told.step], is_told=True)
+        case "status":
+            return _of_opposition(run, rights.lives(run, told.right))
+        case _:
+            return None
+
+
+def _of_acts(run: RunFacts, told: Told) -> Text | None:
+    """At most two acts: the one that the answer is about, and those that lack effect somewhere."""
+    entered = [step for step in run.effects if run.outcome(step) not in ("", "refused")]
+    dealings = [step for step in entered if run.steps[step].verb != "extend" or step == told.step] or entered
+    lacking = [step for step in dealings if any(row.has_effect != "yes" for row in run.effects[step])]
+    chosen = list(dict.fromkeys([*([told.step] if told.step in dealings else []), *lacking]))[:2] or dealings[-1:]
+    return joined(_of_act(run, step) for step in chosen) if chosen else None
+
+
+def _of_act(run: RunFacts, step: str) -> Text:
+    return _reach(run, run.act(run.steps[step]), run.effects[step])
+
+
+def _reach(run: RunFacts, act: Text, rows: Sequence[EffectShown], *, is_told: bool = False) -> Text:
+    """Where an act has effect and where not. If the first `is_told` already, the line keeps to the second."""
+    groups: dict[str, dict[str, Text]] = {}
+    is_invented = all(run.profiles[row.office].invented for row in rows)
+    for row in rows:
+        why = _WHY.get(row.reason, "other") if row.has_effect == "no" else row.has_effect
+        is_marked = effect_is_unverified(row) and not is_invented
+        groups.setdefault(why, {})[row.office] = run.marked(row.office, unverified=is_marked)
+    has, unknown = groups.pop("yes", {}), groups.pop("unknown", {})
+    lacks = tuple(say(f"lacks-{why}", offices=listed(offices.values())) for why, offices in groups.items())
+    parts = say("law-lacks", where=lacks) if lacks else None
+    if has and not (is_told and lacks):
+        holds = say("law-has", offices=listed(has.values()))
+        parts = say("law-but", first=holds, second=say("law-lacks-too", where=lacks)) if lacks else holds
+    said = joined(
+        (
+            say("law-act", act=act, parts=parts) if parts else None,
+            say("law-unknown", act=act, offices=listed(unknown.values())) if unknown else None,
+        )
+    )
+    return say("under-invented-law", clause=said) if is_invented else said
+
+
+def _of_opposition(run: RunFacts, lives: Sequence[LifeShown]) -> Text:
+    modes: dict[str, list[Text]] = {}
+    for life in lives:
+        modes.setdefault(life.mode, []).append(run.marked(life.office, unverified=life.confidence == "unverified"))
+    order = (mode for mode in ("pre", "post", "none") if mode in modes)
+    return say("law-opposition", modes=tuple(say(f"oppose-{mode}", offices=listed(modes[mode])) for mode in order))
+
+
+def _of_filings(run: RunFacts) -> Text | None:
+    """Which of the rights that steps filed are protected, are only applied for, or have ended."""
+    if all(office.invented for office in run.scenario.offices):
+        return say("law-invented")
+    phases: dict[str, list[LifeShown]] = {}
+    for _, life in run.events(LifeShown):
+        if life.right in run.filings:
+            is_over = rights.has_ended(life.stays[-1][0])
+            phases.setdefault("ended" if is_over else "protected" if life.protected_on else "pending", []).append(life)
+    clauses = [
+        say(f"law-{phase}", rights=listed(_placed(run, life) for life in phases[phase]), count=len(phases[phase]))
+        for phase in ("protected", "pending", "ended")
+        if phase in phases
+    ]
+    return joined(clauses) if clauses else None
+
+
+def _placed(run: RunFacts, life: LifeShown) -> Text:
+    office = run.marked(life.office, unverified=life.confidence == "unverified")
+    return say("right-at", right=run.right(life.right), office=office)
+
+
+def _of_nothing(run: RunFacts) -> Text:
+    if run.ended != "completed" and run.filings:
+        return say("law-cut-short")
+    return say("law-untouched")
+
+
+def _of_split(run: RunFacts, split: Split) -> Text:
+    """A right with two owners, else the entries that not every ledger has."""
+    sides = {office: side for side in split.sides for office in side.offices}
+    first: dict[str, RegisterShown] = {}
+    for _, shown in run.events(RegisterShown):
+        if shown.office in sides and shown.owners:
+            other = first.setdefault(shown.right, shown)
+            if other.owners != shown.owners and sides[other.office] is not sides[shown.office]:
+                owners = (
+                    say("right-at", right=rights.owners_of(run, one.owners), office=run.office(one.office))
+                    for one in (other, shown)
+                )
+                return say("law-two-owners", right=run.right(shown.right), owners=listed(owners))
+    ledgers = [side.entries for side in split.sides]
+    disputed = frozenset.union(*ledgers) - frozenset.intersection(*ledgers)
+    signers = {run.entries[entry][1].signer for entry in disputed if entry in run.entries}
+    if not signers:
+        return say("law-split-order")
+    return say("law-split", count=len(disputed), offices=run.offices(one for one in run.profiles if one in signers))
+
+
+def identical_marks(run: RunFacts, pairs: Sequence[CoexistingMarks]) -> Iterator[Text]:
+    """Marks of two owners with the same words and a common class at one office: a clause for each office."""
+    for office in run.profiles:
+        here = [pair for pair in pairs if pair.office == office]
+        if not here:
+            continue
+        pair = here[0]
+        facts = {"words": " ".join(pair.words.split()), "later": pair.later, "earlier": pair.earlier}
+        said = say("identical", office=run.office(office), classes=pair.classes, count=len(pair.classes), **facts)
+        yield joined((said, say("identical-more", count=len(here) - 1) if here[1:] else None))

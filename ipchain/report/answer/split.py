@@ -1,0 +1,77 @@
+"""Finds out whether honest offices came to hold different ledgers: when, who, and which entries they lack."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+
+from ipchain.checkers.verdict import Record
+from ipchain.names import Height, Micros, OfficeId
+from ipchain.scenario.guarantees import byzantine_offices
+from ipchain.scenario.model import Scenario
+from ipchain.trace import BlockCommitted, LedgerShown, OfficeStarted
+
+
+@dataclass(frozen=True, slots=True)
+class Side:
+    """One of the ledgers at the end: the offices that hold it or a beginning of it alone, and its entries."""
+
+    offices: tuple[OfficeId, ...]
+    entries: frozenset[str]
+
+
+@dataclass(frozen=True, slots=True)
+class Split:
+    """At `at_us` two `offices` had different blocks at `height`. `sides` are those of the end, the largest first."""
+
+    at_us: Micros
+    height: Height
+    offices: tuple[OfficeId, OfficeId]
+    sides: tuple[Side, ...]
+
+
+def split_of(scenario: Scenario, records: Iterable[Record]) -> Split | None:
+    """The split of a run; None if all honest offices held one ledger. This needs no check of the scenario."""
+    liars = byzantine_offices(scenario)
+    first_at: dict[Height, BlockCommitted] = {}
+    blocks: dict[str, BlockCommitted] = {}
+    heads: dict[OfficeId, str] = {}
+    fork: tuple[Micros, Height, tuple[OfficeId, OfficeId]] | None = None
+    for at, event in records:
+        if not isinstance(event, BlockCommitted | OfficeStarted | LedgerShown) or event.office in liars:
+            continue
+        if isinstance(event, BlockCommitted):
+            first_at.setdefault(event.height, event)
+            blocks.setdefault(event.block, event)
+        head = event.block if isinstance(event, BlockCommitted) else event.head
+        if head in blocks:
+            heads[event.office] = head
+        elif not event.height and isinstance(event, OfficeStarted):
+            heads.pop(event.office, None)
+        first = first_at.get(event.height)
+        if fork is None and first is not None and first.block != head:
+            fork = (at, event.height, (first.office, event.office))
+    if fork is None:
+        return None
+    in_order = {office.code: heads[office.code] for office in scenario.offices if office.code in heads}
+    return Split(*fork, _sides(in_order, blocks))
+
+
+def _sides(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitted]) -> tuple[Side, ...]:
+    chains = {head: _chain(head, blocks) for head in heads.values()}
+    tips = [head for head in chains if not any(head != other and head in chain for other, chain in chains.items())]
+    follows = {office: [tip for tip in tips if head in chains[tip]] for office, head in heads.items()}
+    sides = (
+        Side(
+            tuple(office for office, found in follows.items() if found == [tip]),
+            frozenset(entry for block in chains[tip] for entry in blocks[block].entries),
+        )
+        for tip in tips
+    )
+    return tuple(sorted(sides, key=lambda side: (-len(side.offices), -len(side.entries))))
+
+
+def _chain(head: str, blocks: Mapping[str, BlockCommitted]) -> frozenset[str]:
+    chain = set()
+    while head in blocks and head not in chain:
+        chain.add(head)
+        head = blocks[head].previous
+    return frozenset(chain)

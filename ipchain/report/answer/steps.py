@@ -1,0 +1,111 @@
+"""One line for what became of each step."""
+
+from collections import Counter
+from collections.abc import Iterator
+from datetime import date
+from typing import Literal
+
+from ipchain.metrics.legal_calendar import LegalCalendar
+from ipchain.names import OfficeId
+from ipchain.report.answer import rights
+from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.model import StepLine
+from ipchain.report.answer.split import Split
+from ipchain.report.answer.unverified import effect_is_unverified, refusal_is_unverified
+from ipchain.report.answer.words import Text, joined, listed, plain, reason, say
+from ipchain.report.moments import clock
+from ipchain.scenario.steps import Step
+from ipchain.trace import CalendarJumped, KeyChanged, Requested, StepDecided
+
+Tone = Literal["done", "doubt", "refused", "open"]
+
+
+def step_lines(run: RunFacts, split: Split | None) -> Iterator[StepLine]:
+    """The lines in file order. If the calendar jumps, they have legal dates instead of times."""
+    whens = dict(_whens(run))
+    due = {event.request: at for at, event in run.events(Requested) if event.step}
+    contested = {entry for _, event in run.events(KeyChanged) for entry in event.contested}
+    for step in run.scenario.steps:
+        became, tone = _became(run, step, contested) if step.id in whens else _open(is_due=step.id in due)
+        request = run.requests.get(step.id)
+        if split is not None and len(split.sides) > 1 and request is not None and request.entry is not None:
+            without = [one for side in split.sides if request.entry.entry not in side.entries for one in side.offices]
+            if without:
+                became = joined((became, say("line-some-ledgers", offices=run.offices(without))))
+                tone = "doubt" if tone == "done" else tone
+            elif request.entry.height >= split.height:
+                became = joined((became, say("line-every-ledger")))
+        yield StepLine(step=step.id, when=plain(whens.get(step.id, "")), became=became, tone=tone)
+
+
+def _whens(run: RunFacts) -> Iterator[tuple[str, str]]:
+    """When each step was decided. A jump and the steps around it share one moment, so the trace's order counts."""
+    calendar = LegalCalendar(((0, run.scenario.calendar),))
+    for at, event in run.records:
+        if type(event) is CalendarJumped:
+            calendar = LegalCalendar(((at, date.fromisoformat(event.to)),))
+        elif type(event) is StepDecided and run.decisions[event.step][1] is event:
+            yield event.step, str(calendar.on(at)) if run.events(CalendarJumped) else clock(at)
+
+
+def _open(*, is_due: bool) -> tuple[Text, Tone]:
+    return say("line-open" if is_due else "line-never-due"), "open"
+
+
+def _became(run: RunFacts, step: Step, contested: set[str]) -> tuple[Text, Tone]:
+    result = run.decisions[step.id][1]
+    if step.verb == "extend" and result.by_office:
+        return _extension(run, step)
+    if result.outcome in ("refused", "invalid"):
+        said = say("line-refused", outcome=result.outcome, code=result.reason or result.outcome)
+        if refusal_is_unverified(run, step, OfficeId(getattr(step.act, "at_office", "")), result.reason):
+            said = say("unverified", what=said)
+        return said, "refused"
+    if result.outcome not in ("final", "pending"):
+        return say("line-ended", outcome=result.outcome), "doubt" if result.outcome in (
+            "rejected",
+            "lapsed",
+        ) else "done"
+    request = run.requests.get(step.id)
+    entry = request.entry if request else None
+    if entry and step.verb in ("decide", "oppose", "surrender") and entry.status_after != entry.status_before:
+        is_refused = step.verb == "decide" and rights.has_ended(entry.status_after)
+        return say("line-status", state=entry.status_after), "refused" if is_refused else "done"
+    doubts = [*_doubts(run, step), *([say("line-contestable")] if entry and entry.entry in contested else [])]
+    return joined((say("line-entered"), *doubts)), "doubt" if doubts else "done"
+
+
+def _extension(run: RunFacts, step: Step) -> tuple[Text, Tone]:
+    answers = run.decisions[step.id][1].by_office
+    accepted = sum(word == "accepted" for _, word in answers)
+    refused = [
+        say(
+            "line-refused-by", office=run.marked(one, unverified=refusal_is_unverified(run, step, one, code)), code=code
+        )
+        for one, code in rights.refusers(run, step).items()
+    ]
+    said = say("line-accepted", count=accepted, total=len(answers))
+    return joined((said, *refused)), "refused" if refused else "done"
+
+
+def _doubts(run: RunFacts, step: Step) -> Iterator[Text]:
+    rows = run.effects.get(step.id, ())
+    if conflicts := tuple(dict.fromkeys(other for row in rows for other in row.conflicts)):
+        yield say("line-conflicts", steps=listed(map(plain, conflicts)))
+    for answer in ("no", "unknown"):
+        found = [row for row in rows if row.has_effect == answer]
+        if len(found) > 3:
+            said = say(f"line-effect-{answer}-many", count=len(found), total=len(rows))
+            yield say("partly-unverified", what=said) if any(map(effect_is_unverified, found)) else said
+        elif found:
+            offices = listed(run.marked(row.office, unverified=effect_is_unverified(row)) for row in found)
+            yield say(f"line-effect-{answer}", offices=offices)
+
+
+def refused_load(run: RunFacts) -> Iterator[Text]:
+    """The background filings that were refused: a clause for each reason."""
+    load = [one for one in run.requests.values() if not one.is_step]
+    refused = [one.entry for one in load if one.entry and one.entry.outcome == "refused"]
+    for code, count in Counter(entry.reason for entry in refused).most_common():
+        offices = run.offices(entry.signer for entry in refused if entry.reason == code)
+        yield say("load-refused", count=count, total=len(load), offices=offices, reason=reason(code))

@@ -1,0 +1,42 @@
+"""Decides whether an effect or a refusal rests on a fact that the office's file marks as unverified."""
+
+from ipchain.names import OfficeId
+from ipchain.report.answer.facts import RunFacts
+from ipchain.rights.legal_profile import Confidence, Fact, Kind, LegalProfile
+from ipchain.scenario.steps import Step
+from ipchain.trace import EffectShown
+
+
+def effect_is_unverified(row: EffectShown) -> bool:
+    """True if any ground of the office's answer is unverified."""
+    return any(confidence == Confidence.UNVERIFIED.value for _, _, _, _, confidence, _ in row.grounds)
+
+
+def refusal_is_unverified(run: RunFacts, step: Step, office: OfficeId, code: str) -> bool:
+    """True if the office's rule behind this reason is unverified. Most reasons rest on no office's law."""
+    filing = run.filings.get(getattr(step.act, "right", ""))
+    if office not in run.profiles:
+        return False
+    facts = _rules(run.profiles[office].legal, filing.kind if filing else Kind.TRADE_MARK, step.verb).get(code, ())
+    return any(fact is not None and fact.confidence is Confidence.UNVERIFIED for fact in facts)
+
+
+def _rules(law: LegalProfile, kind: Kind, verb: str) -> dict[str, tuple[Fact[object] | None, ...]]:
+    """The facts of an office's file by the reason that they decide."""
+    licence, opposition, protection = law.licence, law.opposition.get(kind), law.protection.get(kind)
+    window = (opposition.window,) if opposition else ()
+    longest = (protection.most or protection.term,) if protection else ()
+    unrecordable = tuple(fact for fact in licence.unrecordable if fact.value.kind is kind)
+    return {
+        "earlier-mark": (law.earlier_marks,),
+        "exclusive-conflict": (licence.exclusivity_blocks,),
+        "licence-not-recordable": unrecordable if licence.recordable.value else (licence.recordable,),
+        "sublicence-not-recordable": (licence.sublicence,),
+        "partial-not-allowed": (law.transfer.partial_goods if verb == "assign" else licence.partial_goods,),
+        "opposition-not-offered": (opposition.mode,) if opposition else (),
+        "window-closed": window,
+        "window-open": window,
+        "not-renewable": (protection.renewable,) if protection else (),
+        "longest-term-reached": longest,
+        "term-beyond-right": longest,
+    }

@@ -1,0 +1,76 @@
+"""Print what runs say first, and check each answer against its run.
+
+    python tests/campaign/answers.py                  each shipped scenario: title, answer, and where it comes from
+    python tests/campaign/answers.py --varied 1-3     shipped scenarios under every model and under random faults
+    python tests/campaign/answers.py --drawn 1-50     drawn fault schedules under every model
+
+A comparison is shown by one seed of each of its cells. The exit code is 1 if an answer is false.
+"""
+
+import argparse
+import sys
+from collections import Counter
+from dataclasses import replace
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "report"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
+
+from answer_oracle import falsehoods
+
+from ipchain.consensus.catalogue import MODELS
+from ipchain.experiment.fuzz.overlay import with_random_faults
+from ipchain.experiment.fuzz.schedule import drawn
+from ipchain.experiment.plan import seeds_of
+from ipchain.experiment.runner import run
+from ipchain.report.answer.compose import answer_of
+from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.loader import cells_of, examine, load
+
+
+def shipped():
+    for name, _ in shipped_scenarios():
+        for cell in cells_of(load(name)):
+            yield " ".join((cell.name, *(variant for _, variant in cell.cell))), cell
+
+
+def varied(seeds):
+    for seed in seeds:
+        for number, (name, _) in enumerate(shipped_scenarios()):
+            model = list(MODELS)[(number + seed) % len(MODELS)]
+            scenario, _ = examine(name, overrides=(f"consensus.model={model}",))
+            if scenario is not None and scenario.compare is None:
+                yield f"{scenario.name} {model} {seed}", replace(scenario, seed=seed)
+                # The file's own expectations stay, so that some of them fail.
+                stormy = replace(with_random_faults(scenario, seed), expect=scenario.expect)
+                yield f"{scenario.name} {model} {seed} with random faults", stormy
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--drawn", type=seeds_of, metavar="SEEDS")
+    parser.add_argument("--varied", type=seeds_of, metavar="SEEDS")
+    parser.add_argument("--lang", default="en")
+    parser.add_argument("--print", action="store_true", help="print the true answers of --drawn and --varied too")
+    asked = parser.parse_args()
+    if asked.drawn:
+        scenarios = ((f"{model} {seed}", drawn(model, seed)) for seed in asked.drawn for model in MODELS)
+    else:
+        scenarios = varied(asked.varied) if asked.varied else shipped()
+    topics, false = Counter(), 0
+    for name, scenario in scenarios:
+        result = run(scenario, measured=False)
+        answer = answer_of(result)
+        wrong = falsehoods(result, answer)
+        topics[answer.topic] += 1
+        false += bool(wrong)
+        if wrong or asked.print or not (asked.drawn or asked.varied):
+            print(f"{name}: {scenario.title}\n  {answer.text(asked.lang)}")
+            print(f"  law:  {answer.law.in_language(asked.lang)}\n  file: {answer.expected.in_language(asked.lang)}")
+            print(f"  from: {answer.source}", *(f"  FALSE: {one}" for one in wrong), sep="\n", flush=True)
+    print(f"{topics.total()} answers, {false} false; topics: {dict(topics.most_common())}")
+    return int(bool(false))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
