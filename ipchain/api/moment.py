@@ -29,6 +29,7 @@ from ipchain.report import tables
 from ipchain.report.moments import clock
 from ipchain.report.tables import Column
 from ipchain.rights.view import RightView
+from ipchain.scenario.law_editions import has_unique_references
 from ipchain.scenario.times import latest_start
 from ipchain.scenario.yaml.values import InvalidValue, duration
 from ipchain.trace import BlockCommitted, Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
@@ -202,8 +203,9 @@ class Moment:
     def _replayed(self, blocks: Sequence[BlockRecord]) -> State:
         scenario = self._result.scenario
         laws = {office.code: office.legal for office in scenario.offices}
-        start = latest_start(scenario)
-        state, decisions = State(laws, scenario.governance.constitution, self._memory, start=start), DecidedBlocks()
+        start, unique = latest_start(scenario), has_unique_references(scenario.law)
+        state = State(laws, scenario.governance.constitution, self._memory, start=start, unique_references=unique)
+        decisions = DecidedBlocks()
         for block in blocks:
             state.apply(block.header.height, block.batch, decisions)
             invariant(

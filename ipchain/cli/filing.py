@@ -36,7 +36,7 @@ from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
-from ipchain.office.own_entries import NUMBER_USED
+from ipchain.office.used_references import NUMBER_USED, REFERENCE_USED
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.actions import VERBS, Action, Extend, License
 from ipchain.rights.legal_profile import Kind
@@ -239,7 +239,7 @@ class _Outcome:
         """Handle one notification."""
         event = unpacked(notification.event) if isinstance(notification, Happened) else None
         if isinstance(event, EntryExecuted) and (event.signer, event.reference) == (self._office, self.reference):
-            if event.reason in {NUMBER_USED, *KEY_FAULTS} or event.outcome == "repeated":
+            if event.reason in {NUMBER_USED, REFERENCE_USED, *KEY_FAULTS} or event.outcome == "repeated":
                 return  # not its result: the office signs it again, or it was executed before
             self.executed = event
             self.is_known.set()

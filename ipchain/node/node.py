@@ -39,7 +39,7 @@ from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.event_keys import put
 from ipchain.node.keys.key_store import ON_LEDGER
 from ipchain.node.log import Log
-from ipchain.node.mqtt.port import MqttPort
+from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.peer_checks import CHECK_EVERY_S, CLOCK_BOUND_US, CheckedPort, ClockWasSet, PeerChecks
 from ipchain.node.peer_recovery import PeerRecovery, StoreRolledBack
 from ipchain.node.quarantine import LearnerPort, LearnerWriter
@@ -55,6 +55,7 @@ from ipchain.node.wire.last_heard import counted
 from ipchain.node.wire.node_messages import Gone, NodeMessage, PeerReport
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
+from ipchain.recovery.new_store import decides_alone
 from ipchain.recovery.restart import State
 from ipchain.rights.law import law_in
 from ipchain.scenario_driver.end_state import OfficeAtEnd as AtEnd
@@ -123,7 +124,8 @@ class Node:
         self._restart = restart_of(config, opened, instances, self.office)
         past = with_past_keys(config.consortium, registry, b"" if config.keys is None else config.keys.entered)
         self._recovery = PeerRecovery(self, self._restart, instances, past, opened.store, thread)
-        self._checks = PeerChecks(config.me, self.office, self.port, self.now, log)
+        self._has_hub = decides_alone(MODELS[config.consortium.protocol], len(config.consortium.current.membership))
+        self._checks = PeerChecks(config.me, self.office, self.port, self.now, log, has_hub=self._has_hub)
         self.control = ControlServer(self, config.folder)
         self.page = StatusPage(self.figures, lambda: ailment(self.standing(0)), self.fail)
         self.host: AsyncOfficeHost | None = None
@@ -156,6 +158,11 @@ class Node:
                 self._recovery.run(),
                 self._until_ended(),
             )
+        except KeyElsewhere:
+            if self._has_hub and self.office.status.leader == self.me:
+                unshared = range(self._checks.shared_height + 1, self._checks.durable_height + 1)
+                raise KeyElsewhere(self.me, unshared) from None
+            raise
         finally:
             if self.host is not None:
                 self.host.stop()

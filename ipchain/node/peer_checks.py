@@ -35,6 +35,11 @@ from ipchain.scenario.law_editions import EDITIONS
 CLOCK_BOUND_US: Final[Micros] = MINUTE
 CHECK_EVERY_S: Final = 1
 
+_FORKED_HUB: Final = (
+    "If they are equal, a copy or an old snapshot of the hub has decided too. Keep this data folder, replace the store "
+    "as after a lost disk, and repeat the filings that the others lack, with their --reference"
+)
+
 
 class ClockWasSet(IpchainError):
     """The system clock jumped. The node opens again, to read it anew and compare it with its peers."""
@@ -45,9 +50,14 @@ class StatesDiffer(ComputerError):
 
 
 class PeerChecks:
-    """One office's comparisons. `now` reads its clock, `port` sends its reports."""
+    """One office's comparisons. `now` reads its clock, `port` sends its reports. With `has_hub`, one office decides."""
 
-    def __init__(self, me: OfficeId, office: Office, port: Port, now: Callable[[], Micros], log: Log) -> None:
+    def __init__(
+        self, me: OfficeId, office: Office, port: Port, now: Callable[[], Micros], log: Log, *, has_hub: bool = False
+    ) -> None:
+        self._has_hub = has_hub
+        self.shared_height = office.height
+        """The highest block that a peer is known to have too, or that this start began with."""
         self._me = me
         self._office = office
         self._port = port
@@ -102,6 +112,7 @@ class PeerChecks:
         if report.height > self.durable_height:
             return
         if report.block == self._block_at(report.height):
+            self.shared_height = max(self.shared_height, report.height)
             if report.height >= self._differs_at.get(peer, 0):
                 self._differs_at.pop(peer, None)
         elif peer not in self._differs_at:
@@ -133,11 +144,12 @@ class PeerChecks:
         return self._office.state.adopted_law is not None and not self.editions.get(peer)
 
     def _state_problem(self) -> str:
-        return (
+        problem = (
             f"its state at block {max(self._differs_at.values())} differs from that of "
             f"{', '.join(sorted(self._differs_at))}; compare 'ipchain consortium show' and 'ipchain --version' at "
             "these offices"
         )
+        return f"{problem}. {_FORKED_HUB}" if self._has_hub else problem
 
     def _compare_clocks(self) -> None:
         clocks = sorted(self._ahead_us.values())

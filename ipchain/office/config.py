@@ -54,6 +54,7 @@ class OfficeConfig:
     - `archive`: the source of older blocks. Without it all blocks stay in memory.
     - `start`: the latest legal date that ledger time 0 can stand for. None: block times do not bound dates.
     - `profiles`: the law before the first block. `read_law`: reads a law that the members adopt later.
+    - `unique_references`: whether the first law refuses a second entry with one reference (`used_references`).
     - `first_number`: where this start's own range of entry numbers begins; 0 if the store is known to hold every entry
       of the office. `store_replaced_at_height`: the height of the ledger when this store replaced a lost one.
     - `links`: this ledger's ends of its links to other ledgers. `courts`: the office whose register each court binds.
@@ -82,6 +83,7 @@ class OfficeConfig:
     read_law: LawReader | None = None
     first_number: int = 0
     store_replaced_at_height: Height = 0
+    unique_references: bool = False
     links: tuple[Link, ...] = ()
     courts: Mapping[OfficeId, OfficeId] = field(default_factory=dict)
 

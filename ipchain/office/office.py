@@ -117,6 +117,7 @@ class Office:
             config.read_law,
             config.links,
             config.courts,
+            unique_references=config.unique_references,
         )
         self._registers = self._state.registers
         self._epochs = Epochs(config.roster.at(0), config.next_epoch, config.renewals)

@@ -23,10 +23,10 @@ from ipchain.ledger.transaction import SignedTransaction, Transaction, sign_unde
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.mempool import Mempool
 from ipchain.office.obligations import is_closing
+from ipchain.office.used_references import NUMBER_USED
 from ipchain.rights.receipt import Receipt
 
 RELAY_TIMER: Final = "office:relay"
-NUMBER_USED: Final = "number-used"
 
 
 class RetransmissionTimer:
@@ -157,6 +157,7 @@ class OwnEntries:
             if is_from_this_store:
                 self.refused_for_used_number.append(entry)
             return
+        self._open.pop(reference, None)  # if another copy of the office was first, its entry is the result
         if receipt.reason and not self.knows(reference):
             self._refusals[reference] = receipt.reason
         self.remember_reference(reference)

@@ -33,6 +33,7 @@ from ipchain.ledger.transaction import SignedTransaction, Transaction
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.history import DecidedBlocks
+from ipchain.office.used_references import OWN_RANGE, UsedReferences
 from ipchain.rights.actions import VERB_OF, Action, decode_action, encode_action
 from ipchain.rights.calendar import LAST_DAY, latest_day
 from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction
@@ -98,6 +99,7 @@ class AdoptedLaw:
 
     profiles: Mapping[OfficeId, LegalProfile]
     start: date | None
+    unique_references: bool = False
 
 
 LawReader = Callable[[str], AdoptedLaw | None]
@@ -107,7 +109,7 @@ LawReader = Callable[[str], AdoptedLaw | None]
 class State:
     """One office's replica of registers, council, keys and border."""
 
-    __slots__ = ("_read_law", "_start", "adopted_law", "border", "council", "keys", "registers")
+    __slots__ = ("_read_law", "_references", "_start", "adopted_law", "border", "council", "keys", "registers")
 
     def __init__(
         self,
@@ -119,8 +121,11 @@ class State:
         read_law: LawReader | None = None,
         links: Sequence[Link] = (),
         courts: Mapping[OfficeId, OfficeId] | None = None,
+        *,
+        unique_references: bool = False,
     ) -> None:
-        """For `start`, `read_law`, `links` and `courts`, see `OfficeConfig`."""
+        """For `start` and the arguments after it, see `OfficeConfig`."""
+        self._references = UsedReferences(refuses=unique_references)
         self._start = start
         self._read_law = read_law
         self.adopted_law: tuple[str, Height] | None = None
@@ -154,7 +159,9 @@ class State:
         for index, entry in enumerate(batch.entries):
             content = content_of(entry)
             fault = "" if content is None else keys.fault(content, height)
-            if content is not None and content.kind in KEY_VERBS:
+            if content is not None and not fault and (used := self._references.fault(content)):
+                receipts.append(self.registers.reject_signature(height, index, entry, used))
+            elif content is not None and content.kind in KEY_VERBS:
                 receipt, key_events = self._change_key(height, index, entry, content, fault)
                 receipts.append(receipt)
                 state_events += key_events
@@ -170,6 +177,8 @@ class State:
                 receipt, council_events = self._execute(height, index, at, entry.digest, content)
                 receipts.append(receipt)
                 state_events += council_events
+            if content is not None:
+                self._references.note(content, receipts[-1])
         before = self.council.root
         state_events += (
             self._enact(one) if isinstance(one, Enacted) else one for one in self.council.end_block(height, at)
@@ -199,6 +208,7 @@ class State:
         if law is None:
             return replace(decision, obstacle="amendment-impossible")
         self.adopted_law, self._start = (text, decision.from_height), law.start
+        self._references.refuses = law.unique_references
         self.registers.change_law(law.profiles)
         self.registers.latest_day = LAST_DAY.toordinal()
         # A version that records this decision without applying it gets another root at once, not at some later entry.
@@ -244,11 +254,11 @@ class State:
 
 
 def needs_dispatch(batch: Batch) -> bool:
-    """False if all entries are about rights and name no key. Runs for every block, so it decodes no payload."""
+    """False if all entries are about rights, name no key and count from 1. It decodes no payload."""
     try:
         for entry in batch.entries:
             content = entry.content
-            if type(content) is not Transaction or content.kind in _DISPATCHED_VERBS:
+            if type(content) is not Transaction or content.kind in _DISPATCHED_VERBS or content.number >= OWN_RANGE:
                 return True
     except EncodingError:
         return True  # the slow path refuses unreadable entries

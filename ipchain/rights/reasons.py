@@ -41,6 +41,7 @@ REASONS: Final[Mapping[str, str]] = MappingProxyType(
         "unreadable": "The entry's bytes are not an action that this register knows.",
         "date-impossible": "The entry's legal date is not a date of the calendar.",
         "number-used": "The office has used this number for another entry.",
+        "reference-used": "The office has used this reference for an earlier entry, which alone counts.",
         "unknown-office": "No office of this code keeps a register on this ledger.",
         "office-suspended": "This office may not write: it was suspended, or it is no member and only reads.",
         "key-unknown": "The office never had the key that signed this entry.",

@@ -249,7 +249,7 @@ class Registers:
         return self._refusal_of_number(office, number)
 
     def reject_signature(self, height: Height, index: int, entry: SignedTransaction, reason: str) -> Receipt:
-        """Refuse an entry whose key is invalid. Its number stays free, because the office may not have sent it."""
+        """Refuse an entry for its key or reference. Its number stays free: the office may not have sent it."""
         parsed = read(entry)
         status = self._status(parsed)
         if parsed.entry in self.executed:

@@ -91,6 +91,11 @@ def changes(before: str, after: str, offices: Iterable[OfficeId]) -> Iterator[La
                 yield LawChange(office, path, old.get(path, ""), new.get(path, ""))
 
 
+def has_unique_references(law: str) -> bool:
+    """True if the ledger refuses an office's second entry with one reference."""
+    return edition_of(law) != FIRST_EDITION
+
+
 def edition_of(law: str) -> str:
     """Return the edition that a law builds on."""
     return law.partition(" ")[0]

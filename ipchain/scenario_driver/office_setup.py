@@ -22,7 +22,7 @@ from ipchain.office.state import AdoptedLaw
 from ipchain.random_streams import RandomStream
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.scenario.guarantees import byzantine_offices, changes_keys
-from ipchain.scenario.law_editions import FIRST_EDITION, InvalidLaw, edition_of, profiles_under
+from ipchain.scenario.law_editions import FIRST_EDITION, InvalidLaw, edition_of, has_unique_references, profiles_under
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.times import latest_start
 from ipchain.scenario_driver.office_keys import simulated_keys, simulated_network
@@ -118,6 +118,7 @@ def office_configs(
             ring=None if history is None else KeyRing(signers[office.code]),
             consensus_ring=None if history is None else KeyRing(signers[office.code]),
             start=start,
+            unique_references=has_unique_references(scenario.law),
             read_law=partial(_read_law, scenario),
         )
         for office in scenario.offices
@@ -126,7 +127,8 @@ def office_configs(
 
 def _read_law(scenario: Scenario, law: str) -> AdoptedLaw | None:
     try:
-        return AdoptedLaw(profiles_under(law, (one.code for one in scenario.offices)), _start_under(scenario, law))
+        profiles = profiles_under(law, (one.code for one in scenario.offices))
+        return AdoptedLaw(profiles, _start_under(scenario, law), has_unique_references(law))
     except InvalidLaw:
         return None
 

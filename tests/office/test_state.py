@@ -12,6 +12,7 @@ from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
 from ipchain.names import SECOND
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.state import MOTION, SharedExecutions, State, encode_request
+from ipchain.office.used_references import OWN_RANGE
 from ipchain.rights.register import Registers
 
 IDEAL = IdealSignatures("state")
@@ -258,3 +259,17 @@ def test_what_was_brought_about_is_told_in_its_order(ledger):
         "Opened", "Taken", "Taken", "Decided", "Taken", "Enacted",
     ]  # fmt: skip
     assert happened[-1] == Enacted("out", SuspendOffice(C), 2)
+
+
+@pytest.mark.parametrize(("unique", "second"), [(True, "reference-used"), (False, "")])
+def test_a_deployed_office_uses_a_reference_once_unless_the_law_is_the_first_edition(unique, second):
+    ledger = Ledger()
+    ledger.state = State(PROFILES, Constitution(OFFICES, default=Rule()), unique_references=unique)
+    first = ledger.entry(A, filing("one"), OWN_RANGE)
+    others = [ledger.entry(*one) for one in ((A, filing("two"), 2 * OWN_RANGE), (B, filing("three"), OWN_RANGE))]
+
+    receipts, _ = ledger.block(first, *others, first, ledger.entry(A, OUT, 3 * OWN_RANGE))
+
+    assert [receipt.reason for receipt in receipts] == ["", second, "", "", second]
+    assert receipts[3].outcome == "repeated"
+    assert ("two" in ledger.state.registers.rights()) is not unique

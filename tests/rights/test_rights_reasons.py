@@ -188,6 +188,7 @@ CASES = [
     ("unreadable", unreadable_body),
     ("date-impossible", impossible_date),
     ("number-used", number_used),
+    ("reference-used", lambda: under_a_wrong_key("reference-used")),
     ("unknown-office", unknown_office),
     ("office-suspended", suspended),
     ("key-unknown", lambda: under_a_wrong_key("key-unknown")),

@@ -116,11 +116,15 @@ DROPS_WITHIN_S: Final = 60
 class KeyElsewhere(ComputerError):
     """Another process signs with this office's key, and has a higher instance number."""
 
-    def __init__(self, office: OfficeId) -> None:
-        super().__init__(
-            f"another process runs as {office} with the same key, so this one stops. "
-            "Find out which copy of the office's folder is the right one, and start only that one"
-        )
+    def __init__(self, office: OfficeId, unshared: range = range(0)) -> None:
+        """`unshared` are the blocks that this process decided as the hub, and that no peer is known to have."""
+        advice = "Find out which copy of the office's folder is the right one, and start only that one"
+        if unshared:
+            advice += (
+                f". As the hub it decided the blocks from {unshared[0]} to {unshared[-1]}, which the others may lack; "
+                "if you keep the other copy, repeat their filings there, with their --reference"
+            )
+        super().__init__(f"another process runs as {office} with the same key, so this one stops. {advice}")
 
 
 class MqttPort:

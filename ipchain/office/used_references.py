@@ -1,0 +1,39 @@
+"""The references that deployed offices have used on the ledger, so that a repeated request takes effect once.
+
+An office ignores a reference that it knows. A copy of its folder, or a new store, may not know one that is still on its
+way. Such starts number their entries from `OWN_RANGE` on; an office that counts from 1 knows all its entries.
+"""
+
+from typing import Final
+
+from ipchain.encoding import digest_of
+from ipchain.ledger.digest_set import DigestSet
+from ipchain.ledger.key_registry import KEY_FAULTS
+from ipchain.ledger.transaction import Transaction
+from ipchain.rights.receipt import Receipt
+
+OWN_RANGE: Final = 1 << 32
+
+NUMBER_USED: Final = "number-used"
+REFERENCE_USED: Final = "reference-used"
+
+
+class UsedReferences:
+    """`refuses` is False under the first edition of the law, whose ledgers may have a reference twice."""
+
+    __slots__ = ("_used", "refuses")
+
+    def __init__(self, *, refuses: bool) -> None:
+        self.refuses = refuses
+        self._used = DigestSet()
+
+    def fault(self, content: Transaction) -> str:
+        """`REFERENCE_USED` if the entry must be refused for its reference; otherwise empty."""
+        is_checked = self.refuses and content.number >= OWN_RANGE
+        return REFERENCE_USED if is_checked and digest_of((content.office, content.reference)) in self._used else ""
+
+    def note(self, content: Transaction, receipt: Receipt) -> None:
+        """An entry was executed. Its reference stays free if the office will sign the request again."""
+        is_signed_again = receipt.reason == NUMBER_USED or receipt.reason in KEY_FAULTS
+        if content.number >= OWN_RANGE and receipt.outcome != "repeated" and not is_signed_again:
+            self._used.add(digest_of((content.office, content.reference)))
