@@ -181,7 +181,7 @@ class Holding(Struct, frozen=True, array_like=True):
     licences: tuple[HeldLicence, ...]
 
 
-class Import(Struct, frozen=True, array_like=True, tag=95):
+class Import(Struct, frozen=True, array_like=True, tag=85):
     """Enter existing rights in the signing office's register, all of them or none."""
 
     holdings: tuple[Holding, ...]
