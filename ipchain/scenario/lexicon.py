@@ -190,6 +190,8 @@ OF_REQUESTS: Final[Mapping[str, str]] = MappingProxyType(
         "batch-not-in-header": "The entries in the certificate do not belong to its block's header.",
         "no-quorum-for-this-block": "The certificate does not prove that enough offices confirmed the block.",
         "differs-from-own-ledger": "The certificate contradicts the ledger of the office that checks it.",
+        "outcome-not-proven": "On the ledger, outcome not proven: too few members vouch that the entry took effect.",
+        "voucher-wrong": "A voucher in the certificate is not signed by the member that it names.",
     }
 )
 """Why a request that enters nothing was refused, or a certificate found invalid."""

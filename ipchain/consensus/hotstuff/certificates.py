@@ -76,7 +76,7 @@ def verify_commit_proof(
         (nodes[0].height, nodes[0].batch) == (height, batch)
         and all(_follows(nodes[place], nodes[place + 1]) for place in range(len(nodes) - 1))
         and end.view - nodes[-proof.chain].view == proof.chain - 1
-        and (certificate.view, certificate.node) == (end.view, end.name)
+        and (certificate.epoch, certificate.view, certificate.node) == (end.epoch, end.view, end.name)
         and quorum_certificate_holds(
             certificate, membership, committee_name(membership, proof.chain), verifier.about(height)
         )

@@ -33,6 +33,8 @@ CODES: Final[Mapping[str, str]] = {
     "batch-not-in-header": "interop.not-in-header",
     "no-quorum-for-this-block": "interop.not-decided",
     "differs-from-own-ledger": "interop.other-ledger",
+    "outcome-not-proven": "interop.not-proven",
+    "voucher-wrong": "interop.voucher-wrong",
     "no-certificate": "interop.no-certificate",
 }
 """The keys for reasons that are not refusal codes of a register."""
