@@ -37,7 +37,7 @@ TRANSITIONS: Final[Mapping[str, tuple[Transition, ...]]] = {
     "freeze": (Transition.FREEZE,),
     "unfreeze": (Transition.UNFREEZE,),
 }
-"""The transitions that each verb may cause. `register`, `answer` and `take` open the part (see `_moves`)."""
+"""The transitions that each verb may cause. Those that open a part are in `_moves`."""
 
 _TABLE_WHERE_NOT_KEPT: Final = OppositionMode.NONE
 """An office that keeps no such right can only decline it; every table has that row."""
@@ -199,7 +199,7 @@ def _cycle(office: OfficeLaw, kind: Kind) -> LifeCycle:
 
 def _moves(cycle: LifeCycle, verb: str) -> frozenset[tuple[str, str]]:
     """Every (before, after) that an act under this verb may show, dates between the two included."""
-    if verb in {"register", "answer", "take"}:
+    if verb in {"register", "answer", "take", "open"}:
         # The term of an extension runs from the request, so a late answer may find it over.
         opened = set(by_the_calendar(cycle, cycle.opened.value)) if verb != "register" else {cycle.opened.value}
         declined = cycle.row(State.NONE, Transition.DECLINE)

@@ -18,7 +18,7 @@ from typing import Final
 from ipchain.checkers.verdict import CheckCount, Record
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
-from ipchain.interop.packets import Packet, Take
+from ipchain.interop.packets import Open, Packet, Take, decode_border_act
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.transaction import transaction_of
 from ipchain.names import Micros
@@ -126,7 +126,7 @@ class OneOwner:
             return "one-owner.owner-refused"
         if event.outcome not in TAKES_EFFECT:
             return "" if same_owners(owners, before) else "one-owner.moved-without-effect"
-        if event.verb == "take" and not same_owners(owners, before):
+        if event.verb in {"take", "open"} and not same_owners(owners, before):
             return "" if is_whole(owners) and same_owners(owners, _brought(event.body)) else "one-owner.not-as-asked"
         if event.verb not in _MOVES_TITLE:
             return "" if same_owners(owners, before) else "one-owner.moved-by-other-act"
@@ -172,7 +172,7 @@ def _holds_the_share(action: Action | None, owners: Owners) -> bool:
 
 
 def _brought(body: bytes) -> Owners:
-    """The owners that the packet in a `take` names."""
+    """The owners that the packet in the entry names."""
     packet = packet_in(body)
     if packet is None or packet.dossier is None:
         return NOBODY
@@ -180,9 +180,11 @@ def _brought(body: bytes) -> Owners:
 
 
 def packet_in(body: bytes) -> Packet | None:
-    """The packet that a `take` hands in; None when its bytes have none."""
+    """The packet that a `take` or an `open` hands in; None when its bytes have none."""
     try:
-        item = decode(decode(transaction_of(body).payload, Take).proof, Proof).item
+        content = transaction_of(body)
+        act = decode_border_act(content.kind, content.payload)
+        item = decode(act.proof, Proof).item if isinstance(act, Take) else act.packet if isinstance(act, Open) else None
     except EncodingError:
         return None
     return item if isinstance(item, Packet) else None

@@ -1,4 +1,4 @@
-"""The border of a ledger: executes `send`, `take` and `settle` for each of its links.
+"""The border of a ledger: executes `send`, `take` and `settle` for each of its links, and hash locks.
 
 Only what took effect is listed. A packet with a believed proof always gets a reply, also when it is late or the law
 refuses it. A proof that is not believed gets none, so a forger cannot spend a packet. Expiry counts by the ledger time
@@ -15,6 +15,7 @@ from typing import Final
 
 from ipchain.encoding import decode, digest_of, size_bytes
 from ipchain.errors import EncodingError, invariant
+from ipchain.interop.hash_lock import Locks
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.link import Link, LinkView, named_in
 from ipchain.interop.outbox import Outbox
@@ -24,6 +25,8 @@ from ipchain.interop.packets import (
     BorderAct,
     Handover,
     Item,
+    Lock,
+    Open,
     Packet,
     Reply,
     Send,
@@ -68,6 +71,7 @@ class LinkEnd:
     link: Link
     outbox: Outbox
     inbox: Inbox
+    locks: Locks
     unsettled: dict[int, Packet] = field(default_factory=dict)
 
     def view(self, start: int, at: Micros) -> LinkView:
@@ -115,7 +119,9 @@ class Border:
         self._registers = registers
         self._keys = keys
         self._ends = {
-            link.id: LinkEnd(link, Outbox(link, Signers(0, tuple(sorted(link.notaries or members)))), Inbox(link))
+            link.id: LinkEnd(
+                link, Outbox(link, Signers(0, tuple(sorted(link.notaries or members)))), Inbox(link), Locks(link)
+            )
             for link in links
         }
         invariant(len(self._ends) == len(links), "border.links-distinct", links=[link.id for link in links])
@@ -136,11 +142,17 @@ class Border:
         if refusal or act is None:
             return self._close(entry, Refused(refusal or "unreadable")), ()
         end = self._ends.get(act.link)
-        if not isinstance(act, Send):
+        if isinstance(act, Take | Settle):
             return self._refuse_proof(entry, "unknown-link") if end is None else self._receive(entry, end, act)
         if end is None:
-            return self._close(entry, Refused("unknown-link"), act.right), ()
-        return self._send(entry, end, act)
+            return self._close(entry, Refused("unknown-link"), act.right if isinstance(act, Send) else NO_RIGHT), ()
+        match act:
+            case Send():
+                return self._send(entry, end, act)
+            case Lock():
+                return self._lock(entry, end, act.packet), ()
+            case Open():
+                return self._open(entry, end, act.packet, act.secret)
 
     def list_members(self, height: Height, at: Micros, members: Sequence[OfficeId]) -> list[BorderEvent]:
         """List a handover on each link whose signers, or their event keys, have changed."""
@@ -168,6 +180,8 @@ class Border:
         link, office = end.link, entry.place.office
         if reason := end.inbox.refusal(entry.at):
             return self._close(entry, Refused(reason), act.right), ()
+        if bool(act.hashlock) != (link.hash_lock and act.kind == "title"):
+            return self._close(entry, Refused("other-mechanism"), act.right), ()
         ruling, dossier = None, None
         if act.kind != "heartbeat":
             sent = crossing.send(
@@ -177,10 +191,13 @@ class Border:
                 return self._close(entry, sent, act.right), ()
             ruling, dossier = sent
         number, expires_at = len(end.outbox.items), entry.at + link.expires_us
-        packet = Packet(number, link.id, link.here, act.kind, office, act.to_office, expires_at, dossier)
+        packet = Packet(number, link.id, link.here, act.kind, office, act.to_office, expires_at, dossier, act.hashlock)
         if size_bytes(packet) > MOST_PACKET_BYTES:
             return self._close(entry, Refused("packet-too-long"), act.right), ()
-        end.unsettled[number] = packet
+        if packet.hashlock:
+            end.locks.lock(packet)
+        else:
+            end.unsettled[number] = packet
         self._list(entry, end, packet)
         event = PacketSent(*entry.stamp, *_about(packet), office, packet.to_office, expires_at)
         return self._close(entry, ruling, packet.right), (event,)
@@ -205,7 +222,8 @@ class Border:
                 return self._close(entry, None), (event,) if end.inbox.follow(signers) else ()
 
     def _take(self, entry: _Entry, end: LinkEnd, packet: Packet, proof: Proof) -> Executed:
-        ruling = Refused("too-late") if is_late(packet, entry.at) else self._judge(entry, packet)
+        is_locked = packet.hashlock or (end.link.hash_lock and packet.kind == "title")
+        ruling = Refused("other-mechanism") if is_locked else self._judge(entry, packet)
         reason = ruling.reason if isinstance(ruling, Refused) else ""
         reply = Reply(len(end.outbox.items), packet.number, packet.digest, reason)
         self._list(entry, end, reply)
@@ -221,6 +239,8 @@ class Border:
         return receipt, (event,)
 
     def _judge(self, entry: _Entry, packet: Packet) -> Ruling | None:
+        if is_late(packet, entry.at):
+            return Refused("too-late")
         if packet.kind == "heartbeat":
             return None if packet.dossier is None else Refused("unreadable")
         if packet.dossier is None:
@@ -234,13 +254,43 @@ class Border:
         if packet is None or packet.digest != reply.packet:
             return self._refuse_proof(entry, "unknown-packet")
         del end.unsettled[reply.answers]
+        reason = reply.reason if not reply.reason or reply.reason in REASONS else "reason-unknown"
+        return self._note_answer(entry, packet, reason, proof.head.epoch, proof.signers)
+
+    def _note_answer(
+        self, entry: _Entry, packet: Packet, reason: str, epoch: int = 0, signers: tuple[OfficeId, ...] = ()
+    ) -> Executed:
         ruling = None
         if packet.kind != "heartbeat" and packet.dossier is not None:
             case = self._registers.case(packet.from_office, entry.place)
-            ruling = crossing.settle(packet.kind, packet.dossier, packet.to_office, case, taken=not reply.reason)
-        reason = reply.reason if not reply.reason or reply.reason in REASONS else "reason-unknown"
-        event = PacketSettled(*entry.stamp, *_about(packet), packet.to_office, reason, proof.head.epoch, proof.signers)
+            ruling = crossing.settle(packet.kind, packet.dossier, packet.to_office, case, taken=not reason)
+        event = PacketSettled(*entry.stamp, *_about(packet), packet.to_office, reason, epoch, signers)
         return self._close(entry, ruling, packet.right, packet.from_office), (event,)
+
+    # ---- the hash lock ---------------------------------------------------------------------------
+
+    def _lock(self, entry: _Entry, end: LinkEnd, packet: Packet) -> Receipt:
+        """The law is asked already now, so that the owner keeps the secret if it would refuse."""
+        reason = end.locks.refusal_to_lock(packet) or (
+            "" if entry.place.office == packet.to_office else "not-designated"
+        )
+        ruling = Refused(reason) if reason else self._judge(entry, packet)
+        if isinstance(ruling, Refused):
+            return self._close(entry, ruling, packet.right)
+        end.locks.lock(packet)
+        return self._close(entry, None, packet.right)
+
+    def _open(self, entry: _Entry, end: LinkEnd, packet: Packet, secret: bytes) -> Executed:
+        if reason := end.locks.open(packet, secret, entry.at):
+            return self._close(entry, Refused(reason), packet.right), ()
+        if packet.sender == end.link.here:
+            return self._note_answer(entry, packet, "" if secret else "too-late")
+        ruling = self._judge(entry, packet)
+        reason = ruling.reason if isinstance(ruling, Refused) else ""
+        event = PacketTaken(*entry.stamp, *_about(packet), packet.to_office, packet.expires_at, reason, -1, 0, ())
+        return self._close(entry, ruling, packet.right, packet.to_office), (event,)
+
+    # ---- results ---------------------------------------------------------------------------------
 
     def _refuse_proof(self, entry: _Entry, reason: str) -> Executed:
         return self._close(entry, Refused(reason)), (ProofRefused(*entry.stamp, reason),)

@@ -23,6 +23,7 @@ class Link:
     - `expires_us`: how long a packet from here may take, by the peer's ledger time.
     - `heard_within_us`: the link sleeps once its newest proof is older than this; 0 for never.
     - `notaries`: the offices that sign for this ledger in the place of its members.
+    - `hash_lock`: titles move by hash time locks, and not by proofs.
     """
 
     id: str
@@ -36,6 +37,7 @@ class Link:
     heard_within_us: Micros = 0
     notaries: tuple[OfficeId, ...] = ()
     since_us: Micros = 0
+    hash_lock: bool = False
 
     def needed_of(self, signers: Signers) -> int:
         """How many of these offices must sign."""

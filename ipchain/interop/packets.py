@@ -33,7 +33,10 @@ class Signers(Struct, frozen=True, array_like=True):
 
 
 class Packet(Struct, frozen=True, array_like=True, tag=270):
-    """A request of one office to an office of the other ledger. It is too late at the ledger time `expires_at`."""
+    """A request of one office to an office of the other ledger. It is too late at the ledger time `expires_at`.
+
+    A title with a `hashlock` crosses by locks, without proofs (`hash_lock`).
+    """
 
     number: int
     link: str
@@ -43,6 +46,7 @@ class Packet(Struct, frozen=True, array_like=True, tag=270):
     to_office: OfficeId
     expires_at: Micros
     dossier: Dossier | None
+    hashlock: bytes = b""
 
     @property
     def digest(self) -> Digest:
@@ -83,6 +87,7 @@ class Send(Struct, frozen=True, array_like=True, tag=273):
     right: RightId = NO_RIGHT
     to_office: OfficeId = NO_OFFICE
     entry: str = ""
+    hashlock: bytes = b""
 
 
 class Take(Struct, frozen=True, array_like=True, tag=274):
@@ -99,9 +104,24 @@ class Settle(Struct, frozen=True, array_like=True, tag=275):
     proof: bytes
 
 
-BorderAct = Send | Take | Settle
+class Lock(Struct, frozen=True, array_like=True, tag=278):
+    """The addressed office says that the other ledger has locked this title."""
 
-VERBS: Final[dict[str, type[BorderAct]]] = {"send": Send, "take": Take, "settle": Settle}
+    link: str
+    packet: Packet
+
+
+class Open(Struct, frozen=True, array_like=True, tag=279):
+    """Open the lock on a title with its secret. Without one, the sender takes back a title whose lock has lapsed."""
+
+    link: str
+    packet: Packet
+    secret: bytes = b""
+
+
+BorderAct = Send | Take | Settle | Lock | Open
+
+VERBS: Final[dict[str, type[BorderAct]]] = {"send": Send, "take": Take, "settle": Settle, "lock": Lock, "open": Open}
 """The act of each verb (`Transaction.kind`)."""
 
 _VERB_OF: Final = {act: verb for verb, act in VERBS.items()}

@@ -22,6 +22,8 @@ LINK_REASONS: Final[Mapping[str, str]] = MappingProxyType(
         "link-stopped": "The link was stopped by two signed stories. It waits for a motion.",
         "two-stories": "The members of the other ledger have signed two lists that contradict each other.",
         "packet-too-long": "The record of the right is too long for a packet.",
+        "other-mechanism": "This link moves titles in another way.",
+        "lock-holds": "The secret does not open the lock, and the title cannot be taken back before the lock lapses.",
         "too-late": "The time for it was over: the vote had ended, or the packet had expired.",
         # ---- the right
         "title-elsewhere": "Another ledger keeps the title to this right.",

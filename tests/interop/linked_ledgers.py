@@ -3,6 +3,9 @@
 from datetime import date
 from itertools import count
 
+from ipchain.checkers.lifecycle import LifeCycleRespected
+from ipchain.checkers.signatures import SignedByItsOffice
+from ipchain.checkers.title import OneOwner
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Observe, Persist
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.consensus.raft.settings import RaftSettings
@@ -205,6 +208,20 @@ def cross(sender, receiver, office, send):
     taken = carry(sender, receiver, link=send.link)
     assert carry(receiver, sender, link=send.link) == "final"
     return taken
+
+
+def broken(ledger, events=None, courts=None):
+    """The guarantees of one ledger that its entries break."""
+    checkers = (
+        OneOwner(),
+        LifeCycleRespected(ledger.profiles),
+        SignedByItsOffice(ledger.verifier, ledger.courts if courts is None else courts),
+    )
+    for event in events or ledger.events:
+        if type(event) is EntryExecuted:
+            for checker in checkers:
+                checker.observe(0, event)
+    return [checker.name for checker in checkers if checker.tally.breach]
 
 
 def filing(right="mark", owner="anna", words="AURORA", kind="trade-mark"):

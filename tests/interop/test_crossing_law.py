@@ -18,6 +18,7 @@ from linked_ledgers import (
     W2,
     WEST,
     Ledger,
+    broken,
     carry,
     cross,
     extension,
@@ -32,9 +33,6 @@ from linked_ledgers import (
 )
 from msgspec.structs import replace
 
-from ipchain.checkers.lifecycle import LifeCycleRespected
-from ipchain.checkers.signatures import SignedByItsOffice
-from ipchain.checkers.title import OneOwner
 from ipchain.encoding import encode
 from ipchain.interop.packets import Send
 from ipchain.interop.proofs import request_for
@@ -64,20 +62,6 @@ def licence_law(**leaves):
 
 def owner(ledger):
     return ledger.right().owners[0][0]
-
-
-def broken(ledger, events=None, courts=None):
-    """The guarantees of one ledger that its entries break."""
-    checkers = (
-        OneOwner(),
-        LifeCycleRespected(ledger.profiles),
-        SignedByItsOffice(ledger.verifier, ledger.courts if courts is None else courts),
-    )
-    for event in events or ledger.events:
-        if type(event) is EntryExecuted:
-            for checker in checkers:
-                checker.observe(0, event)
-    return [checker.name for checker in checkers if checker.tally.breach]
 
 
 class TestExtension:
@@ -311,7 +295,6 @@ class TestPlantedFaults:
 
 
 def test_every_reason_of_links_and_courts_is_provoked_by_a_test():
-    here = Path(__file__)
-    tests = here.read_text(encoding="utf-8") + here.with_name("test_border.py").read_text(encoding="utf-8")
+    tests = "".join(file.read_text(encoding="utf-8") for file in Path(__file__).parent.glob("test_*.py"))
 
     assert [code for code in LINK_REASONS if f'"{code}"' not in tests] == []
