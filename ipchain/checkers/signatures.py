@@ -7,16 +7,23 @@ from collections.abc import Mapping
 from hashlib import sha256
 from typing import Final
 
+from ipchain.checkers.title import packet_in
 from ipchain.checkers.verdict import CheckCount, say
-from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
-from ipchain.interop.packets import Packet, Take
-from ipchain.interop.proofs import Proof
-from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office, transaction_of
+from ipchain.interop.certificate import NOT_PROVEN, VOUCHER_WRONG
+from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
 from ipchain.names import Micros, OfficeId
-from ipchain.trace import BlockCommitted, CertificateChecked, CertificateIssued, EntryExecuted, Event, KeyChanged
+from ipchain.trace import (
+    BlockCommitted,
+    CertificateChecked,
+    CertificateIssued,
+    DecisionEnacted,
+    EntryExecuted,
+    Event,
+    KeyChanged,
+)
 
 
 class SignedByItsOffice:
@@ -73,8 +80,10 @@ class SignedByItsOffice:
     def _may_write_another(self, event: EntryExecuted) -> bool:
         if event.verb in {"freeze", "unfreeze"}:
             return event.changed == (self._courts.get(event.signer),)
-        if event.verb == "take":
-            return event.changed == (_addressee(event.body),)
+        if event.verb in {"take", "open"}:
+            packet = packet_in(event.body)
+            is_own = packet is not None and event.verb == "open" and event.changed == (packet.from_office,)
+            return is_own or (packet is not None and event.changed == (packet.to_office,))
         return event.verb == "settle" and len(event.changed) == 1
 
     def _why_not_signed(self, event: EntryExecuted) -> str:
@@ -94,31 +103,29 @@ class SignedByItsOffice:
         return ""
 
 
-def _addressee(body: bytes) -> OfficeId | None:
-    """The office that the packet in a `take` names."""
-    try:
-        item = decode(decode(transaction_of(body).payload, Take).proof, Proof).item
-    except EncodingError:
-        return None
-    return item.to_office if isinstance(item, Packet) else None
-
-
 class CertificatesVerify:
     """An issued certificate verifies at every office that checks it; any other does not.
 
     `certificate_of` maps each verifying step to the issuing step. If the issuer has changed its key since, either
-    result is allowed.
+    result is allowed. So it is if the vouchers are found wanting after members or their keys have changed.
     """
 
-    __slots__ = ("_certificate_of", "_issued", "_loose", "_on_ledger", "tally")
+    __slots__ = ("_certificate_of", "_issued", "_loose", "_on_ledger", "_vouchers_changed", "tally")
     name: Final = "certificates-verify"
-    watches: Final[tuple[type[Event], ...]] = (BlockCommitted, CertificateIssued, CertificateChecked, KeyChanged)
+    watches: Final[tuple[type[Event], ...]] = (
+        BlockCommitted,
+        CertificateIssued,
+        CertificateChecked,
+        KeyChanged,
+        DecisionEnacted,
+    )
 
     def __init__(self, certificate_of: Mapping[str, str]) -> None:
         self.tally = CheckCount()
         self._certificate_of = certificate_of
         self._issued: dict[str, tuple[Micros, CertificateIssued]] = {}
         self._loose: set[str] = set()
+        self._vouchers_changed = False
         self._on_ledger: dict[tuple[OfficeId, int], tuple[str, ...]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -132,6 +139,9 @@ class CertificatesVerify:
             self._checks(now, event)
         elif type(event) is KeyChanged and event.role == KeyRole.EVENT.value:
             self._loose.update(step for step, (_, one) in self._issued.items() if one.office == event.owner)
+            self._vouchers_changed = True
+        elif type(event) is DecisionEnacted and event.kind in {"admit-office", "expel-office"}:
+            self._vouchers_changed = True
 
     def close(self, end: Micros) -> None:
         """Report the guarantee as not tested if no certificate was checked."""
@@ -152,6 +162,8 @@ class CertificatesVerify:
 
     def _checks(self, now: Micros, event: CertificateChecked) -> None:
         if self._certificate_of.get(event.step) in self._loose:
+            return
+        if self._vouchers_changed and event.reason in {NOT_PROVEN, VOUCHER_WRONG}:
             return
         self.tally.checks += 1
         issued = self._issued.get(self._certificate_of.get(event.step, ""))

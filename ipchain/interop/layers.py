@@ -62,7 +62,7 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
         Layer.TECHNICAL: (
             "unreadable", "date-impossible", "number-used", "key-unknown", "key-too-early", "key-replaced",
             "key-revoked", "proof-unreadable", "signature-wrong", "not-on-the-list", "other-link", "taken-before",
-            "packet-too-long", "reference-used",
+            "packet-too-long", "other-mechanism", "lock-holds", "reference-used",
         ),
         # Names, numbers and kinds that do not mean at the receiver what the sender meant by them.
         Layer.SEMANTIC: (
@@ -105,9 +105,9 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
     Family.CERTIFICATE: {
         Layer.TECHNICAL: (
             proof.ISSUER_NOT_SIGNED, proof.ENTRY_NOT_SIGNED, proof.NOT_IN_BLOCK, proof.BATCH_NOT_IN_HEADER,
-            proof.OTHER_LEDGER,
+            proof.OTHER_LEDGER, proof.VOUCHER_WRONG,
         ),
-        Layer.ORGANISATIONAL: (proof.ISSUER_UNKNOWN, proof.NOT_DECIDED, "no-certificate"),
+        Layer.ORGANISATIONAL: (proof.ISSUER_UNKNOWN, proof.NOT_DECIDED, proof.NOT_PROVEN, "no-certificate"),
     },
     Family.PROTOCOL: {
         Layer.TECHNICAL: tuple(

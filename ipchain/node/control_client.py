@@ -192,6 +192,7 @@ class ControlClient(asyncio.Protocol):
             decode(said.disclosed, Disclosure) if said.disclosed else None,
             said.link,
             said.proof,
+            said.voucher,
         )
 
     async def read(self, right: RightId, on: date) -> RightTold:

@@ -233,6 +233,7 @@ class Answered(Struct, frozen=True, array_like=True, tag=214):
     disclosed: bytes = b""
     link: LinkView | None = None
     proof: Proof | None = None
+    voucher: bytes = b""
 
 
 class NodeStatus(Struct, frozen=True, array_like=True, tag=215):

@@ -401,6 +401,7 @@ class ControlServer:
                 disclosed,
                 reply.link,
                 reply.proof,
+                reply.voucher,
             )
         )
 

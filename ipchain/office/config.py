@@ -48,7 +48,8 @@ class OfficeConfig:
     - `roster`: the members before the first block. `next_epoch`: when a change of members takes effect.
     - `records`: the durable records, in write order.
     - `review_us`: how long the office examines an extension before it answers.
-    - `proves_decisions`: whether the model's decisions carry a quorum of signatures.
+    - `proves_decisions`: whether the model's decisions carry a quorum of signatures. `trusts_members`: the model
+      tolerates no liar.
     - `keys`: the public keys of all offices, needed for key changes on the ledger. `renewals`: key changes made in the
       consortium file. `ring`, `consensus_ring`: this office's event and consensus keys, where they can change.
     - `archive`: the source of older blocks. Without it all blocks stay in memory.
@@ -84,6 +85,7 @@ class OfficeConfig:
     first_number: int = 0
     store_replaced_at_height: Height = 0
     unique_references: bool = False
+    trusts_members: bool = False
     links: tuple[Link, ...] = ()
     courts: Mapping[OfficeId, OfficeId] = field(default_factory=dict)
 

@@ -39,7 +39,7 @@ from ipchain.governance.voting_record import Poll
 from ipchain.identity.key_history import KeyHistory
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.roster import Roster
-from ipchain.interop.certificate import Certificate, check, issue
+from ipchain.interop.certificate import OTHER_LEDGER, Certificate, check, issue, vouch
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.block import Batch, Block
 from ipchain.ledger.key_registry import KeyRegistry
@@ -92,6 +92,7 @@ class Office:
         "_retransmission",
         "_ring",
         "_state",
+        "_without_effect",
         "consensus_keys",
         "receive",
     )  # fmt: skip
@@ -126,6 +127,8 @@ class Office:
         self._own = OwnEntries(config.me, self._ring, self._keys, config.first_number)
         self._retransmission = RetransmissionTimer(config.retransmit_after_us)
         self._obligations: dict[str, Action] = {}
+        self._without_effect: set[tuple[Height, int]] = set()
+        """The positions of the entries that were refused or repeated."""
         self._recovered = CoreRecords(config.records)
         for place, record in enumerate(config.records):
             if isinstance(record, BlockRecord):
@@ -283,7 +286,7 @@ class Office:
     # ---- certificates ----------------------------------------------------------------------------
 
     def certify(self, right: RightId, on: date) -> Certificate | None:
-        """A certificate of the newest entry on a right, from its own ledger; None without such a right, or a key."""
+        """A certificate of the newest entry on a right, with its own voucher; None without such a right, or a key."""
         view = self._registers.view(right, on)
         if view is None:
             return None
@@ -292,10 +295,20 @@ class Office:
         signer = self._own.signer
         return None if signer is None else issue(self._decisions.chain.at(newest.height), proof, newest.index, signer)
 
+    def vouch(self, height: Height, block: Digest, index: int) -> bytes | str:
+        """Sign that an entry of this block took effect; or return why not."""
+        if not 1 <= height <= self.height:
+            return "not-listed"
+        header = self._decisions.chain.at(height).header
+        if header.digest != block or not 0 <= index < header.entry_count or (height, index) in self._without_effect:
+            return OTHER_LEDGER
+        signer = self._own.signer
+        return NO_KEY if signer is None else vouch(block, index, signer)
+
     def verify(self, certificate: Certificate) -> str:
         """Return why a certificate is invalid; empty if it is valid. Uses only the local ledger."""
         roster = self._epochs.roster
-        return check(
+        reason = check(
             certificate,
             roster.at(max(0, certificate.header.height - 1)),
             self.consensus_keys.verifier,
@@ -303,6 +316,10 @@ class Office:
             needs_quorum=self._config.proves_decisions,
             issuers=roster.newest,
             keys=self._keys,
+            trusts_members=self._config.trusts_members,
+        )
+        return reason or (
+            OTHER_LEDGER if (certificate.header.height, certificate.index) in self._without_effect else ""
         )
 
     def prove(self, link: str, number: int, epoch: int) -> Proof | str:
@@ -466,6 +483,9 @@ class Office:
     def _mark_committed(self, batch: Batch, receipts: Sequence[Receipt]) -> list[str]:
         """Remove committed entries from the queues. Returns the references of the answers that the office now owes."""
         self._mempool.settle(batch)
+        for index, receipt in enumerate(receipts):
+            if receipt.reason or receipt.outcome == "repeated":
+                self._without_effect.add((self.height, index))
         self._own.settle(batch, receipts)
         owed: list[str] = []
         for reference, action in obligations(self._me, batch, receipts, self._registers):

@@ -9,7 +9,7 @@ from ipchain.identity.confidential import TextCipher
 from ipchain.interop.certificate import Certificate
 from ipchain.interop.link import LinkView
 from ipchain.interop.proofs import Proof
-from ipchain.names import OfficeId, RightId
+from ipchain.names import Digest, Height, OfficeId, RightId
 from ipchain.office.disclosure import Disclosure, check_disclosure, read_confidential
 from ipchain.office.office import Office
 
@@ -69,7 +69,15 @@ class ProofQuery(Struct, frozen=True, array_like=True, tag=15):
     epoch: int
 
 
-OutsiderQuery = LinkQuery | ProofQuery
+class VoucherQuery(Struct, frozen=True, array_like=True, tag=16):
+    """Asks a member to sign that the entry at `index` of the block with this height and hash took effect."""
+
+    height: Height
+    block: Digest
+    index: int
+
+
+OutsiderQuery = LinkQuery | ProofQuery | VoucherQuery
 """The queries of those who gather proofs. They cross processes as they are."""
 
 Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | ContentsCheck | OutsiderQuery
@@ -82,6 +90,7 @@ class Answer:
 
     `certificate` is there when one was issued, `disclosed` when confidential contents were asked for and could be read.
     `newest_entry` is what took effect last on a right that was asked about: its digest in hexadecimal.
+    `link`, `proof` and `voucher` answer the queries of those names.
     """
 
     reason: str = ""
@@ -90,6 +99,7 @@ class Answer:
     disclosed: Disclosure | None = None
     link: LinkView | None = None
     proof: Proof | None = None
+    voucher: bytes = b""
 
 
 def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
@@ -108,6 +118,9 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
             return Answer(disclosed=said) if isinstance(said, Disclosure) else Answer(said)
         case ContentsCheck(shown):
             return Answer(check_disclosure(office, cipher, shown))
+        case VoucherQuery(height, block, index):
+            voucher = office.vouch(height, block, index)
+            return Answer(voucher=voucher) if isinstance(voucher, bytes) else Answer(voucher)
         case LinkQuery(link, start):
             end = office.state.border.end(link)
             time = office.decisions.chain.at(office.height).header.time if office.height else 0

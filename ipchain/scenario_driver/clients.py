@@ -43,7 +43,7 @@ from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load import plan_load
 from ipchain.scenario_driver.new_store import StoreReplacement
 from ipchain.scenario_driver.office_keys import OfficeKeys
-from ipchain.scenario_driver.queries import RETRY_AFTER_US, Disclosure, Verdicts, ask
+from ipchain.scenario_driver.queries import RETRY_AFTER_US, Disclosure, Verdicts, VoucherRound, ask
 from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.trace import (
     CalendarJumped,
@@ -303,12 +303,14 @@ class Clients:
         if reason:
             self.decide(now, step, "refused", reason)
         elif isinstance(act, Certify):
-            self._issued(now, step, act, reply.certificate)
+            assert reply.certificate is not None
+            VoucherRound(self._world, reply.certificate, lambda then, one: self._issued(then, step, act, one)).begin(
+                now
+            )
         else:
             self.decide(now, step, "answered")
 
-    def _issued(self, now: Micros, step: Step, act: Certify, certificate: Certificate | None) -> None:
-        assert certificate is not None
+    def _issued(self, now: Micros, step: Step, act: Certify, certificate: Certificate) -> None:
         self._certificates[step.id] = certificate
         self._world.record(
             now,

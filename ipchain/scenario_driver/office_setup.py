@@ -112,6 +112,7 @@ def office_configs(
             review_us=office.review_us,
             retransmit_after_us=retransmit_after_us,
             proves_decisions=model.proves,
+            trusts_members=model.trust != "may lie",
             shared=shared,
             next_epoch=next_epoch,
             keys=history,

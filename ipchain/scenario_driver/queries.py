@@ -1,12 +1,13 @@
-"""Read-only steps: retries a query until the office answers, and plays the disclosure of confidential contents."""
+"""Read-only steps: retries a query until the office answers, gathers vouchers, and discloses confidential texts."""
 
 from collections.abc import Callable
 from functools import partial
 from typing import Final
 
+from ipchain.interop.certificate import NOT_PROVEN, VOUCHER_WRONG, Certificate
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.disclosure import NO_CONTENTS
-from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery, Question
+from ipchain.office.queries import Answer, CertificateCheck, ContentsCheck, ContentsQuery, Question, VoucherQuery
 from ipchain.scenario.steps import Disclose
 from ipchain.scenario_driver.host import DriverHost
 
@@ -42,6 +43,76 @@ def ask(
             answered(then, reply)
 
     world.ask(now, office, put, on_answer)
+
+
+class VoucherRound:
+    """The holder of a certificate asks all other offices to vouch for it, until its issuer finds it complete.
+
+    The issuer checks one voucher at a time, so a false one is left out. A new round begins every second until one
+    succeeds; `issued` is then called once.
+    """
+
+    def __init__(
+        self, world: DriverHost, certificate: Certificate, issued: Callable[[Micros, Certificate], None]
+    ) -> None:
+        self._world: Final = world
+        self._first: Final = certificate
+        self._issued: Final = issued
+        self._certificate = certificate
+        self._unchecked: list[tuple[OfficeId, bytes]] = []
+        self._is_checking = False
+        self._is_over = False
+
+    def begin(self, now: Micros) -> None:
+        """Check the issuer's own voucher, which may be enough."""
+        self._check(now, self._first)
+        if not self._is_over:
+            self._world.at(now + RETRY_AFTER_US, self._again)
+
+    def _again(self, now: Micros) -> None:
+        if self._is_over:
+            return
+        if self._is_checking and self._world.is_free(self._first.issuer):
+            self._world.at(now + RETRY_AFTER_US, self._again)
+            return
+        self._is_over = True
+        VoucherRound(self._world, self._first, self._issued).begin(now)
+
+    def _check(self, now: Micros, candidate: Certificate) -> None:
+        if self._world.is_free(candidate.issuer):
+            self._is_checking = True
+            self._world.ask(now, candidate.issuer, CertificateCheck(candidate), partial(self._checked, candidate))
+
+    def _checked(self, candidate: Certificate, now: Micros, reply: Answer | None) -> None:
+        self._is_checking = False
+        if self._is_over or reply is None:
+            return
+        if reply.reason == NOT_PROVEN:
+            self._certificate = candidate
+        elif reply.reason != VOUCHER_WRONG or candidate is self._first:
+            # It is valid, or no voucher can make it so.
+            self._is_over = True
+            self._issued(now, candidate)
+            return
+        if candidate is self._first:
+            self._ask_members(now)
+        self._check_next(now)
+
+    def _ask_members(self, now: Micros) -> None:
+        first = self._first
+        wanted = VoucherQuery(first.header.height, first.header.digest, first.index)
+        for office in self._world.scenario.offices:
+            if not self._is_over and office.code != first.issuer and self._world.is_free(office.code):
+                self._world.ask(now, office.code, wanted, partial(self._vouched, office.code))
+
+    def _vouched(self, office: OfficeId, now: Micros, reply: Answer | None) -> None:
+        if reply is not None and reply.voucher:
+            self._unchecked.append((office, reply.voucher))
+            self._check_next(now)
+
+    def _check_next(self, now: Micros) -> None:
+        if self._unchecked and not (self._is_checking or self._is_over):
+            self._check(now, self._certificate.with_voucher(*self._unchecked.pop(0)))
 
 
 Verdicts = tuple[tuple[OfficeId, str], ...]

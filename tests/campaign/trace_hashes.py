@@ -6,7 +6,7 @@
 
 Each line has the scenario, the model, the seed and the hash. A comparison is played cell by cell, and has the name of
 the cell in place of the model. With `--against`, the runs that the file lists are played again, and those with another
-hash are printed. Lines that begin with `#` are comments.
+hash are printed. Lines that begin with `#` are comments. Runs that changed on purpose stand in `hashes.changed.txt`.
 
 Runs use the law and the Raft settings of the first release, unless `--current` is given.
 
@@ -68,9 +68,11 @@ def trace_hash(run, *, current=False):
 
 
 def listed(file):
-    """The hashes in this file, by scenario, model and seed."""
+    """The hashes in this file, by scenario, model and seed. `hashes.changed.txt` beside `hashes.txt` goes before it."""
     lines = [line.split() for line in file.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
-    return {(name, variant, seed): known for name, variant, seed, known in lines}
+    known = {(name, variant, seed): known for name, variant, seed, known in lines}
+    since = file.with_suffix(".changed.txt")
+    return known | (listed(since) if since.exists() else {})
 
 
 def seeds(text):

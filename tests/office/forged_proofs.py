@@ -99,9 +99,13 @@ def _certificates(draw):
     quorum, elsewhere = (decisions.decision(at)[1] for at in (height, other))
     signer = world.hosts[draw.choose(OFFICES)].config.signer
     honest = proof.issue(chain.at(height), quorum, draw.below(len(chain.at(height).batch.entries)), signer)
+    for office in OFFICES[:2]:
+        voucher = world.hosts[office].office.vouch(height, honest.header.digest, honest.index)
+        honest = honest.with_voucher(office, voucher)
     header = replace(honest.header, state_root=bytes(32))
     signature = signer.sign(proof.PURPOSE, header.digest)
     forged = {
+        "one voucher too few": replace(honest, vouchers=honest.vouchers[:1]),
         "no quorum": replace(honest, proof=None),
         "the quorum of another block": replace(honest, proof=elsewhere),
         "one vote too few": replace(honest, proof=_signed_by(quorum, (0, 1))),

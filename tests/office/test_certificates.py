@@ -23,6 +23,7 @@ from ipchain.interop.certificate import (
     PURPOSE,
     Certificate,
     check,
+    vouch,
 )
 from ipchain.ledger.block import Block
 from ipchain.ledger.chain import Chain
@@ -71,7 +72,8 @@ def certificate(world, code="X00"):
     issuing = office(world, code)
     filed = [entry.content for block in issuing.decisions.chain for entry in block.batch.entries]
     issued = [issuing.certify(decode_action(content.kind, content.payload).right, DAY) for content in filed]
-    return next(one for one in issued if one is not None and len(one.path) > 1)
+    one = next(one for one in issued if one is not None and len(one.path) > 1)
+    return one.with_voucher("X03", office(world, "X03").vouch(one.header.height, one.header.digest, one.index))
 
 
 def reason(world, one, *, members=None, own=None, needs_quorum=False):
@@ -82,7 +84,9 @@ def reason(world, one, *, members=None, own=None, needs_quorum=False):
 def signed_again(world, one, **changes):
     """What a lying issuer can make: any certificate, under its own valid signature."""
     changed = replace(one, **changes)
-    return replace(changed, signature=world.hosts[one.issuer].config.signer.sign(PURPOSE, changed.header.digest))
+    signer, block = world.hosts[one.issuer].config.signer, changed.header.digest
+    vouchers = ((one.issuer, vouch(block, one.index, signer)),)
+    return replace(changed, signature=signer.sign(PURPOSE, block), vouchers=vouchers)
 
 
 @BOTH

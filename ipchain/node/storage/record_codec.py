@@ -9,7 +9,7 @@ from functools import reduce
 from operator import or_
 from typing import Any, Final, TypeVar, get_type_hints
 
-from msgspec import Struct, defstruct, msgpack
+from msgspec import Struct, defstruct, msgpack, structs
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Record
@@ -24,7 +24,7 @@ _PROOFS: Final[Any] = reduce(or_, (model.certificate.struct for model in MODELS.
 def readable(kind: type[Struct]) -> type[Struct]:
     """The same struct, but for its proof, which can be decoded."""
     types: dict[str, Any] = get_type_hints(kind) | {"proof": _PROOFS}
-    fields = [(name, types[name]) for name in kind.__struct_fields__]
+    fields = [(one.name, types[one.name], one.default) for one in structs.fields(kind)]
     return defstruct(kind.__name__, fields, frozen=True, array_like=True, tag=kind.__struct_config__.tag)
 
 
