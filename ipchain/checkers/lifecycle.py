@@ -11,12 +11,13 @@ Due dates and entitlement are not checked here.
 from collections.abc import Mapping
 from typing import Final
 
-from ipchain.checkers.title import POSITION_SHIFT, TAKES_EFFECT, asked_for
+from ipchain.checkers.title import POSITION_SHIFT, TAKES_EFFECT, asked_for, imported_by
 from ipchain.checkers.verdict import CheckCount, Record
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import NON_RIGHT_VERBS
-from ipchain.rights.actions import Assign
+from ipchain.rights.actions import IMPORT, Assign, Holding
+from ipchain.rights.importing import table_for_imports
 from ipchain.rights.law import TABLES, OfficeLaw, laws_of
 from ipchain.rights.legal_profile import Kind, LegalProfile, OppositionMode
 from ipchain.rights.lifecycle import BY_DATE, LifeCycle, State
@@ -39,6 +40,8 @@ TRANSITIONS: Final[Mapping[str, tuple[Transition, ...]]] = {
 }
 """The transitions that each verb may cause. Those that open a part are in `_moves`."""
 
+_STATES: Final = {state.value: state for state in State}
+
 _TABLE_WHERE_NOT_KEPT: Final = OppositionMode.NONE
 """An office that keeps no such right can only decline it; every table has that row."""
 
@@ -50,17 +53,25 @@ class LifeCycles:
         self._offices = tuple(profiles)
         self._by_height = {0: _cycles(profiles)}
         self._opened: dict[tuple[str, OfficeId], LifeCycle] = {}
-        """The tables of the parts that were opened after a change of law."""
+        """The tables of the parts that were opened after a change of law, or imported."""
 
     def enact(self, event: DecisionEnacted) -> None:
         """Follow a decision that changes the law."""
         if event.kind == "upgrade" and (profiles := adopted_profiles(event.concerns, self._offices)):
             self._by_height[event.height] = _cycles(profiles)
 
+    def import_right(self, event: EntryExecuted, holding: Holding) -> LifeCycle | None:
+        """Return the table of an existing right that this entry brings, and keep it for the right."""
+        since = max(height for height in self._by_height if height <= event.height)
+        filed = self._by_height[since].get((event.register, holding.kind))
+        if filed is not None:
+            self._opened[holding.right, event.register] = table_for_imports(filed)
+        return self._opened.get((holding.right, event.register))
+
     def of(self, event: EntryExecuted) -> LifeCycle | None:
         """Return the table. Call it for the entries of a right in ledger order."""
         first = self._by_height[0].get((event.register, event.kind))
-        if len(self._by_height) == 1 or first is None:
+        if (len(self._by_height) == 1 and not self._opened) or first is None:
             return first
         # `X/2` is split off `X` and inherits its parts.
         part = (event.right.partition("/")[0], event.register)
@@ -131,6 +142,8 @@ class LifeCycleRespected:
         if event.verb in NON_RIGHT_VERBS:
             # Motions and keys have no life cycle, and a motion may share its name with a right.
             return "life-cycle.no-table" if before or after else ""
+        if event.verb == IMPORT:
+            return self._imported(event)
         cycle = self._cycles.of(event)
         if not self._follows(event, cycle):
             return "life-cycle.gap"
@@ -153,6 +166,18 @@ class LifeCycleRespected:
         # Where a right was divided, the answer of another office opens its part in the state of the old one.
         inherits = event.verb == "answer" and not before and self._is_split_off(event.right)
         return "" if inherits and after else "life-cycle.no-row"
+
+    def _imported(self, event: EntryExecuted) -> str:
+        """An existing right enters a register once, in a state of its table."""
+        broken = ""
+        for holding in imported_by(event):
+            cycle = self._cycles.import_right(event, holding)
+            if self._states.get((holding.right, event.register)):
+                broken = "life-cycle.gap"
+            elif cycle is None or _STATES.get(holding.state) not in cycle.imported:
+                broken = "life-cycle.no-row"
+            self._states[holding.right, event.register] = holding.state
+        return broken
 
     def _is_split_off(self, right: str) -> bool:
         """True for a right `X/2` when some of the goods of `X` were assigned away."""

@@ -11,9 +11,10 @@ from dataclasses import dataclass
 from typing import Final
 
 from ipchain.checkers.linearizability import InOrder, Operation, OutOfOrder, linearize
-from ipchain.checkers.title import TAKES_EFFECT
+from ipchain.checkers.title import TAKES_EFFECT, imported_by
 from ipchain.checkers.verdict import CheckCount, Record, say
 from ipchain.names import Micros
+from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, Requested, RightRead
 
 NO_RIGHT: Final = ""
@@ -33,6 +34,7 @@ class _Write:
     shown: Record
     asked: Micros
     answered: Micros | None = None
+    imports: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +70,7 @@ class OneOrder:
             self._reads.setdefault(event.right, []).append(Operation(asked, now, told, changes=False))
             return
         assert isinstance(event, Requested | EntryExecuted)
-        if event.right.partition("/")[0] not in self._rights:
+        if event.right.partition("/")[0] not in self._rights and not (self._rights and event.verb == IMPORT):
             return
         if type(event) is Requested:
             self._asked.setdefault(event.request, now)
@@ -84,7 +86,7 @@ class OneOrder:
             writes = [
                 _operation(write)
                 for entry, write in self._writes.items()
-                if entry in named or _right_of(write.shown) == right
+                if entry in named or _right_of(write.shown) == right or right in write.imports
             ]
             history = [*writes, *reads]
             found = linearize(history, _after, NO_RIGHT)
@@ -101,6 +103,7 @@ class OneOrder:
         if write is None:
             # Offices answer extensions without a request, so the call time is unknown.
             write = self._writes[event.entry] = _Write((now, event), self._asked.get(event.reference, 0))
+            write.imports = self._rights.intersection(holding.right for holding in imported_by(event))
         if event.office == event.signer and write.answered is None:
             write.answered = now
 

@@ -7,6 +7,7 @@ The first office to execute a ledger position defines its owners of record. From
 - An assignment moves exactly the named share, from a party that holds it.
 - No assignment is refused as `not-owner` to a party that holds the share.
 - A packet of another ledger brings the owners that it names, or leaves them as they were.
+- An existing right begins with the owners that its import names.
 - Every other office shows the same owners.
 
 `ipchain.rights` decides whether the law allowed the transfer.
@@ -23,7 +24,7 @@ from ipchain.interop.proofs import Proof
 from ipchain.ledger.transaction import transaction_of
 from ipchain.names import Micros
 from ipchain.office.state import NON_RIGHT_VERBS
-from ipchain.rights.actions import Action, Assign, Register, decode_action
+from ipchain.rights.actions import IMPORT, Action, Assign, Holding, Import, Register, decode_action
 from ipchain.trace import EntryExecuted, Event
 
 Owners = tuple[tuple[str, int, int], ...]
@@ -87,6 +88,11 @@ class OneOwner:
     def _first_seen(self, now: Micros, event: EntryExecuted) -> None:
         """The ledger grew by this entry: follow the title."""
         right, owners = event.right, event.owners
+        if event.verb == IMPORT:
+            # A further office of a right's territory brings no title of its own.
+            for holding in imported_by(event):
+                self._owners.setdefault(holding.right, tuple((one, 1, len(holding.owners)) for one in holding.owners))
+            return
         if event.verb in NON_RIGHT_VERBS and not owners:
             return  # A motion has no owner, and may share its name with a right.
         known = self._owners.get(right)
@@ -214,6 +220,12 @@ def by_party(owners: Owners) -> dict[str, Fraction]:
 def same_owners(one: Owners, other: Owners) -> bool:
     """True when every party holds the same in both, whatever the order."""
     return one == other or (is_whole(one) and is_whole(other) and by_party(one) == by_party(other))
+
+
+def imported_by(event: EntryExecuted) -> tuple[Holding, ...]:
+    """The existing rights that an entry brought."""
+    action = asked_for(event.body) if event.verb == IMPORT and event.outcome in TAKES_EFFECT else None
+    return action.holdings if isinstance(action, Import) else ()
 
 
 def asked_for(body: bytes) -> Action | None:

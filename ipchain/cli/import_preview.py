@@ -24,9 +24,8 @@ from ipchain.scenario.files import data_files_in
 from ipchain.scenario.holdings.columns import FIELDS
 from ipchain.scenario.holdings.names import holding_of, right_name
 from ipchain.scenario.holdings.reading import Reading, read_register
-from ipchain.scenario.holdings.records import MOST_BYTES, File, Hints, Taken, UnreadableRegister
+from ipchain.scenario.holdings.records import ENCODINGS, MOST_BYTES, File, Hints, Taken, UnreadableRegister
 from ipchain.scenario.holdings.statuses import STATES
-from ipchain.scenario.holdings.tables import ENCODINGS
 from ipchain.scenario.offices import INVENTED_CODES, invented_profile, known_codes, load_profile, names_of
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed

@@ -23,6 +23,7 @@ from ipchain.metrics.entries import (
     office_lag,
     throughput,
 )
+from ipchain.metrics.imports import Imports, catch_up_time, refused_records
 from ipchain.metrics.leadership import Choices, Leadership, leader_changes, time_without_leader
 from ipchain.metrics.metric import Cut, Figure, Fold, Measurement, MetricFold, Window
 from ipchain.metrics.motions import Motions, deadlock_rate, decision_time, participation
@@ -132,6 +133,17 @@ DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
         "refused_share": Definition(
             "Of the requests that were decided, the share that was refused.", "share", ("mean",)
         ),
+        "catch_up_time": Definition(
+            "From the moment an office began to enter its existing rights until it has executed the last of them. "
+            "There is no figure unless all that could be read were entered.",
+            "us",
+            ("max", "mean"),
+        ),
+        "refused_records": Definition(
+            "Of the records in the offices' files, the share that could not be read or that the ledger refused.",
+            "share",
+            ("mean",),
+        ),
         "evidence_time": Definition(
             "From an office's first lie until evidence of it is on record. Not measured yet.", "us", ("median",)
         ),
@@ -199,6 +211,8 @@ _METRICS: Final[Mapping[str, MakeMetric]] = MappingProxyType(
         "participation": _by(Motions, participation),
         "deadlock_rate": _by(Motions, deadlock_rate),
         "refused_share": _by(Requests, of_requests(refused_share)),
+        "catch_up_time": _by(Imports, catch_up_time),
+        "refused_records": _by(Imports, refused_records),
         "evidence_time": _by(Nothing, unseen),
     }
 )
@@ -217,7 +231,9 @@ def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tupl
     """
     folds = Folds()
     timeline = folds.of(_Timeline)
-    metrics = {name: _METRICS[name](folds) for name in DEFINITIONS}
+    metrics = {
+        name: _METRICS[name](folds) for name in DEFINITIONS if scenario.holdings or not METRICS[name].of_holdings
+    }
     folds.show(records)
     since = scenario.warm_up_us
     measured = tuple(_measurement(name, metric, timeline, since) for name, metric in metrics.items())

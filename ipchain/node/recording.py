@@ -220,7 +220,7 @@ def digests(effects: Sequence[Effect]) -> tuple[bytes, ...]:
 
 
 _MESSAGES: Final[Any] = reduce(or_, dict.fromkeys(kind.message for kind in KINDS))
-_VERBS: Final = (*actions.VERBS.values(), *governance.VERBS.values(), *key_entries.VERBS.values())
+_VERBS: Final = (*actions.ALL_VERBS.values(), *governance.VERBS.values(), *key_entries.VERBS.values())
 _REQUESTS: Final[Any] = reduce(or_, (*_VERBS, ReadBarrier, ConfidentialAction))
 _MESSAGE: Final[msgpack.Decoder[Message]] = msgpack.Decoder(_MESSAGES)
 _REQUEST: Final[msgpack.Decoder[Any]] = msgpack.Decoder(_REQUESTS)

@@ -326,6 +326,7 @@ def slowest_round_trip(
 def _never_tested(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about limits on requests or motions that the scenario never makes."""
     verbs = {step.verb for step in scenario.steps} | ({"register"} if scenario.load else set())
+    verbs |= {"import"} if scenario.holdings else set()
     by_line = {item.spot.line: item for item in top.items("expect") if isinstance(item, ParsedMapping)}
     for one in scenario.expect:
         check = one.check
@@ -333,9 +334,10 @@ def _never_tested(top: ParsedMapping, scenario: Scenario, report: ProblemReport)
             continue
         idle = check.of is not None and check.of not in verbs
         nobody_proposes = check.metric in _MOTION_METRICS and "propose" not in verbs
-        if idle or nobody_proposes or (check.metric in _REQUEST_METRICS and not verbs):
+        nothing_held = METRICS[check.metric].of_holdings and not scenario.holdings
+        if idle or nobody_proposes or nothing_held or (check.metric in _REQUEST_METRICS and not verbs):
             what = f"no step or load with '{check.of}'" if idle else "no request at all"
-            what = "no step with 'propose'" if nobody_proposes else what
+            what = "no step with 'propose'" if nobody_proposes else "no key 'holdings'" if nothing_held else what
             said = f"'{one.id}' will not be tested: there is {what}"
             report.add("W604", by_line[one.line].spot, said, "", "A check without a sample never counts as held.")
 

@@ -245,6 +245,22 @@ CODES: Final[Mapping[str, Page]] = {
         'title: ""',
         "title: A sale and a licence",
     ),
+    "E320": Page(
+        "the files of a register cannot be read",
+        "The files under 'holdings' are damaged, too large, or lack a column that every right needs: a number, an\n"
+        "owner, and a status or an expiry date. 'ipchain import FILE' shows how each column is understood.",
+        "holdings: {GB: application.csv}   (one table of several)",
+        "holdings: {GB: [application.csv, party_activity.csv]}",
+        told=True,
+    ),
+    "E321": Page(
+        "records of a register cannot be read",
+        "A record with a value that is wrong, or has two meanings, is never guessed. Correct the rows, say what the\n"
+        "values mean with 'statuses' or 'dates', or allow the other records to be taken without them.",
+        "holdings: {GB: marks.csv}   (with a status '??' in row 7)",
+        "holdings: {GB: {files: marks.csv, unreadable: skip}}",
+        told=True,
+    ),
     "E401": Page(
         "no such office",
         "Offices are named by their codes of WIPO ST.3, and must take part in the scenario. The EUIPO is EM, not EU.\n"
@@ -554,5 +570,21 @@ CODES: Final[Mapping[str, Page]] = {
         "nothing, and the run seem to survive it.",
         "offices: [EM, RU, AU]\nfaults:\n  - {at: 1 min, for: 1 min, partition: {ring: yes}}",
         "offices: [EM, RU, AU, KR]\nfaults:\n  - {at: 1 min, for: 1 min, partition: {ring: yes}}",
+    ),
+    "W630": Page(
+        "a register was read with assumptions",
+        "More than a tenth of the records is left out, or the files do not say something that a right needs. The\n"
+        "advice names each assumption; 'ipchain import FILE' shows the result.",
+        "holdings: {RU: marks.csv}   (not Unicode)",
+        "holdings: {RU: {files: marks.csv, encoding: windows-1251}}",
+        told=True,
+    ),
+    "W631": Page(
+        "a party deals with an existing right that it does not own",
+        "A party of the scenario is an owner in the register if it has that name; case and spacing do not count.\n"
+        "The office will refuse this step.",
+        "parties: {aurora: {name: Aurora, home: GB}}   (the file has 'Aurora Foods Ltd')",
+        "parties: {aurora: {name: Aurora Foods Ltd, home: GB}}",
+        told=True,
     ),
 }

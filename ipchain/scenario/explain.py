@@ -78,7 +78,7 @@ def explain_scenario(scenario: Scenario) -> str:
     parts = [
         "\n".join([scenario.title, *_who(scenario)]),
         "\n".join(_comparison(scenario)),
-        "\n".join([*timeline(scenario), *_background_load(scenario)]),
+        "\n".join([*_holdings(scenario), *timeline(scenario), *_background_load(scenario)]),
         "\n".join(describe_votes(scenario)),
         "\n".join(_checks(scenario)),
     ]
@@ -191,6 +191,21 @@ def _until(fault: Fault, begin: Micros) -> str:
     if fault.from_us is None:
         return f"for {clock_text(fault.for_us)}"
     return f"until {clock_text(begin + fault.for_us)}"
+
+
+def _holdings(scenario: Scenario) -> Iterator[str]:
+    for one in scenario.holdings:
+        when = (
+            "At the start"
+            if one.is_at_start
+            else f"After {one.after}"
+            if one.after
+            else f"At {clock_text(one.at_us or 0)}"
+        )
+        records = len(one.rights) + len(one.refused)
+        left = f"; {len(one.refused):,} of {records:,} records cannot be read and are left out" if one.refused else ""
+        rights = f"{len(one.rights):,} existing right{'' if len(one.rights) == 1 else 's'}"
+        yield f"{when} {one.office} enters {rights} from {joined(list(one.files or ('no file',)))}{left}."
 
 
 def _background_load(scenario: Scenario) -> Iterator[str]:

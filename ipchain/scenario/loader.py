@@ -7,7 +7,7 @@ It never evaluates anything that a file says.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -319,7 +319,12 @@ def _scenario(top: ParsedMapping, found: Found, report: ProblemReport, *, allow_
         ),
     )
     scenario = _with_sentences(_with_law(scenario, top, report))
-    check_references(top, offices, report)
+    held: Mapping[str, Sequence[str]] = {}
+    if "holdings" in top.key_positions:
+        from ipchain.scenario.holdings.loading import with_holdings  # noqa: PLC0415 - the readers slow every start
+
+        scenario, held = with_holdings(scenario, top, found, report)
+    check_references(top, offices, report, held)
     check_keys(top, scenario.consensus.model, report)
     check_queries(top, scenario.consensus.model, report)
     check_behaviours(top, scenario.consensus.model, report)

@@ -13,7 +13,8 @@ class Metric:
     """A figure that a run yields.
 
     `stat` is the statistic taken unless another is named; `by_verb` and `by_office` say whether `of` and
-    `at_office` can narrow it; `unavailable` marks figures that are not available yet.
+    `at_office` can narrow it; `unavailable` marks figures that are not available yet. `of_holdings` marks those
+    that only a scenario with holdings has.
     """
 
     meaning: str
@@ -22,6 +23,7 @@ class Metric:
     by_verb: bool = False
     by_office: bool = False
     unavailable: bool = False
+    of_holdings: bool = False
 
 
 METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
@@ -47,6 +49,14 @@ METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
         "participation": Metric("share of the entitled votes that were cast", "share", "mean"),
         "deadlock_rate": Metric("share of proposals that lapsed without a result", "share", "mean"),
         "refused_share": Metric("share of requests that were refused", "share", "mean", by_verb=True, by_office=True),
+        "catch_up_time": Metric(
+            "from the start of an office's import until it holds all of it", "time", "max", by_office=True,
+            of_holdings=True,
+        ),
+        "refused_records": Metric(
+            "share of the records of the holdings that were not entered", "share", "mean", by_office=True,
+            of_holdings=True,
+        ),
         "evidence_time": Metric("from a lie until it is on record", "time", "median", unavailable=True),
     }
 )  # fmt: skip

@@ -19,6 +19,7 @@ from ipchain.scenario.faults import (
     Fault,
 )
 from ipchain.scenario.governance import Governance
+from ipchain.scenario.holdings.section import Holdings
 from ipchain.scenario.law_editions import NEWEST_EDITION
 from ipchain.scenario.network import Network
 from ipchain.scenario.offices import OfficeProfile, Party
@@ -60,6 +61,7 @@ class Scenario:
     consensus: Consensus
     governance: Governance
     network: Network
+    holdings: tuple[Holdings, ...] = ()
     steps: tuple[Step, ...] = ()
     load: tuple[Load, ...] = ()
     faults: tuple[Fault, ...] = ()

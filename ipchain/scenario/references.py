@@ -4,7 +4,7 @@ The kind of each scalar says what it must refer to. Rights are checked in step o
 filing, and a licence reaches only as far as the right.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from ipchain.names import OfficeId
@@ -21,10 +21,13 @@ FORGED = frozenset({*VERBS, "propose"}) - {"answer", "unfreeze"}
 _ROLES = frozenset({"leader", "minority", "all"})
 
 
-def check_references(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
+def check_references(
+    top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport, held: Mapping[str, Sequence[str]]
+) -> None:
     """Report every name that refers to nothing.
 
     `offices` is empty if the participants could not be read; then only codes that do not exist are reported.
+    `held` has the offices of each right that the holdings answer for.
     """
     written = {key: value for key, value in top.fields.items() if key != "offices"}
     ids = _ids(top, report)
@@ -42,7 +45,7 @@ def check_references(top: ParsedMapping, offices: tuple[OfficeId, ...], report: 
                 _check_code(leaf.text, leaf.spot, (), report)
             elif leaf.kind == "party":
                 _named(leaf, "E402", "party", parties, report)
-            elif leaf.kind == "right" and all_verbs_known:
+            elif leaf.kind == "right" and all_verbs_known and leaf.text not in held:
                 _named(leaf, "E403", "right", rights, report)
             elif leaf.kind == "step":
                 _named(leaf, "E404", "step", steps, report)
@@ -54,7 +57,7 @@ def check_references(top: ParsedMapping, offices: tuple[OfficeId, ...], report: 
     _concerned_offices(top, offices, report)
     _thieves(top, report)
     _roles_of_steps(top, ids, report)
-    _rights_in_order(top, report)
+    _rights_in_order(top, held, report)
     _votes_in_order(top, report)
 
 
@@ -86,6 +89,9 @@ def _keyed_offices(top: ParsedMapping, offices: tuple[OfficeId, ...], report: Pr
     """Office codes that stand as keys: weights, ballots, days. Names of chambers are free, even 'weights'."""
     blocks = list(_blocks(value for key, value in top.fields.items() if key != "offices"))
     chambers = [block.fields["chambers"] for block in blocks if "chambers" in block.fields]
+    for code, spot in holdings.key_positions.items() if (holdings := top.block("holdings")) else ():
+        if code not in offices:
+            _check_code(code, spot, offices, report)
     for block in blocks:
         if any(block is one for one in chambers):
             continue
@@ -179,11 +185,11 @@ def _roles_of_steps(top: ParsedMapping, ids: Mapping[str, str], report: ProblemR
             report.add("E404", leaf.spot, said, "write 'confidential: {to: [...], text: ...}' there")
 
 
-def _rights_in_order(top: ParsedMapping, report: ProblemReport) -> None:
+def _rights_in_order(top: ParsedMapping, held: Mapping[str, Sequence[str]], report: ProblemReport) -> None:
     """A right is used after it was filed (E403), and licensed where it has an entry or was extended to (E407)."""
     steps = top.blocks("steps")
     filed_later = {right: number for number, step in enumerate(steps) if (right := _filed(step))}
-    reach: dict[str, list[str]] = {}
+    reach = {right: list(offices) for right, offices in held.items()}
     all_valid = all(one.word and one.is_whole() for one in steps)
     for number, step in enumerate(steps):
         details = step.block(step.word)

@@ -44,7 +44,8 @@ def duration_of(top: ParsedMapping) -> Micros:
     written = top.get("duration", int)
     if written is not None:
         return written
-    moments: list[Micros] = [0]
+    holdings = top.block("holdings") or ParsedMapping(top.spot)
+    moments = [0, *(one.get("at", int) or 0 for one in holdings.fields.values() if isinstance(one, ParsedMapping))]
     for section in ("steps", "faults", "load"):
         for item in top.items(section):
             if isinstance(item, ParsedMapping):

@@ -22,6 +22,7 @@ from ipchain.scenario.expectations import CHECK
 from ipchain.scenario.faults import FAULT
 from ipchain.scenario.governance import GOVERNANCE
 from ipchain.scenario.governance import GOVERNANCE_WORDS as GOVERNANCE_MODELS
+from ipchain.scenario.holdings.section import HOLDINGS
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import NETWORK
 from ipchain.scenario.parsed import Leaf, ParsedMapping, Row
@@ -152,6 +153,7 @@ TOP: Final = Group(
             default="one-office-one-vote",
         ),
         Key("network", NETWORK, "how messages travel", default="geographic"),
+        HOLDINGS,
         Key("steps", Items(STEP, least=0), "what happens, in order", default="none"),
         Key("load", Items(LOAD, least=0), "background traffic", default="none"),
         Key("faults", Items(FAULT, least=0), "what goes wrong", default="none"),

@@ -5,6 +5,7 @@
 Loading the text gives the same scenario. In a comparison, keys that vary appear only under `variants`.
 """
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
@@ -21,7 +22,9 @@ from ipchain.scenario.expectations import (
 )
 from ipchain.scenario.faults import chaos_lines, fault_lines
 from ipchain.scenario.figures import share_text, span_text
+from ipchain.scenario.files import is_data_file
 from ipchain.scenario.governance import governance_lines
+from ipchain.scenario.holdings.section import Holdings, holdings_lines
 from ipchain.scenario.loader import cells_of, load_text, text_of
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import network_lines, without_table
@@ -122,7 +125,8 @@ def resolved(scenario: Scenario) -> str:
 
 def self_contained(scenario: Scenario) -> str:
     """The resolved text of one run without references to other files, for the processes of real offices."""
-    return resolved(replace(scenario, network=without_table(scenario.offices, scenario.network)))
+    holdings = tuple(Holdings(office=one.office, named=one.named) for one in scenario.holdings)
+    return resolved(replace(scenario, holdings=holdings, network=without_table(scenario.offices, scenario.network)))
 
 
 def kept_source(scenario: Scenario) -> bytes:
@@ -135,20 +139,26 @@ def kept_source(scenario: Scenario) -> bytes:
 
 def kept_beside(scenario: Scenario) -> tuple[tuple[str, bytes], ...]:
     """The referenced files to store with a run: all but the confidential ones."""
-    return tuple((name, raw) for name, raw in scenario.beside if not _may_be_confidential(raw))
+    return tuple((name, raw) for name, raw in scenario.beside if not _may_be_confidential(raw, name))
 
 
 def without_secrets(scenario: Scenario, *, allow_large: bool = False) -> Scenario:
     """The scenario with placeholders for confidential texts, safe to store, hash and send to workers."""
-    if not any(map(_may_be_confidential, (scenario.source, *(raw for _, raw in scenario.beside)))):
+    if not _may_be_confidential(scenario.source) and kept_beside(scenario) == scenario.beside:
         return scenario
     text = text_of(scenario, allow_large=allow_large)
     return load_text(replace(text, source=resolved(scenario).encode(), beside=kept_beside(scenario)))
 
 
-def _may_be_confidential(raw: bytes) -> bool:
-    """True if the file may hold a confidential text. Also works for UTF-16."""
-    return b"confidential" in raw.replace(b"\0", b"")
+def _may_be_confidential(raw: bytes, name: str = "") -> bool:
+    """True if the file may hold a confidential text. Also works for UTF-16. In a register, the word may be a mark."""
+    text = raw.replace(b"\0", b"")
+    if b"confidential" not in text:
+        return False
+    return (
+        not is_data_file(name)
+        or re.search(rb"""(?:[{,?-]|^)[ \t"']{0,200}confidential["']?\s*[:#]""", text, re.MULTILINE) is not None
+    )
 
 
 def printable_name(scenario: Scenario) -> str:
@@ -236,6 +246,7 @@ def _lines(scenario: Scenario, origin: _Origin) -> Iterator[Line]:
     yield from consensus_lines(scenario.consensus, len(scenario.offices))
     yield from governance_lines(scenario.governance)
     yield from network_lines(scenario.network, origin.of)
+    yield from holdings_lines(scenario.holdings)
     yield Line("steps: []" if not scenario.steps else "steps:")
     for number, step in enumerate(scenario.steps):
         yield from step_lines(step, scenario.steps[number - 1] if number else None)

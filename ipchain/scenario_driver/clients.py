@@ -40,6 +40,7 @@ from ipchain.scenario.steps import (
 )
 from ipchain.scenario_driver.client_retries import ClientRetries
 from ipchain.scenario_driver.host import DriverHost
+from ipchain.scenario_driver.imports import Imports
 from ipchain.scenario_driver.load import plan_load
 from ipchain.scenario_driver.new_store import StoreReplacement
 from ipchain.scenario_driver.office_keys import OfficeKeys
@@ -161,11 +162,13 @@ class Clients:
         self._calendar = calendar
         self._keys = OfficeKeys(world, self) if changes_keys(scenario) else None
         self._retries = ClientRetries(world, self.legal_date)
+        self._imports = Imports(world, self.submit)
 
     def plan(self) -> None:
         """Record which steps form a deal. Schedule the load, and the steps that wait for no other step."""
         for deal, steps in deals_of(self._world.scenario.steps).items():
             self._world.record(0, DealAnnounced(deal, steps))
+        self._imports.plan()
         for step in self._world.scenario.steps:
             if step.at_us is not None:
                 self._schedule_step(step.at_us, step)
@@ -184,7 +187,12 @@ class Clients:
         own: Listeners = dict.fromkeys(
             (EntryExecuted, OfficeStarted, MotionOpened, MotionDecided, CopyConfirmed), (self.observe,)
         )
-        parts = [own, self._retries.listeners, *([self._keys.listeners] if self._keys is not None else [])]
+        parts = [
+            own,
+            self._retries.listeners,
+            self._imports.listeners,
+            *([self._keys.listeners] if self._keys is not None else []),
+        ]
         kinds = dict.fromkeys(kind for part in parts for kind in part)
         return {kind: tuple(see for part in parts for see in part.get(kind, ())) for kind in kinds}
 
@@ -214,6 +222,8 @@ class Clients:
         self._world.at(due, lambda now: self._run_step(now, step, due))
 
     def _run_step(self, now: Micros, step: Step, due: Micros) -> None:
+        if self._imports.holds_back(step, lambda then: self._run_step(then, step, due)):
+            return
         act = step.act
         if isinstance(act, Jump):
             self._calendar.jump(act.by)
@@ -335,6 +345,7 @@ class Clients:
     ) -> None:
         """Record the outcome of a step and start the steps that wait for it."""
         self._world.record(now, StepDecided(step.id, outcome, reason, by_office))
+        self._imports.step_decided(now, step.id)
         self._start_dependents(now, step.id, "final")
 
     def _start_dependents(self, now: Micros, step_id: str, milestone: str) -> None:

@@ -43,4 +43,6 @@ class ScenarioDriver:
 
     def record_end_state(self, now: Micros, offices: Collection[OfficeAtEnd]) -> None:
         """Record the ledger and the registers of every office."""
-        record_end_state(now, self.calendar.legal_date(now), offices, self._world.scenario.steps, self._world.record)
+        scenario = self._world.scenario
+        held = (right for holdings in scenario.holdings for right in holdings.named)
+        record_end_state(now, self.calendar.legal_date(now), offices, scenario.steps, self._world.record, held)

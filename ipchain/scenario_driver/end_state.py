@@ -11,7 +11,7 @@ from datetime import date
 from ipchain.consensus.core import Record
 from ipchain.identity.confidential import Opening, TextCipher
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Micros, OfficeId
+from ipchain.names import Micros, OfficeId, RightId
 from ipchain.office.disclosure import entries_with_contents
 from ipchain.office.history import blocks_of
 from ipchain.office.office import Office
@@ -42,14 +42,15 @@ def record_end_state(
     hosts: Collection[OfficeAtEnd],
     steps: Iterable[Step],
     record: Callable[[Micros, Event], None],
+    held: Iterable[RightId] = (),
 ) -> None:
-    """Record every ledger, then each running office's view of the rights that steps registered.
+    """Record every ledger, then each running office's view of the rights that steps registered, and of `held`.
 
     `hosts` must be sorted by office code.
     """
     for host in hosts:
         record(now, _ledger_shown(host))
-    rights = sorted({step.act.right for step in steps if isinstance(step.act, Register)})
+    rights = sorted({step.act.right for step in steps if isinstance(step.act, Register)}.union(held))
     for right in rights:
         for host in hosts:
             view = host.office.view(right, today) if host.office is not None else None

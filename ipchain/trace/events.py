@@ -725,6 +725,20 @@ class MembersBelieved(BorderEvent, frozen=True, tag=True):
     signers: tuple[OfficeId, ...]
 
 
+# ---- existing rights ----------------------------------------------------------------------------
+
+
+class ImportBegan(Event, frozen=True, tag=True):
+    """An office begins to enter its existing rights. `entries` are the references, each with its number of rights.
+
+    `unreadable` counts the records of its files that are left out.
+    """
+
+    office: OfficeId
+    unreadable: int
+    entries: tuple[tuple[str, int], ...]
+
+
 TURN_OVER: Final = "turn over"
 """The reason for entering a round or stepping down in a regular rotation of leaders."""
 

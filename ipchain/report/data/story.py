@@ -199,7 +199,7 @@ def _background(result: Result) -> Iterator[Background]:
     if not asked:
         return
     for _, event in result.trace.compact:
-        if isinstance(event, Requested) and not event.step:
+        if isinstance(event, Requested) and not event.step and event.verb == "register":
             asked[event.request.rsplit("/", 2)[0]] += 1
     for load in result.scenario.load:
         yield Background(id=load.id, kind=load.kind.value, offices=load.at_offices, requests=asked[load.id])

@@ -8,5 +8,6 @@
 | joining | one record from the rows and tables that share its number |
 | cells, dates | the value of one field, or why it has none |
 | reading | the rights that are taken, and the records that are refused |
-| section | the key `holdings` of a scenario |
+| names | what rights and parties are called on the ledger |
+| section, loading | the key `holdings` of a scenario, and its references |
 """

@@ -11,6 +11,7 @@ in other languages are their usual translations.
 
 import re
 from collections.abc import Mapping
+from functools import cache
 from typing import Final, NamedTuple
 from unicodedata import combining, normalize
 
@@ -189,8 +190,8 @@ def meaning_of(name: str) -> Meaning | None:
     inid = _INID.match(name)
     for written in (_REMARK.sub(" ", _INID.sub(" ", name)), inid[1] if inid else ""):
         for key in _keys(written):
-            if key in _MEANINGS:
-                return _MEANINGS[key]
+            if key in _meanings():
+                return _meanings()[key]
     return None
 
 
@@ -210,10 +211,12 @@ def _keys(name: str) -> tuple[str, ...]:
     return ("".join(words), " ".join(sorted(text.split()))) if words else ()
 
 
-_MEANINGS: Final = {
-    key: Meaning(field, rank)
-    for field, groups in (*_NAMES.items(), *BY_CONTEXT.items())
-    for rank, names in enumerate(groups)
-    for name in names.split(", ")
-    for key in _keys(name)
-}
+@cache
+def _meanings() -> dict[str, Meaning]:
+    return {
+        key: Meaning(field, rank)
+        for field, groups in (*_NAMES.items(), *BY_CONTEXT.items())
+        for rank, names in enumerate(groups)
+        for name in names.split(", ")
+        for key in _keys(name)
+    }

@@ -13,10 +13,8 @@ from typing import Final
 
 from ipchain.scenario.holdings.cells import is_blank
 from ipchain.scenario.holdings.columns import folded
-from ipchain.scenario.holdings.records import InvalidField
+from ipchain.scenario.holdings.records import DAY_FIRST, MONTH_FIRST, InvalidField
 
-DAY_FIRST: Final = "day-first"
-MONTH_FIRST: Final = "month-first"
 _MIXED: Final = "mixed"
 
 _TIME: Final = r"(?:(?:T|,? )\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?(?: ?[AaPp][Mm])?)? ?(?:Z|UTC|[+-]\d\d(?::?\d\d)?|г\.?)?"

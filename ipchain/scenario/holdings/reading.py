@@ -109,7 +109,8 @@ def read_register(
                 taken.append(reader.read(record))
             except InvalidField as fault:
                 value = fault.value.replace(AND, "; ")[:200]
-                refused.append(Refusal(record.first.file, record.first.row, fault.name, value, fault.why, fault.remedy))
+                place = (record.first.file, record.first.row, record.number)
+                refused.append(Refusal(*place, fault.name, value, fault.why, fault.remedy))
             if len(taken) + len(refused) > MOST_RECORDS:
                 raise UnreadableRegister(f"the register has more than {MOST_RECORDS:,} records", "take a part of it")
     finally:

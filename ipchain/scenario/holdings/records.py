@@ -18,6 +18,14 @@ MOST_ROWS: Final = 1_000_000
 MOST_CELLS: Final = 16_000_000
 """Rows and cells of all tables together."""
 
+DAY_FIRST: Final = "day-first"
+MONTH_FIRST: Final = "month-first"
+ENCODINGS: Final = (
+    "utf-8", "utf-16", "windows-1250", "windows-1251", "windows-1252", "windows-1256", "windows-1257", "gb18030",
+    "big5", "cp932", "cp949", "koi8-r", "cp850", "mac-roman",
+)  # fmt: skip
+"""The encodings that a user can name."""
+
 AND: Final = "\x1f"
 """Stands between the values of a field that has several."""
 
@@ -117,10 +125,11 @@ class Taken(Struct, frozen=True, gc=False):
 
 
 class Refusal(Struct, frozen=True):
-    """A record that is not taken."""
+    """A record that is not taken. `number` is empty if it cannot be read."""
 
     file: str
     row: int
+    number: str
     field: str
     value: str
     why: str

@@ -14,17 +14,20 @@ from typing import Final
 from ipchain.scenario.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
 from ipchain.scenario.holdings.cells import is_blank, number_in, yes_or_no
 from ipchain.scenario.holdings.columns import BY_CONTEXT, LISTS, Meaning, folded, meaning_of
-from ipchain.scenario.holdings.dates import DAY_FIRST, MONTH_FIRST
-from ipchain.scenario.holdings.records import AND, Fields, Hints, InvalidField, Row, Sheet, UnreadableRegister
+from ipchain.scenario.holdings.records import (
+    AND,
+    DAY_FIRST,
+    MONTH_FIRST,
+    Fields,
+    Hints,
+    InvalidField,
+    Row,
+    Sheet,
+    UnreadableRegister,
+)
 from ipchain.scenario.holdings.statuses import kind_of, state_of
 from ipchain.scenario.yaml.problems import ScenarioError, shortened
 from ipchain.scenario.yaml.suggestions import listed
-
-ENCODINGS: Final = (
-    "utf-8", "utf-16", "windows-1250", "windows-1251", "windows-1252", "windows-1256", "windows-1257", "gb18030",
-    "big5", "cp932", "cp949", "koi8-r", "cp850", "mac-roman",
-)  # fmt: skip
-"""The encodings that a user can name."""
 
 _BY_HEADER: Final = ("gb18030", "windows-1251", "cp932", "cp949", "big5", "koi8-r", "mac-roman", "cp850")
 _NUMBERS: Final = frozenset({"number", "registration_number", "number or words"})

@@ -1,0 +1,102 @@
+"""The import of existing rights: how long each office took, and how many records were left out."""
+
+from dataclasses import dataclass, field
+from fractions import Fraction
+from typing import Final
+
+from ipchain.ledger.key_registry import KEY_FAULTS
+from ipchain.metrics.metric import Cut, Figure, of_samples
+from ipchain.names import Height, Micros, OfficeId
+from ipchain.rights.actions import IMPORT
+from ipchain.trace import EntryExecuted, Event, ImportBegan, OfficeStarted
+
+
+@dataclass(slots=True)
+class OfficeImport:
+    """One office's import, in records. `waiting` has the size of each entry that no office has executed yet.
+
+    `unreadable` were left out when the files were read, `refused` by the ledger for the reasons `reasons`. `done` is
+    when the office itself had executed its last entry.
+    """
+
+    office: OfficeId
+    began: Micros
+    records: int
+    unreadable: int
+    waiting: dict[str, int]
+    entered: int = 0
+    refused: int = 0
+    reasons: dict[str, None] = field(default_factory=dict)
+    height: Height = 0
+    done: Micros | None = None
+
+    @property
+    def catch_up_us(self) -> Micros | None:
+        """None unless all that could be read is entered."""
+        return None if self.done is None or self.refused else self.done - self.began
+
+
+class Imports:
+    """Follows the import of each office."""
+
+    __slots__ = ("by_office",)
+    watches: Final[tuple[type[Event], ...]] = (EntryExecuted, ImportBegan, OfficeStarted)
+
+    def __init__(self) -> None:
+        self.by_office: dict[OfficeId, OfficeImport] = {}
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """An import begins, or an office executes one of its entries."""
+        if type(event) is ImportBegan:
+            records = event.unreadable + sum(size for _, size in event.entries)
+            self.by_office[event.office] = OfficeImport(
+                event.office, now, records, event.unreadable, dict(event.entries)
+            )
+            return
+        if type(event) is EntryExecuted:
+            if event.verb != IMPORT or event.reason in KEY_FAULTS or event.signer not in self.by_office:
+                return
+            _count(self.by_office[event.signer], event)
+        assert isinstance(event, EntryExecuted | OfficeStarted)
+        one = self.by_office.get(event.office)
+        if one is not None and one.done is None and not one.waiting and event.height >= one.height:
+            one.done = now
+
+
+def _count(one: OfficeImport, event: EntryExecuted) -> None:
+    size = one.waiting.pop(event.reference, 0)
+    if size:
+        one.height = max(one.height, event.height)
+    if size and event.outcome == "refused":
+        one.refused += size
+        one.reasons[event.reason] = None
+    else:
+        one.entered += size
+
+
+def catch_up_time(imports: Imports, stat: str, cut: Cut) -> Figure:
+    """One sample for each office; no figure while one of them is incomplete."""
+    times = [one.catch_up_us for one in _chosen(imports, cut)]
+    return (None, 0) if None in times else of_samples(stat, [(time or 0, 1) for time in times])
+
+
+def refused_records(imports: Imports, _stat: str, cut: Cut) -> Figure:
+    """The share of all records; no figure while entries wait for the ledger."""
+    chosen = _chosen(imports, cut)
+    records = sum(one.records for one in chosen)
+    if not records or any(one.waiting for one in chosen):
+        return None, 0
+    return Fraction(sum(one.unreadable + one.refused for one in chosen), records), records
+
+
+def _chosen(imports: Imports, cut: Cut) -> list[OfficeImport]:
+    """The imports that were under way inside the windows, or over before them all: a warm-up does not hide them."""
+    return [
+        one
+        for one in imports.by_office.values()
+        if cut.office in {None, one.office}
+        and any(
+            one.began < last and (last > cut.end or one.done is None or one.done >= first)
+            for first, last in cut.windows
+        )
+    ]
