@@ -84,7 +84,7 @@ class SignedByItsOffice:
             packet = packet_in(event.body)
             is_own = packet is not None and event.verb == "open" and event.changed == (packet.from_office,)
             return is_own or (packet is not None and event.changed == (packet.to_office,))
-        return event.verb == "settle" and len(event.changed) == 1
+        return event.verb in {"settle", "release"} and len(event.changed) == 1
 
     def _why_not_signed(self, event: EntryExecuted) -> str:
         if sha256(event.body).hexdigest() != event.entry:

@@ -17,7 +17,7 @@ from ipchain.encoding import decode, digest_of, size_bytes
 from ipchain.errors import EncodingError, invariant
 from ipchain.interop.hash_lock import Locks
 from ipchain.interop.inbox import Inbox
-from ipchain.interop.link import Link, LinkView, named_in
+from ipchain.interop.link import Link, LinkView, named_in, releasing
 from ipchain.interop.outbox import Outbox
 from ipchain.interop.packets import (
     NO_OFFICE,
@@ -28,6 +28,7 @@ from ipchain.interop.packets import (
     Lock,
     Open,
     Packet,
+    Release,
     Reply,
     Send,
     Settle,
@@ -59,6 +60,9 @@ MOST_PACKET_BYTES: Final = 16 * 1024
 """Half an entry. The other half has room for the path and 200 signatures."""
 
 ITEMS_SHOWN: Final = 64
+
+_NOT_JUDGED: Final = {"too-late", "unreadable", "unknown-office", "office-suspended", "other-mechanism", "right-exists"}
+"""Answers that a packet gets before any law has seen it."""
 
 Executed = tuple[Receipt, tuple[BorderEvent, ...]]
 """The receipt of an entry and its events. The office that records an event puts its own code in."""
@@ -111,13 +115,15 @@ def is_late(packet: Packet, at: Micros) -> bool:
 class Border:
     """One office's replica of all links of its ledger."""
 
-    __slots__ = ("_ends", "_keys", "_registers", "has_links")
+    __slots__ = ("_adopted", "_ends", "_keys", "_registers", "has_links")
 
     def __init__(
         self, links: Sequence[Link], registers: Registers, keys: KeyRegistry, members: Iterable[OfficeId]
     ) -> None:
         self._registers = registers
         self._keys = keys
+        self._adopted: set[str] = set()
+        """The versions that motions have adopted."""
         self._ends = {
             link.id: LinkEnd(
                 link, Outbox(link, Signers(0, tuple(sorted(link.notaries or members)))), Inbox(link), Locks(link)
@@ -153,6 +159,8 @@ class Border:
                 return self._lock(entry, end, act.packet), ()
             case Open():
                 return self._open(entry, end, act.packet, act.secret)
+            case Release():
+                return self._release(entry, end, act.number)
 
     def list_members(self, height: Height, at: Micros, members: Sequence[OfficeId]) -> list[BorderEvent]:
         """List a handover on each link whose signers, or their event keys, have changed."""
@@ -166,8 +174,9 @@ class Border:
                 events.append(MembersListed(NO_OFFICE, height, end.link.id, at, number, epoch, offices))
         return events
 
-    def believe_by_motion(self, height: Height, at: Micros, version: str) -> list[BorderEvent]:
-        """Open a link again if this adopted version names its signers."""
+    def adopt(self, height: Height, at: Micros, version: str) -> list[BorderEvent]:
+        """Follow a motion that adopted this version. If it names the signers of a link, that opens again."""
+        self._adopted.add(version)
         link, signers = named_in(version) or ("", None)
         if signers is None or link not in self._ends:
             return []
@@ -229,7 +238,7 @@ class Border:
         self._list(entry, end, reply)
         office = packet.to_office
         receipt = self._close(entry, ruling, packet.right, office)
-        if packet.dossier is not None and packet.dossier.licence is not None and reason != "unreadable":
+        if packet.dossier is not None and packet.dossier.licence is not None and reason not in _NOT_JUDGED:
             asked = crossing.licence_asked(packet.right, packet.dossier.licence, office, self._registers.today)
             self._registers.index_licence(receipt, office, asked)
         event = PacketTaken(
@@ -256,6 +265,13 @@ class Border:
         del end.unsettled[reply.answers]
         reason = reply.reason if not reply.reason or reply.reason in REASONS else "reason-unknown"
         return self._note_answer(entry, packet, reason, proof.head.epoch, proof.signers)
+
+    def _release(self, entry: _Entry, end: LinkEnd, number: int) -> Executed:
+        if number not in end.unsettled:
+            return self._close(entry, Refused("unknown-packet")), ()
+        if releasing(end.link.id, number) not in self._adopted:
+            return self._close(entry, Refused("not-released"), end.unsettled[number].right), ()
+        return self._note_answer(entry, end.unsettled.pop(number), "released")
 
     def _note_answer(
         self, entry: _Entry, packet: Packet, reason: str, epoch: int = 0, signers: tuple[OfficeId, ...] = ()

@@ -75,7 +75,7 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             "unknown-office", "office-suspended", "no-part-here", "not-office-of-origin", "already-extended",
             "not-designated", "nothing-to-decide", "entry-of-another-office", "nothing-to-record", "unknown-link",
             "old-members", "members-unknown", "too-few-signatures", "link-asleep", "link-stopped", "two-stories",
-            "too-late", "already-recognised",
+            "too-late", "already-recognised", "not-released", "released",
         ),
         Layer.LEGAL: (
             "life-cycle", "frozen", "priority-not-offered", "priority-other-applicant", "priority-too-late",

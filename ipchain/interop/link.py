@@ -1,4 +1,4 @@
-"""One ledger's end of a link: its configuration, what an outsider sees of it, and the motion that wakes it."""
+"""One ledger's end of a link: its configuration, what an outsider sees of it, and the motions about it."""
 
 import re
 from collections.abc import Callable, Iterable
@@ -67,6 +67,11 @@ def naming(link: str, epoch: int, members: Iterable[OfficeId], keys: Iterable[tu
     """The version of an `upgrade` that names the peer's signers anew, as in `link bridge epoch 2 EE EM MT`."""
     changed = {office: f":{key.hex()}" for office, key in keys}
     return f"link {link} epoch {epoch} " + " ".join(office + changed.get(office, "") for office in members)
+
+
+def releasing(link: str, number: int) -> str:
+    """The version of an `upgrade` that allows giving up the packet with this number."""
+    return f"link {link} release {number}"
 
 
 def named_in(version: str) -> tuple[str, Signers] | None:

@@ -119,9 +119,23 @@ class Open(Struct, frozen=True, array_like=True, tag=279):
     secret: bytes = b""
 
 
-BorderAct = Send | Take | Settle | Lock | Open
+class Release(Struct, frozen=True, array_like=True, tag=280):
+    """Give up waiting for the reply to a packet, as a motion has allowed. The other ledger may have taken it."""
 
-VERBS: Final[dict[str, type[BorderAct]]] = {"send": Send, "take": Take, "settle": Settle, "lock": Lock, "open": Open}
+    link: str
+    number: int
+
+
+BorderAct = Send | Take | Settle | Lock | Open | Release
+
+VERBS: Final[dict[str, type[BorderAct]]] = {
+    "send": Send,
+    "take": Take,
+    "settle": Settle,
+    "lock": Lock,
+    "open": Open,
+    "release": Release,
+}
 """The act of each verb (`Transaction.kind`)."""
 
 _VERB_OF: Final = {act: verb for verb, act in VERBS.items()}

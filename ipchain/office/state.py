@@ -194,7 +194,7 @@ class State:
         events: list[BorderEvent] = []
         for one in happened:
             if isinstance(one, Enacted) and isinstance(one.content, Upgrade) and not one.obstacle:
-                events += self.border.believe_by_motion(height, at, one.content.version)
+                events += self.border.adopt(height, at, one.content.version)
         if any(isinstance(one, Enacted | KeyChangeApplied) for one in happened):
             events += self.border.list_members(height, at, self.council.constitution.members)
         return events

@@ -24,6 +24,8 @@ LINK_REASONS: Final[Mapping[str, str]] = MappingProxyType(
         "packet-too-long": "The record of the right is too long for a packet.",
         "other-mechanism": "This link moves titles in another way.",
         "lock-holds": "The secret does not open the lock, and the title cannot be taken back before the lock lapses.",
+        "not-released": "No motion allows giving up the wait for this answer.",
+        "released": "A motion gave up the wait for the answer. The other ledger may have taken the packet.",
         "too-late": "The time for it was over: the vote had ended, or the packet had expired.",
         # ---- the right
         "title-elsewhere": "Another ledger keeps the title to this right.",

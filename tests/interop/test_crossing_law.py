@@ -34,14 +34,16 @@ from linked_ledgers import (
 from msgspec.structs import replace
 
 from ipchain.encoding import encode
-from ipchain.interop.packets import Send
+from ipchain.governance.motions import Upgrade
+from ipchain.interop.link import releasing
+from ipchain.interop.packets import Release, Send
 from ipchain.interop.proofs import request_for
 from ipchain.ledger import merkle
 from ipchain.rights import packed_store
 from ipchain.rights.actions import Extend, Freeze, Surrender, Unfreeze
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.reasons import LINK_REASONS
-from ipchain.trace import EntryExecuted
+from ipchain.trace import EntryExecuted, PacketSettled
 
 COURT = E4
 FREEZE, UNFREEZE = Freeze("mark", "", "disputed"), Unfreeze("mark", "", "settled")
@@ -229,6 +231,19 @@ class TestMove:
 
         assert (carry(west, east), west.do(W1, sale())) == ("too-late", "title-in-transit")
         assert (carry(east, west), west.do(W1, sale())) == ("final", "final")
+
+    def test_only_a_motion_gives_up_a_title_whose_receiver_never_returns_and_that_may_double_it(self):
+        west, east = pair()
+        west.do(W1, move())
+        carry(west, east)
+        west.decide(Upgrade(releasing("bridge", 1)))
+
+        assert [west.do(W2, Release("bridge", number)) for number in (0, 1)] == ["not-released", "unknown-packet"]
+        west.decide(Upgrade(releasing("bridge", 0)))
+        assert west.start().do(W2, Release("bridge", 0)) == "final"
+        assert (west.last(PacketSettled).reason, west.right().title, east.right().title) == ("released", "here", "here")
+        assert carry(east, west) == "unknown-packet"
+        assert broken(west) == []
 
     def test_a_frozen_right_does_not_leave(self):
         west, _ = pair()
