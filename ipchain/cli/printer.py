@@ -70,8 +70,8 @@ class Printer:
         if self.output.quiet:
             return nullcontext(progress.silence)
         name = "running" if self._alone else f"{visible_text(Path(planned.scenario).name)} seed {planned.seed}"
-        # In a pipe the answer is the first line, however long the run takes.
-        return progress.bar(self.voice.stream, name) if self.is_terminal else progress.plain_lines(sys.stderr, name)
+        shown = progress.bar if self.is_terminal else progress.plain_lines
+        return shown(self.voice.stream, name)
 
     def print_run(self, done: Done) -> None:
         """The verdicts of a run that is over."""

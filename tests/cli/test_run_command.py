@@ -52,7 +52,7 @@ def test_1_something_does_not_hold(here):
     line = next(line for line in said.out.splitlines() if "too-fast" in line)
     assert line.startswith("  NOT HELD")
     assert line.endswith(f"line {LINE}")
-    assert "DOES NOT HOLD   " + wording("terminal.expectations-hold", count=1, total=2) in said.out
+    assert "DOES NOT HOLD   " + wording("answer.expected-not", counts="1 of 2 expectations hold") in said.out
 
 
 def test_2_a_wrong_scenario_runs_nothing(here):
