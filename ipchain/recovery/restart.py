@@ -31,9 +31,6 @@ from ipchain.recovery.diagnosis import Action, Diagnosis, StoreState
 
 TICK_US: Final[Micros] = SECOND
 
-LATE_ANSWER_US: Final[Micros] = 10 * SECOND
-"""How often a voting office that is not deployed asks the peers that have never answered."""
-
 GRACE_TICKS: Final = 1
 """How long the remaining peers are awaited once enough have answered."""
 
@@ -63,7 +60,7 @@ class State(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Deployment:
-    """What a deployed office knows about its start.
+    """What a deployed or simulated office knows about its start.
 
     `instances` are the latest instance numbers used with this data folder, ascending; the last is the current one.
     `may_be_copy`: the folder's lock does not prove that the previous process has ended. `height` is the highest
@@ -152,6 +149,7 @@ class Restart:
     """The recovery of one office, from one opening of its store with `held` records.
 
     Without `asks` a valid store votes at once. `records_at_once` limits the open requests for damaged records.
+    `deployment` is None in a live run, where no store can be rolled back or copied.
     """
 
     def __init__(
@@ -358,9 +356,7 @@ class Restart:
         outputs: list[Output] = [AskLastHeard(peer) for peer in sorted(self._peers if polls else self._awaited)]
         if self.state is State.REPAIRING:
             outputs += self._ask_records()
-        if self._deployment is not None:
-            return [*outputs, SetTimer(TICK_US)]
-        return outputs and [*outputs, SetTimer(LATE_ANSWER_US if self.state is State.VOTING else TICK_US)]
+        return [*outputs, SetTimer(TICK_US)] if outputs or self._deployment is not None else []
 
     def _ask_all(self) -> list[Output]:
         return [AskLastHeard(peer) for peer in self._peers] if self._deployment else []

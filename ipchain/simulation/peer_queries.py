@@ -1,6 +1,8 @@
 """The questions of `recovery.restart` in virtual time, and what each office last heard from each peer.
 
 Questions and answers use the scenario's links and are lost with them. An office that is down or paused does not answer.
+The questions of a start travel like other messages. Later polls take a link's mean delay and no bandwidth, and draw
+their losses from their own stream, so that they shift nothing in a run in which they find nothing.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -9,6 +11,7 @@ from typing import Final, TypeVar
 from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
+from ipchain.random_streams import RandomStream
 from ipchain.scenario_driver.network import Network
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.scheduler import Scheduler
@@ -29,12 +32,15 @@ class LastHeard:
     """The record counts of the messages between all offices.
 
     A real frame carries this count. Here it is noted when a message leaves, and counts once the message has arrived.
+    Like a node's file `last-heard`, it outlasts a restart of the receiver.
     """
 
-    __slots__ = ("_messages",)
+    __slots__ = ("_messages", "stopped_at")
 
     def __init__(self) -> None:
         self._messages: dict[tuple[OfficeId, OfficeId], list[HeardMessage]] = {}
+        self.stopped_at: dict[OfficeId, Micros] = {}
+        """Since when each office that is down has received nothing."""
 
     def sent(
         self,
@@ -51,27 +57,23 @@ class LastHeard:
                 messages = self._messages.setdefault((sender, receiver), [])
                 messages.append(HeardMessage(arrival, records, start_number))
                 if len(messages) >= _TIDY_AT:
-                    # Only the highest count that has arrived from each start matters.
-                    best = {
-                        message.start_number: message
-                        for message in sorted(messages, key=_records)
-                        if message.arrival <= now
-                    }
-                    messages[:] = [*best.values(), *(message for message in messages if message.arrival > now)]
+                    # Only the best one matters, and the best one from before the receiver stopped.
+                    down_at = self.stopped_at.get(receiver, now)
+                    best = (self.latest(moment, sender, receiver) for moment in dict.fromkeys((down_at, now)))
+                    messages[:] = [*filter(None, best), *(message for message in messages if message.arrival > now)]
 
-    def longest(self, now: Micros, sender: OfficeId, receiver: OfficeId, before_start: int) -> int:
-        """The highest record count that the receiver has from an earlier start of the sender; 0 for none."""
-        messages = self._messages.get((sender, receiver), ())
-        return max(
-            (message.records for message in messages if message.arrival <= now and message.start_number < before_start),
-            default=0,
-        )
+    def latest(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> HeardMessage | None:
+        """The message with the highest record count that the receiver has from the sender; of equals, the newest."""
+        arrived = (message for message in self._messages.get((sender, receiver), ()) if message.arrival <= now)
+        return max(arrived, key=lambda message: (message.records, message.start_number), default=None)
 
-    def forget(self, now: Micros, receiver: OfficeId) -> None:
-        """An office starts: it remembers nothing that it heard before."""
+    def forget(self, now: Micros, receiver: OfficeId, *, is_file_lost: bool) -> None:
+        """An office starts. It lacks what arrived while it was down, and everything if its disk lost the file."""
+        stopped_at = self.stopped_at.pop(receiver, now)
+        after = -1 if is_file_lost else stopped_at
         for (_, listener), messages in self._messages.items():
             if listener == receiver:
-                messages[:] = [message for message in messages if message.arrival > now]
+                messages[:] = [message for message in messages if not after < message.arrival <= now]
 
     def forget_sender(self, sender: OfficeId) -> None:
         """The sender has a new key and store, so its earlier messages prove nothing."""
@@ -84,10 +86,6 @@ class LastHeard:
                 messages[:] = [message for message in messages if message.arrival <= now]
 
 
-def _records(message: HeardMessage) -> int:
-    return message.records
-
-
 QUERY_BYTES: Final = 200
 """About as long as a question or its answer, with its signature."""
 
@@ -97,7 +95,10 @@ Reply = TypeVar("Reply")
 class PeerQueries:
     """Carries questions and answers between offices."""
 
-    def __init__(self, hosts: Mapping[OfficeId, OfficeHost], scheduler: Scheduler, network: Network) -> None:
+    def __init__(
+        self, hosts: Mapping[OfficeId, OfficeHost], scheduler: Scheduler, network: Network, polls: RandomStream
+    ) -> None:
+        self._polls = polls
         self._hosts = hosts
         self._scheduler = scheduler
         self._network = network
@@ -110,24 +111,33 @@ class PeerQueries:
         peer: OfficeId,
         look: Callable[[Micros, OfficeHost], Reply],
         answered: Callable[[Micros, Reply], None],
+        *,
+        is_poll: bool = False,
     ) -> None:
         """Run `look` at the peer. `answered` gets the reply, unless it is lost or the asking office restarts."""
         start_number, me = host.start_number, host.office_id
-        other = self._hosts[peer]
+        other, travel = self._hosts[peer], self._travel_beside if is_poll else self._travel
 
         def asked(then: Micros) -> None:
             if other.office is not None and not other.is_paused and self._network.link(me, peer).is_open:
                 reply = look(then, other)
-                self._travel(then, peer, me, lambda later: reported(later, reply))
+                travel(then, peer, me, lambda later: reported(later, reply))
 
         def reported(then: Micros, reply: Reply) -> None:
             if host.start_number == start_number and host.office is not None and self._network.link(peer, me).is_open:
                 answered(then, reply)
 
-        self._travel(now, me, peer, asked)
+        travel(now, me, peer, asked)
 
     def _travel(self, now: Micros, sender: OfficeId, receiver: OfficeId, arrive: Callable[[Micros], None]) -> None:
         network = self._network
         arrival = network.arrivals(now, network.link(sender, receiver), QUERY_BYTES)[0]
         if arrival != NEVER:
             self._scheduler.at(arrival, arrive)
+
+    def _travel_beside(
+        self, now: Micros, sender: OfficeId, receiver: OfficeId, arrive: Callable[[Micros], None]
+    ) -> None:
+        link = self._network.link(sender, receiver)
+        if link.is_open and not (link.loss and self._polls.one32() < link.loss):
+            self._scheduler.at(max(now + link.mean_us, link.held_until), arrive)

@@ -4,7 +4,7 @@ Not here: the disks (`faulty_disk`); the same for real processes (`ipchain.node.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import partial
 from typing import Final
@@ -14,15 +14,16 @@ from ipchain.consensus.core import NOTHING, Broadcast, Effect, Message, Persist,
 from ipchain.errors import invariant
 from ipchain.identity.key_changes import RotateKey
 from ipchain.identity.key_history import Renewal
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.history import blocks_of
 from ipchain.office.office import Office
 from ipchain.office.state import Request
+from ipchain.office.used_references import OWN_RANGE
 from ipchain.random_streams import RandomStream
 from ipchain.recovery import restart
 from ipchain.recovery.diagnosis import Action, Diagnosis, StoreState
-from ipchain.recovery.new_store import continuing
+from ipchain.recovery.new_store import continuing, decides_alone
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.replayed_events import replayed_events
 from ipchain.scenario.faults import Crash, DiskFault, DiskTrouble
@@ -31,10 +32,20 @@ from ipchain.scenario.steps import NewStore
 from ipchain.scenario_driver.network import Network
 from ipchain.simulation import faulty_disk
 from ipchain.simulation.office_host import OfficeHost
-from ipchain.simulation.peer_queries import PeerQueries
+from ipchain.simulation.peer_queries import HeardMessage, PeerQueries
 from ipchain.simulation.renewed_keys import with_renewal
 from ipchain.simulation.scheduler import Scheduler
-from ipchain.trace import LOST_UNHEARD, BlockCommitted, Event, KeyChanged, OfficeStarted, StoreOpened, Trace
+from ipchain.trace import (
+    LOST_UNHEARD,
+    NEVER,
+    BlockCommitted,
+    Event,
+    KeyChanged,
+    OfficeStarted,
+    OfficeStopped,
+    StoreOpened,
+    Trace,
+)
 from ipchain.trace.events import NEW_STORE
 
 
@@ -76,7 +87,20 @@ class Learner(Office):
 SET_BACK: Final = "set-back"
 """The quarantine mark that comes from peers, not from the disk."""
 
-_NUMBERS_PER_START: Final = 1 << 32
+_CUT_OFF_TICK_US: Final[Micros] = 5 * SECOND
+"""The tick of an office that has news only for peers that it cannot reach."""
+
+
+@dataclass(slots=True)
+class _Start:
+    """The recovery of one start. `told` is the record count that each peer has answered to since its own start.
+
+    A node polls for ever. Here the timer rests while a poll would tell nothing new, so that idle time costs nothing.
+    """
+
+    machine: restart.Restart
+    told: dict[OfficeId, int] = field(default_factory=dict)
+    resting_timer: Callable[[Micros], None] | None = None
 
 
 def is_needed(scenario: Scenario) -> bool:
@@ -105,13 +129,14 @@ class Recovery:
         self._trace = trace
         self._restart = start_office
         self._model = MODELS[scenario.consensus.model]
-        self._queries = PeerQueries(hosts, scheduler, network)
+        self._queries = PeerQueries(hosts, scheduler, network, RandomStream(scenario.seed, "polls"))
+        self._starts: dict[OfficeId, _Start] = {}
         self._found: dict[OfficeId, Diagnosis] = {}
         self._configs: dict[OfficeId, OfficeConfig] = {}
         self._reported: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
         """The newest block that each office has reported."""
         self._longest_sent = dict.fromkeys(hosts, 0)
-        """The highest record count with which each office has sent a message."""
+        """The highest record count with which each office has sent a message that was not lost at once."""
         self._store_heights: dict[OfficeId, Height] = {}
         """For each replaced store, the height of the ledger at that time."""
         self._disks = {
@@ -125,7 +150,7 @@ class Recovery:
         for office, host in hosts.items():
             host.disk = self._disks[office]
             host.sent = self.sent
-        trace.listen({BlockCommitted: (self.reported,)})
+        trace.listen({BlockCommitted: (self.reported,), OfficeStopped: (self._stopped,)})
 
     # ---- a start ---------------------------------------------------------------------------------
 
@@ -134,7 +159,8 @@ class Recovery:
         me, disk = host.office_id, self._disks[host.office_id]
         self._configs[me] = config
         found = self._found[me] = disk.open()
-        self._queries.heard.forget(now, me)
+        is_file_lost = disk.has_fallen_back or found.case is StoreState.ABSENT or not disk.durable
+        self._queries.heard.forget(now, me, is_file_lost=is_file_lost)
         if found.case is not StoreState.NORMAL:
             row = disk.marks[0] if found.case is StoreState.QUARANTINED else found.case.value
             self._trace.record(now, StoreOpened(me, row, found.may_promise, len(disk.durable)))
@@ -144,14 +170,28 @@ class Recovery:
         if not found.may_promise:
             return Learner(replace(config, make_core=self._model.learner), self._model.learner_messages)
         if me in self._store_heights:
-            config = continuing(config, self._model, host.start_number * _NUMBERS_PER_START, self._store_heights[me])
+            config = continuing(config, self._model, host.start_number * OWN_RANGE, self._store_heights[me])
         return Office(config)
 
     def begin(self, now: Micros, host: OfficeHost) -> None:
         """Run the recovery of an office that was just opened. Its inputs wait until it may start."""
-        me = host.office_id
+        me, office = host.office_id, host.office
+        assert office is not None
+        deployment = restart.Deployment(
+            (host.start_number,),
+            # A disk falls back at a power cut or a restore. A node sees either, but not whether anything was lost.
+            may_be_copy=self._disks[me].has_fallen_back,
+            height=max(office.height, self._store_heights.get(me, 0)),
+            decides_alone=decides_alone(self._model, len(self._hosts)) and office.status.leader == me,
+        )
         held = len(self._disks[me].durable)
-        machine = restart.Restart(host.peer_ids, self._model, self._found[me], held, asks=host.start_number > 1)
+        machine = restart.Restart(
+            host.peer_ids, self._model, self._found[me], held, asks=host.start_number > 1, deployment=deployment
+        )
+        self._starts[me] = _Start(machine)
+        for peer, start in self._starts.items():
+            start.told.pop(me, None)
+            self._wake(now, peer)
         host.busy = True
         host.update_receiver()
         self._carry_out(now, host, machine, machine.start())
@@ -160,15 +200,28 @@ class Recovery:
         self, now: Micros, host: OfficeHost, machine: restart.Restart, outputs: Sequence[restart.Output]
     ) -> None:
         me, start_number, disk = host.office_id, host.start_number, self._disks[host.office_id]
+        start = self._starts[me]
 
         def is_running() -> bool:
             return host.start_number == start_number and host.office is not None
 
-        def longest(then: Micros, peer: OfficeHost) -> int:
-            return self._queries.heard.longest(then, me, peer.office_id, start_number)
+        def recall(records: int | None, then: Micros, peer: OfficeHost) -> tuple[Height, HeardMessage | None]:
+            """The peer receives the question. That of a voter states its record count, like every frame."""
+            assert peer.office is not None
+            if records is not None and is_running():
+                self._note_sent(then, me, (peer.office_id,), (then,), records, start_number)
+            return peer.office.height, self._queries.heard.latest(then, me, peer.office_id)
 
-        def answered(peer: OfficeId, then: Micros, records: int) -> None:
-            self._carry_out(then, host, machine, machine.last_heard(peer, records))
+        def answered(
+            peer: OfficeId, records: int | None, then: Micros, reply: tuple[Height, HeardMessage | None]
+        ) -> None:
+            height, heard = reply
+            if records is None:
+                machine.hints(peer, height, heard.start_number if heard else 0)
+            else:
+                start.told[peer] = records
+            answer = (heard.records, heard.start_number) if heard else (None, 0)
+            self._carry_out(then, host, machine, machine.last_heard(peer, *answer))
 
         def given(place: int, then: Micros, record: Record | None) -> None:
             if record is not None and any(fault.place == place for fault in disk.missing()):
@@ -176,7 +229,11 @@ class Recovery:
                 self._carry_out(then, host, machine, machine.record_written(place))
 
         def timeout(then: Micros) -> None:
-            if is_running():
+            if not is_running():
+                return
+            if machine.state in {restart.State.VOTING, restart.State.LEARNER} and not self._uninformed_peers(host):
+                start.resting_timer = timeout
+            else:
                 self._carry_out(then, host, machine, machine.timeout())
 
         for output in outputs:
@@ -184,11 +241,15 @@ class Recovery:
                 return  # it crashed during `Start`
             match output:
                 case restart.AskLastHeard(peer):
-                    self._queries.ask(now, host, peer, longest, partial(answered, peer))
+                    records = len(disk.durable) if machine.state is restart.State.VOTING else None
+                    is_poll = machine.state is not restart.State.ASKING
+                    self._queries.ask(
+                        now, host, peer, partial(recall, records), partial(answered, peer, records), is_poll=is_poll
+                    )
                 case restart.AskRecord(peer, place, digest):
                     self._queries.ask(now, host, peer, partial(self._find, digest), partial(given, place))
                 case restart.SetTimer(after_us):
-                    self._scheduler.at(now + after_us, timeout)
+                    self._scheduler.at(now + (_CUT_OFF_TICK_US if self._is_cut_off(host) else after_us), timeout)
                 case restart.Start():
                     self._release(now, host)
                 case restart.Quarantine():
@@ -197,7 +258,25 @@ class Recovery:
                 case restart.Reopen():
                     self._start_again(now, host)
                 case _:
-                    invariant(False, "recovery.output-needs-a-deployment", output=output)
+                    invariant(False, "recovery.one-process-per-office", output=output)
+
+    def _uninformed_peers(self, host: OfficeHost) -> list[OfficeHost]:
+        """The running peers to which a poll of this office would be news."""
+        start, records = self._starts[host.office_id], len(host.disk.durable)
+        if start.machine.state is not restart.State.VOTING:
+            return []
+        peers = (self._hosts[peer] for peer in host.peer_ids if start.told.get(peer) != records)
+        return [peer for peer in peers if peer.office is not None]
+
+    def _is_cut_off(self, host: OfficeHost) -> bool:
+        peers, link = self._uninformed_peers(host), self._network.link
+        return bool(peers) and not any(link(host.office_id, peer.office_id).is_open for peer in peers)
+
+    def _wake(self, now: Micros, office: OfficeId) -> None:
+        start = self._starts[office]
+        if start.resting_timer is not None:
+            self._scheduler.at(now + restart.TICK_US, start.resting_timer)
+            start.resting_timer = None
 
     def _find(self, digest: bytes, _now: Micros, peer: OfficeHost) -> Record | None:
         return self._disks[peer.office_id].find(digest)
@@ -221,7 +300,7 @@ class Recovery:
         if self._found[me].may_promise:
             reported, disk = self._reported[me], self._disks[me]
             if disk.has_fallen_back and height < reported and self._longest_sent[me] <= len(disk.durable):
-                # No message depended on these blocks, so no promise is lost: the office fetches them again.
+                # No peer has heard of these blocks, so no promise is lost: the office fetches them again.
                 self._reported[me] = reported = height
                 self._trace.record(now, StoreOpened(me, LOST_UNHEARD, True, len(disk.durable)))
             disk.has_fallen_back = False
@@ -243,18 +322,37 @@ class Recovery:
 
     # ---- what the world reports - -----------------------------------------------------------------
 
-    def reported(self, _now: Micros, event: Event) -> None:
+    def reported(self, now: Micros, event: Event) -> None:
         """An office reported a block."""
         assert isinstance(event, BlockCommitted)
         self._reported[event.office] = max(self._reported[event.office], event.height)
+        self._wake(now, event.office)
+
+    def _stopped(self, now: Micros, event: Event) -> None:
+        assert isinstance(event, OfficeStopped)
+        self._queries.heard.stopped_at.setdefault(event.office, now)
 
     def sent(self, now: Micros, host: OfficeHost, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]) -> None:
         """A message left an office. Messages from quarantine depend on no record."""
         found = self._found[host.office_id]
         if found.may_promise:
             records = len(host.disk.durable)
-            self._longest_sent[host.office_id] = max(self._longest_sent[host.office_id], records)
-            self._queries.heard.sent(now, host.office_id, receivers, arrivals, records, host.start_number)
+            if records > self._longest_sent[host.office_id]:
+                self._wake(now, host.office_id)
+            self._note_sent(now, host.office_id, receivers, arrivals, records, host.start_number)
+
+    def _note_sent(
+        self,
+        now: Micros,
+        me: OfficeId,
+        receivers: Sequence[OfficeId],
+        arrivals: Sequence[Micros],
+        records: int,
+        start: int,
+    ) -> None:
+        if any(arrival != NEVER for arrival in arrivals):
+            self._longest_sent[me] = max(self._longest_sent[me], records)
+        self._queries.heard.sent(now, me, receivers, arrivals, records, start)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on closed lines are lost."""

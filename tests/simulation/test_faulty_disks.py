@@ -94,13 +94,36 @@ def test_with_every_disk_rolled_back_all_offices_stop_safely():
     assert max(now for now, _ in events(played, "BlockCommitted")) < 25 * SECOND
 
 
-def test_under_raft_only_the_leader_can_tell_that_a_disk_was_set_back():
-    """A limit, not a promise (docs/storage.md): a follower speaks to its leader alone, and that one is down."""
+@pytest.mark.parametrize(("down", "is_found"), [(("X00",), True), (("X00", "X01"), False)])
+def test_a_rollback_is_found_while_one_office_that_heard_the_lost_records_runs(down, is_found):
+    """A follower speaks to its leader X00 alone; X01 knows its records from polls. The second case is the limit."""
     cut = fault("partition", Partition(groups=(("X00", "X01", "X02"), ("X03", "X04"))), 8, 6.95, "cut")
-    leader_down = fault("crash", Crash(("X00",)), 14.95, 25, "leader-down")
-    _, verdicts = judged("raft", cut, sick("rolled-back", 8.5, 6.5), leader_down, seconds=45, seed=7)
+    stopped = fault("crash", Crash(down), 14.95, 25, "down")
+    played, verdicts = judged("raft", cut, sick("rolled-back", 8.5, 6.5), stopped, seconds=45, seed=7)
 
-    assert broken(verdicts) == ["nothing-lost"], "the run shows it; the office itself could not"
+    assert not broken(verdicts) if is_found else "nothing-lost" in broken(verdicts)
+    assert (
+        any(event.row == "set-back" and now < 20 * SECOND for now, event in events(played, "StoreOpened")) is is_found
+    )
+
+
+@pytest.mark.parametrize("model", ["pbft", "hub"])
+def test_a_rollback_is_found_although_all_peers_restart_with_the_office(model):
+    others = fault("crash", Crash(("X00", "X01", "X03", "X04")), 14.5, 0.4, "others")
+    played, verdicts = judged(model, sick("rolled-back", 8.5, 6.5), others, seconds=30)
+
+    assert [(event.office, event.row) for _, event in events(played, "StoreOpened")] == [(WHO, "set-back")]
+    assert not broken(verdicts)
+
+
+def test_an_idle_network_does_not_poll(monkeypatch):
+    timeouts, honest = [], Restart.timeout
+    monkeypatch.setattr(Restart, "timeout", lambda machine: timeouts.append(machine) or honest(machine))
+    text = "ipchain: 1\ntitle: Idle\nduration: 1 h\noffices: [EM, JP, AU]\nconsensus: hub\nfaults:\n"
+    text += "  - {at: 10 s, for: 5 s, disk: {office: JP, what: slow}}\n  - {at: 20 s, for: 50 min, crash: EM}\n"
+    run(parse(text, "idle.ipchain.yaml")[0])
+
+    assert 0 < len(timeouts) < 30
 
 
 @pytest.mark.parametrize("model", ["pbft", "hotstuff", "tendermint"])
