@@ -236,6 +236,7 @@ class Border:
         reason = ruling.reason if isinstance(ruling, Refused) else ""
         reply = Reply(len(end.outbox.items), packet.number, packet.digest, reason)
         self._list(entry, end, reply)
+        self._registers.shown_by_others.add(packet.right)
         office = packet.to_office
         receipt = self._close(entry, ruling, packet.right, office)
         if packet.dossier is not None and packet.dossier.licence is not None and reason not in _NOT_JUDGED:

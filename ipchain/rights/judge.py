@@ -48,7 +48,8 @@ def judge(act: Action, case: Case) -> Ruling | Imported:
         return importing.import_rights(act, case)
     right = case.ledger.right(RightId(act.right))
     if right is None:
-        return Refused("unknown-right")
+        is_elsewhere = isinstance(act, Assign) and case.ledger.is_known_elsewhere(act.right)
+        return Refused("title-elsewhere" if is_elsewhere else "unknown-right")
     if isinstance(act, Answer):
         return _add_to_history(filing.answer(act, case, right), case)
     if right.abroad is not None and (reason := _refusal_without_title(act, right)):

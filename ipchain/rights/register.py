@@ -115,6 +115,7 @@ class Registers:
         "_today",
         "executed",
         "latest_day",
+        "shown_by_others",
     )  # fmt: skip
 
     def __init__(
@@ -126,6 +127,8 @@ class Registers:
     ) -> None:
         """`laws` is `laws_of(profiles)`, if the caller has it cached. `courts`: whose register each court binds."""
         self._courts = courts or {}
+        self.shown_by_others: Final[set[RightId]] = set()
+        """The rights in the packets of other ledgers, refused ones included. The border adds them."""
         self._memory = memory
         self._profiles = [(0, profiles)]
         """Each law that was in force, newest first, with the number of dealings executed before it."""
@@ -221,6 +224,10 @@ class Registers:
     def has_earlier_mark(self, right: Right, office: OfficeId) -> bool:
         """True if the office examines earlier marks and finds one that conflicts with this right."""
         return self._marks.earlier(right, office, self._today) is not None
+
+    def is_known_elsewhere(self, name: RightId) -> bool:
+        """True if another ledger has shown a right of this name."""
+        return name in self.shown_by_others
 
     def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
         """True when the office has never given this number to a right of the kind."""

@@ -24,6 +24,10 @@ class Ledger(Protocol):
         """True if the office examines earlier marks and finds one that conflicts with this right."""
         ...
 
+    def is_known_elsewhere(self, name: RightId) -> bool:
+        """True if another ledger has shown a right of this name."""
+        ...
+
     def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
         """True when the office has never given this number to a right of the kind."""
         ...

@@ -231,6 +231,7 @@ class TestMove:
 
         assert (carry(west, east), west.do(W1, sale())) == ("too-late", "title-in-transit")
         assert (carry(east, west), west.do(W1, sale())) == ("final", "final")
+        assert (east.do(E1, sale()), east.do(E1, sale(right="other"))) == ("title-elsewhere", "unknown-right")
 
     def test_only_a_motion_gives_up_a_title_whose_receiver_never_returns_and_that_may_double_it(self):
         west, east = pair()
