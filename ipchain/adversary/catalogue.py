@@ -178,6 +178,11 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
             _proves,
             says=instead(tampered(false_proofs.about_something_else), "proposal", "change"),
         ),
+        "nudge-certificates": Behaviour(
+            "it changes one number or signer in the proofs that it passes on",
+            _proves,
+            says=false_proofs.nudge_certificates,
+        ),
         "thin-proof": Behaviour(
             "as a new leader it shows one voice less than it needs",
             _proves,

@@ -6,7 +6,8 @@ Random bytes fail the first check; a small change with a valid signature reaches
 others, "Randomized Testing of Byzantine Fault Tolerant Algorithms", OOPSLA 2023 (small-scope mutations).
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from typing import Any, Final
 
 from msgspec import Struct
@@ -242,6 +243,52 @@ def nudged(context: AttackContext, kind: MessageKind, message: Message) -> Messa
     path = context.random.choose(paths)
     step = context.random.choose((1, -1))
     return _with(message, path, max(0, min(LARGEST, field_of(message, path) + step)))
+
+
+def nudge_certificates(
+    context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
+) -> Sequence[OutgoingMessage]:
+    """Before a message that passes on what others signed, send a copy in which one number or signer of that differs.
+
+    An office that refuses the copy goes on with the original, so the liar stays in the protocol and can try again.
+    """
+    told: list[OutgoingMessage] = []
+    kinds = context.message_table.kinds
+    for outgoing in outbox:
+        message = outgoing.message
+        copies = list(_one_step_away(context, message, inside=False)) if type(message) in kinds else []
+        if copies:
+            other = context.random.choose(copies)()
+            other = context.signed(other) if context.is_own(message) else other
+            told.append(OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True))
+        told.append(outgoing)
+    return outbox if len(told) == len(outbox) else told
+
+
+def _one_step_away(context: AttackContext, value: Any, *, inside: bool) -> Iterator[Callable[[], Any]]:
+    """Every value that differs in one number or office of a nested structure, each made only when it is called."""
+    if isinstance(value, Batch | bool):
+        return
+    if isinstance(value, Struct):
+        for name in value.__struct_fields__:
+            field = getattr(value, name)
+            for make in _one_step_away(context, field, inside=inside or isinstance(field, Struct | tuple)):
+                yield partial(_with_made, value, name, make)
+    elif isinstance(value, tuple) and value:
+        # One item stands for all, or the signers would outnumber the other fields.
+        place = context.random.below(len(value))
+        for make in _one_step_away(context, value[place], inside=inside):
+            yield partial(_with_made, value, place, make)
+    elif inside and isinstance(value, int):
+        yield from (partial(int, other) for other in (value - 1, value + 1) if 0 <= other <= LARGEST)
+    elif inside and value in context.others:
+        yield partial(context.random.choose, [office for office in (context.me, *context.others) if office != value])
+
+
+def _with_made(value: Any, place: str | int, make: Callable[[], Any]) -> Any:
+    if isinstance(place, str):
+        return replace(value, **{place: make()})
+    return (*value[:place], make(), *value[place + 1 :])
 
 
 def not_signed(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:

@@ -9,6 +9,7 @@ from ipchain.checkers.at_end import AtEndChecker
 from ipchain.checkers.ballot_recount import DecisionsFollowFromBallots
 from ipchain.checkers.counted_votes import votes_under
 from ipchain.checkers.decision import DecisionChecker
+from ipchain.checkers.due_dates import DueDates
 from ipchain.checkers.ended_keys import KeysEndInTime
 from ipchain.checkers.eventually import EventuallyChecker
 from ipchain.checkers.faults_strike import FaultsStrike
@@ -26,6 +27,7 @@ from ipchain.checkers.power import PowerChecker
 from ipchain.checkers.raft_rules import RaftRules
 from ipchain.checkers.safety import NoFinalWithoutQuorum, OneLeader, VotesOnce
 from ipchain.checkers.signatures import CertificatesVerify, SignedByItsOffice
+from ipchain.checkers.steady_leader import SteadyLeader
 from ipchain.checkers.tendermint_rules import TendermintRules
 from ipchain.checkers.title import OneOwner
 from ipchain.checkers.verdict import CheckCount, Checker, Finding, Guarantee, Record, Verdict, say
@@ -66,6 +68,7 @@ from ipchain.scenario.limits import backlog_entry_us
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.requirements import requirement
 from ipchain.scenario.steps import Propose, Query, Verify
+from ipchain.scenario.times import latest_start
 from ipchain.trace import Event, Listeners, QuorumReached, Sent, Watcher
 from ipchain.trace.lateness import Lateness
 from ipchain.trace.packed_messages import PackedMessages
@@ -165,6 +168,10 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "keys-end-in-time": lambda _scenario, _verifier: KeysEndInTime(),
     "registers-agree-after-faults": lambda scenario, _verifier: RegistersAgreeAfterFaults(
         entry_us=backlog_entry_us(scenario)
+    ),
+    "steady-leader": lambda scenario, _verifier: SteadyLeader(scenario),
+    "due-dates": lambda scenario, _verifier: DueDates(
+        {office.code: office.legal for office in scenario.offices}, latest_start(scenario)
     ),
 }
 """The guarantees by name, in the order of reports."""
@@ -287,7 +294,7 @@ def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, n
             assert_never(expectation.check)
 
 
-AT_ANY_TIMING: Final = frozenset(GUARANTEES) - {"registers-agree-after-faults"}
+AT_ANY_TIMING: Final = frozenset(GUARANTEES) - {"registers-agree-after-faults", "steady-leader"}
 """Guarantees that must hold whatever the timing."""
 
 

@@ -40,6 +40,9 @@ def explore(
             whole=True,
         ),
     ] = USUAL.rings,
+    reads: Annotated[
+        int, flag("--reads", help="Reads of the latest copy in one story, at any office and moment.", whole=True)
+    ] = USUAL.reads,
     worlds: Annotated[int, flag("--worlds", help="Stop after this many distinct states.", whole=True)] = 1_000_000,
     to: Annotated[Path | None, flag("--save", help="Write the story of what broke into this file.")] = None,
 ) -> Exit:
@@ -48,11 +51,11 @@ def explore(
         if not Path(what).is_file():
             raise UsageError(f"'{shortened(what)}' is neither a model ({', '.join(MODELS)}) nor a file with a story")
         return _again(Path(what))
-    if min(surprises, rings) < 0 or worlds < 1:
-        raise UsageError("--surprises and --rings are 0 or more, --worlds 1 or more")
+    if min(surprises, rings, reads) < 0 or worlds < 1:
+        raise UsageError("--surprises, --rings and --reads are 0 or more, --worlds 1 or more")
     if to is not None:
         writable(to, "another file with --save FILE")
-    allowed = Allowed(rings=rings)
+    allowed = Allowed(rings=rings, reads=reads)
     explored = exploration(what, offices, allowed)
     found = explored.run(surprises, worlds, _watch())
     _clear()
@@ -73,7 +76,7 @@ def _summary(explored: Exploration, most: Allowed, found: Found, surprises: int)
     seen = f"{progress.worlds:,} worlds, the longest story has {progress.longest} steps"
     limits = (
         f"  in one story at most: {most.rings} rings of timers, {most.crashes} crash, {most.losses} lost message, "
-        f"{most.splits} cut"
+        f"{most.splits} cut{f', {most.reads} read' if most.reads else ''}{'s' * (most.reads > 1)}"
     )
     if found.broken:
         return (

@@ -6,9 +6,10 @@ import sys
 import traceback
 from collections.abc import Iterator, Mapping
 from contextlib import redirect_stdout, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
+from itertools import combinations
 from pathlib import Path
 from time import monotonic_ns
 from typing import Annotated, Final
@@ -21,8 +22,11 @@ from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.cli.shrink import REGRESSIONS, describe, save
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.fuzz.campaign import Breach, Campaign, Played, find_violations, play, schedule_of
+from ipchain.experiment.fuzz.campaign import Breach, Campaign, Played, play, schedule_of, variant_of
+from ipchain.experiment.fuzz.guidance import Corpus, Lineage
+from ipchain.experiment.fuzz.hash_seeds import SAME_TRACE, differing
 from ipchain.experiment.fuzz.overlay import not_judged
+from ipchain.experiment.fuzz.schedule import NEWEST, Draw
 from ipchain.experiment.plan import cells_where
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.shrinking.reproduction import CRASH
@@ -34,6 +38,7 @@ from ipchain.report.folder import ready, writable, write_whole
 from ipchain.scenario.comparison import Choice
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load
+from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
 from ipchain.scenario.yaml.problems import shortened
 
@@ -43,6 +48,11 @@ _MOST_SEEDS: Final = 10_000_000
 _AS_MANY_AS_THERE_IS_TIME_FOR: Final = "0-999999"
 _SHRUNK_WITHIN_US: Final = MINUTE
 _TOLD_EVERY_NS: Final = 10_000_000_000
+_GENERATION: Final = 100
+"""A guided search chooses this many schedules at a time, so its choices do not depend on the number of processes."""
+_REPEATED_PER_HUNDRED: Final = 3
+"""So many schedules of each full hundred are played again under other hash seeds, at most `_MOST_REPEATED`."""
+_MOST_REPEATED: Final = 50
 
 
 @Parameter(name="*")
@@ -58,8 +68,14 @@ class Search:
         tuple[str, ...], flag("--where", help="Only these cells of a comparison: --where consensus=raft. Repeatable.")
     ] = ()
     liars: Annotated[
-        bool, flag("--liars", help="Add liars to every schedule, not to one in five. Byzantine models only.")
+        bool, flag("--liars", help="Add liars to every schedule, not to two in five. Byzantine models only.")
     ] = False
+    guided: Annotated[
+        bool, flag("--guided", help="Replace half of the schedules by variants of those that reached something rare.")
+    ] = False
+    draw: Annotated[Draw, flag("--draw", help="The version of the generator; a seed's schedule depends on it.")] = (
+        NEWEST
+    )
     shard: Annotated[str, flag("--shard", help="Only this part of them: 1/4, 2/4, ... on four computers.")] = ""
     time_budget: Annotated[str, flag("--time-budget", help="Start no more schedules after this real time: 8min.")] = ""
     jobs: Annotated[int | None, flag("--jobs", help="Processes; one for each processor by default.", whole=True)] = None
@@ -75,6 +91,9 @@ class Search:
     ] = False
     record: Annotated[Path | None, flag("--record", help="Also write the results to this JSON file.")] = None
     digests: Annotated[Path | None, flag("--digests", help="Also write the hash of every trace here.")] = None
+    coverage: Annotated[
+        Path | None, flag("--coverage", help="Also write every pair of state and event that was reached here.")
+    ] = None
 
 
 _SEARCH: Final = Search()
@@ -108,31 +127,42 @@ def fuzz(
     played_by = commit()  # read now: the checkout may change during a long campaign
     told_ns = began_ns
     digests: list[str] = []
-    findings: dict[tuple[str, tuple[str, ...]], int] = {}
+    findings: dict[tuple[str, tuple[str, ...]], Lineage] = {}
+    novel: list[Lineage] = []
     is_stopped, no_room = False, None
     try:
         with terminated_like_interrupted(), redirect_stdout(sys.stderr if output.json else sys.stdout):
-            for played in _played(target, cells, seeds, search, deadline):
+            for lineage, played in _played(target, cells, seeds, search, deadline):
                 campaign.add(played)
+                if campaign.last_new == len(campaign.seeds) and not played.breaches:
+                    novel.append(lineage)
                 digests.append(f"{played.seed} {played.digest}\n")
                 for breach in played.breaches:
-                    findings.setdefault((breach.check, breach.kind), played.seed)
+                    findings.setdefault((breach.check, breach.kind), lineage)
                 if played.breaches:
-                    _tell(target, cells, played, search)
+                    _tell(target, _schedule(target, cells, search, lineage), played, search)
                 elif not (output.quiet or output.json) and monotonic_ns() - told_ns > _TOLD_EVERY_NS:
                     told_ns = monotonic_ns()
                     of = "" if only_time else f" of {len(seeds):,}"
                     print(f"  {len(campaign.seeds):,}{of} schedules, {len(campaign.violating)} broke", flush=True)
                 if played.breaches and search.fail_fast:
                     break
+            if target in MODELS:
+                _repeat(campaign, novel, search)
             if search.shrink:
                 _shrink(target, cells, findings, search)
     except KeyboardInterrupt:
         is_stopped = True
     except ComputerError as error:
         no_room = error  # a finding could not be written; still try the record
-    record = {"commit": played_by, "liars": search.liars, **campaign.record((monotonic_ns() - began_ns) // 1000)}
-    for path, text in ((search.record, json.dumps(record, indent=1) + "\n"), (search.digests, "".join(digests))):
+    how = {"commit": played_by, "liars": search.liars, "guided": search.guided, "draw": search.draw}
+    record = {**how, **campaign.record((monotonic_ns() - began_ns) // 1000)}
+    pairs = (f"{state}\t{event}\t{count}\n" for (state, event), count in sorted(campaign.pairs.items()))
+    for path, text in (
+        (search.record, json.dumps(record, indent=1) + "\n"),
+        (search.digests, "".join(digests)),
+        (search.coverage, "".join(("state\tevent\tschedules\n", *pairs))),
+    ):
         if path is not None:
             write_whole(path, text, "another place")
     if no_room is not None:
@@ -175,11 +205,13 @@ def _cells(target: str, where: tuple[str, ...]) -> tuple[Choice, ...]:
 
 def _room_for_results(search: Search) -> None:
     """Check the output paths before the campaign starts. Raises UsageError and ComputerError."""
-    if search.record is not None and search.digests is not None and _is_same(search.record, search.digests):
-        raise UsageError(f"--record and --digests both write {search.record}; write --digests with another file")
-    for path, option in ((search.record, "--record FILE"), (search.digests, "--digests FILE")):
-        if path is not None:
-            writable(path, f"another file with {option}")
+    options = (("--record", search.record), ("--digests", search.digests), ("--coverage", search.coverage))
+    files = [(option, path) for option, path in options if path is not None]
+    for (first, one), (second, other) in combinations(files, 2):
+        if _is_same(one, other):
+            raise UsageError(f"{first} and {second} both write {one}; write {second} with another file")
+    for option, path in files:
+        writable(path, f"another file with {option} FILE")
     ready(search.found, "another folder with --found DIR")
     with suppress(OSError):
         search.found.rmdir()  # it is made again for the first finding
@@ -192,54 +224,84 @@ def _is_same(one: Path, other: Path) -> bool:
 
 def _played(
     target: str, cells: tuple[Choice, ...], seeds: list[int], search: Search, deadline: Deadline
-) -> Iterator[Played]:
+) -> Iterator[tuple[Lineage, Played]]:
     """In the order of seeds, a few at a time, until the deadline is over."""
     size = 25 if target in MODELS else 2
-    parts = [seeds[begin : begin + size] for begin in range(0, len(seeds), size)]
-    for part in each(partial(_play, target, cells, search), parts, WorkerPool(search.jobs)):
-        yield from part
-        if deadline.is_over:
-            return
+    corpus, together = Corpus(), _GENERATION if search.guided else len(seeds)
+    for first in range(0, len(seeds), together):
+        some = seeds[first : first + together]
+        plan = corpus.planned(some) if search.guided else [(seed,) for seed in some]
+        parts = [plan[begin : begin + size] for begin in range(0, len(plan), size)]
+        for part in each(partial(_play, target, cells, search), parts, WorkerPool(search.jobs)):
+            for lineage, played in part:
+                corpus.add(lineage, played.pairs)
+                yield lineage, played
+            if deadline.is_over:
+                return
 
 
-def _play(target: str, cells: tuple[Choice, ...], search: Search, seeds: list[int]) -> list[Played]:
-    return [_one(target, cells, search, seed) for seed in seeds]
+def _play(target: str, cells: tuple[Choice, ...], search: Search, plan: list[Lineage]) -> list[tuple[Lineage, Played]]:
+    return [(lineage, _one(target, cells, search, lineage)) for lineage in plan]
 
 
-def _one(target: str, cells: tuple[Choice, ...], search: Search, seed: int) -> Played:
+def _schedule(target: str, cells: tuple[Choice, ...], search: Search, lineage: Lineage) -> Scenario:
+    return variant_of(target, lineage, cells, liars=search.liars, draw=search.draw)
+
+
+def _one(target: str, cells: tuple[Choice, ...], search: Search, lineage: Lineage) -> Played:
     """Run one schedule. A bug in ipchain becomes a finding with its traceback, and the campaign continues."""
     try:
-        (played,) = find_violations(target, (seed,), signatures=search.signatures, cells=cells, liars=search.liars)
+        played = play(_schedule(target, cells, search, lineage), search.signatures)
     except (MemoryError, ComputerError):
         raise
     except Exception:  # noqa: BLE001 - the seed and all schedules before it are kept
         said = traceback.format_exc().rstrip()
-        return Played(seed, "", 0, 0, (CRASH,), (), (Breach(CRASH, said, (said.rpartition("\n")[2],)),))
-    return played
+        return Played(lineage[-1], "", 0, 0, (CRASH,), (), (Breach(CRASH, said, (said.rpartition("\n")[2],)),))
+    return replace(played, seed=lineage[-1])
 
 
-def _tell(target: str, cells: tuple[Choice, ...], played: Played, search: Search) -> None:
+def _repeat(campaign: Campaign, novel: list[Lineage], search: Search) -> None:
+    """Play some of the schedules that reached a new pair again, under other hash seeds."""
+    count = min(len(campaign.seeds) // 100 * _REPEATED_PER_HUNDRED, _MOST_REPEATED, len(novel))
+    chosen = [novel[number * len(novel) // count] for number in range(count)]
+    if not chosen:
+        return
+    schedules = [_schedule(campaign.target, (), search, lineage) for lineage in chosen]
+    campaign.tested[SAME_TRACE] = count
+    for place in differing(schedules):
+        seed, file = chosen[place][-1], search.found / f"{schedules[place].name}{SUFFIX}"
+        campaign.broken[SAME_TRACE] += 1
+        campaign.violating.append(seed)
+        print(f"seed {seed}: {SAME_TRACE}: the trace depends on the order of a set", flush=True)
+        _keep(campaign.target, schedules[place], seed, (SAME_TRACE,), file)
+        print(f"  Reproduce: PYTHONHASHSEED=1 ipchain run {file}, and again with 2", flush=True)
+
+
+def _keep(target: str, schedule: Scenario, seed: int, broken: tuple[str, ...], file: Path) -> None:
+    head = f"# Written by ipchain fuzz {target}, seed {seed}. Breaks {', '.join(broken)}.\n"
+    write_whole(file, head + resolved(schedule), "another folder with --found DIR")
+
+
+def _tell(target: str, schedule: Scenario, played: Played, search: Search) -> None:
     """Report the violations, check that they reproduce, and write the schedule as a scenario file."""
     for breach in played.breaches:
         print(f"seed {played.seed}: {breach.check}: {breach.observed}", flush=True)
-    schedule = schedule_of(target, played.seed, cells, liars=search.liars)
     has_crashed = CRASH in played.broken
     if not has_crashed and (again := play(schedule, search.signatures)).digest != played.digest:
         raise AssertionError(f"seed {played.seed} left two different traces: {played.digest}, {again.digest}")
     file = search.found / f"{schedule.name}{SUFFIX}"
-    head = f"# Written by ipchain fuzz {target}, seed {played.seed}. Breaks {', '.join(played.broken)}.\n"
-    write_whole(file, head + resolved(schedule), "another folder with --found DIR")
+    _keep(target, schedule, played.seed, played.broken, file)
     print(f"  Reproduce: ipchain run {file}", flush=True)
     print(f"  Keep the smallest case for pytest: ipchain shrink {file}", flush=True)
 
 
 def _shrink(
-    target: str, cells: tuple[Choice, ...], findings: Mapping[tuple[str, tuple[str, ...]], int], search: Search
+    target: str, cells: tuple[Choice, ...], findings: Mapping[tuple[str, tuple[str, ...]], Lineage], search: Search
 ) -> None:
     """The smallest case of every kind of finding, from the first schedule that showed it."""
-    for (check, _), seed in findings.items():
+    for (check, _), lineage in findings.items():
         left = Deadline.after(_SHRUNK_WITHIN_US).left_us
-        schedule = schedule_of(target, seed, cells, liars=search.liars)
+        schedule = _schedule(target, cells, search, lineage)
         small = shrink(schedule, check, left=left, where=WorkerPool(search.jobs), signatures=search.signatures)
         if small is not None:
             print(describe(*save(small, REGRESSIONS, search.signatures)), flush=True)
@@ -255,6 +317,10 @@ def _conclude(campaign: Campaign, record: dict[str, object], planned: int | None
         print(f"  reached in {count:>7,}  {name}")
     for name in campaign.unreached:
         print(f"  never reached       {name}")
+    print(f"  {len(campaign.pairs):,} pairs of state and event; the last new one in schedule {campaign.last_new:,}")
+    for what, names in (("never sent", campaign.never_sent), ("never refused as", campaign.never_refused)):
+        if names:
+            print(f"  {what:<19} {', '.join(names)}")
     played = len(campaign.seeds)
     less = "" if planned is None or played == planned else f" of {planned:,}"
     print(

@@ -8,11 +8,13 @@ Not here: the choice of inputs (`search`).
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from typing import cast
 
 from ipchain.consensus.core import (
     Broadcast,
     CancelTimer,
     Commit,
+    Confirms,
     Core,
     CoreContext,
     Effect,
@@ -34,7 +36,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.mempool import Mempool
 from ipchain.random_streams import RandomStream
-from ipchain.trace import Event, LeaderChosen, VoteCast
+from ipchain.trace import CopyConfirmed, Event, LeaderChosen, VoteCast
 
 
 class LowestDraw(RandomStream):
@@ -86,6 +88,8 @@ class BareOffice:
         """Every vote it ever cast. A ghost variable: the core cannot read it."""
         self.led: set[int] = set()
         """Every round it ever led; also a ghost variable."""
+        self.owed: list[Height] = []
+        """For each read, the longest ledger anywhere when it began; also a ghost variable."""
         self.timers: dict[str, Micros] = {}
         self.said: list[tuple[OfficeId, Message]] = []
         self.seen: list[Event] = []
@@ -102,7 +106,7 @@ class BareOffice:
         """A digest that is equal for offices with the same future behaviour and the same ghost variables."""
         timers = [(name, due - self.now) for name, due in sorted(self.timers.items())]
         # These are immutable and hold no time, so the digest need not traverse them.
-        past = encode((self.ledger.made, self.records, sorted(self.votes.items()), sorted(self.led)))
+        past = encode((self.ledger.made, self.records, sorted(self.votes.items()), sorted(self.led), self.owed))
         return state_digest(self.now, self._core, self._pending, timers, past, len(self._filed))
 
     # ---- inputs ----------------------------------------------------------------------------------
@@ -139,6 +143,12 @@ class BareOffice:
         if self._core is not None:
             self._pending.admit(self.now, entry)
             self._carry_out(self._core.request(self.now))
+
+    def read(self, final: Height) -> None:
+        """Begin a linearizable read while so many blocks are final at some office."""
+        assert self._core is not None
+        self.owed.append(final)
+        self._carry_out(cast("Confirms", self._core).confirm(self.now, str(len(self.owed) - 1)))
 
     def receive(self, sender: OfficeId, message: Message) -> None:
         """Deliver a message; an office that is down drops it."""
@@ -183,3 +193,6 @@ class BareOffice:
             invariant(said == event.choice, "votes-once", question=question, said=said, now=event.choice)
         elif type(event) is LeaderChosen:
             self.led.add(event.round)
+        elif type(event) is CopyConfirmed:
+            final = self.owed[int(event.reference)]
+            invariant(event.height >= final, "old-answer", answered_from=event.height, final_before=final)

@@ -14,7 +14,7 @@ from msgspec import Struct
 
 from ipchain.consensus.core import Message
 from ipchain.exploration.global_state import LOST, MENDED, SPLIT, NextSteps, Step
-from ipchain.exploration.transitions import CRASH, FILE, RING, START, Transitions
+from ipchain.exploration.transitions import CRASH, FILE, READ, RING, START, Transitions
 from ipchain.names import OfficeId
 
 _WIDTH: Final = 8
@@ -65,6 +65,8 @@ def _happens(transitions: Transitions, offices: Sequence[OfficeId], step: Step) 
             return f"{' '.join(group)} and the others are cut off from each other"
         case _ if step.given == MENDED:
             return "the lines are whole again"
+        case _ if step.given <= READ:
+            return f"is asked for the latest; the longest ledger has {READ - step.given} blocks"
         case _ if step.given >= 0:
             return f"hears {in_brief(transitions.messages[step.letter].message)}"
         case _:

@@ -49,11 +49,15 @@ class Exploration:
 def exploration(model: str, offices: int | None = None, allowed: Allowed | None = None) -> Exploration:
     """Offices AA, AB, ... under a model of the catalogue; by default as few as it works with, but three at least.
 
-    Raises UsageError for fewer offices than the model works with, and for more than MOST_OFFICES.
+    Raises UsageError for fewer offices than the model works with, for more than MOST_OFFICES, and for reads
+    that the model does not offer.
     """
     described = MODELS[model]
     if offices is not None and not described.smallest <= offices <= MOST_OFFICES:
         raise UsageError(f"{model} is explored with {described.smallest} to {MOST_OFFICES} offices, not {offices}")
+    if allowed is not None and allowed.reads and not described.confirms:
+        able = ", ".join(name for name, other in MODELS.items() if other.confirms)
+        raise UsageError(f"{model} has no linearizable reads; these models have them: {able}")
     count = max(3, described.smallest) if offices is None else offices
     codes = tuple(OfficeId(f"A{chr(ord('A') + number)}") for number in range(count))
     signatures = IdealSignatures("exploration")

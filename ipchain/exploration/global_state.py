@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from ipchain.exploration.transitions import CRASH, FILE, RING, START, Transition, Transitions
+from ipchain.exploration.transitions import CRASH, FILE, READ, RING, START, Transition, Transitions
 
 LOST: Final = -1000
 """A message is lost."""
@@ -31,6 +31,7 @@ class Allowed:
     splits: int = 1
     entries: int = 2
     rings: int = 12
+    reads: int = 0
 
 
 class GlobalState(NamedTuple):
@@ -47,6 +48,7 @@ class GlobalState(NamedTuple):
     losses: int
     splits: int
     rings: int
+    reads: int
 
 
 class Step(NamedTuple):
@@ -73,6 +75,7 @@ class NextSteps:
             losses=allowed.losses,
             splits=allowed.splits,
             rings=allowed.rings,
+            reads=allowed.reads,
         )
 
     @property
@@ -92,6 +95,8 @@ class NextSteps:
         if world.filed < self._filings:
             return self._filing(world)
         waiting = [(one.timer_in_us, office) for office, one in enumerate(office_states) if one.timer_in_us is not None]
+        if world.split and self._first.reads:
+            waiting = self._of_larger_side(world, waiting)
         if waiting and world.rings:
             return Step(min(waiting)[1], RING)
         return Step(-1, MENDED) if world.split else None
@@ -114,6 +119,8 @@ class NextSteps:
                 yield Step(office, RING)
             if world.crashes:
                 yield Step(office, CRASH)
+            if world.reads:
+                yield Step(office, READ - self._final(world))
         if world.split:
             yield Step(-1, MENDED)
         elif world.splits:
@@ -127,11 +134,11 @@ class NextSteps:
             return world._replace(split=letter, splits=world.splits - 1), None
         if given == MENDED:
             return world._replace(split=0), None
-        office_states, messages, split, filed, crashes, losses, splits, rings = world
+        office_states, messages, split, filed, crashes, losses, splits, rings, reads = world
         if letter >= 0:
             messages = tuple(one for one in messages if one != letter)
         if given == LOST:
-            return GlobalState(office_states, messages, split, filed, crashes, losses - 1, splits, rings), None
+            return GlobalState(office_states, messages, split, filed, crashes, losses - 1, splits, rings, reads), None
         transition = self.transitions.transition(office_states[office], given)
         if transition.office_state != office_states[office]:
             office_states = (*office_states[:office], transition.office_state, *office_states[office + 1 :])
@@ -141,9 +148,21 @@ class NextSteps:
             crashes -= 1
         elif given == RING:
             rings -= 1
+        elif given <= READ:
+            reads -= 1
         elif given <= FILE:
             filed += 1
-        return GlobalState(office_states, messages, split, filed, crashes, losses, splits, rings), transition
+        return GlobalState(office_states, messages, split, filed, crashes, losses, splits, rings, reads), transition
+
+    def _of_larger_side(self, world: GlobalState, timers: list[tuple[int, int]]) -> list[tuple[int, int]]:
+        """With reads, the timers of the larger side fire in turn, so that it replaces a leader that does not notice."""
+        side = 2 * world.split.bit_count() > self._offices
+        larger = [timer for timer in timers if bool(world.split >> timer[1] & 1) == side]
+        return [larger[world.rings % len(larger)]] if larger else timers
+
+    def _final(self, world: GlobalState) -> int:
+        """The length of the longest ledger."""
+        return max(len(self.transitions.office_states[one].ledger) for one in world.office_states)
 
     def _passes(self, world: GlobalState, letter: int) -> bool:
         if not world.split:

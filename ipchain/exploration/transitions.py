@@ -25,6 +25,9 @@ RING: Final = -3
 FILE: Final = -4
 """Inputs. A number >= 0 delivers that message. The first filing is FILE, the next FILE - 1."""
 
+READ: Final = -3000
+"""A read that begins while h blocks are final somewhere is the input READ - h."""
+
 
 @dataclass(frozen=True, slots=True)
 class MessageInFlight:
@@ -159,6 +162,8 @@ class Transitions:
             office.crash()
         elif given == RING:
             office.fire_timer()
+        elif given <= READ:
+            office.read(READ - given)
         else:
             office.file(self._entries[FILE - given])
 

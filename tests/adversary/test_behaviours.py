@@ -45,6 +45,7 @@ REFUSED = {
     "forge-certificates": {"bad-certificate", "bad-view-change"},
     "repeat-signer": {"bad-certificate", "bad-view-change"},
     "false-proof": {"bad-certificate", "wrong-parent"},
+    "nudge-certificates": {"bad-certificate", "bad-view-change"},
     "thin-proof": {"too-few-view-changes", "bad-certificate"},
 }
 """For which of these reasons honest offices refuse it; at least one of them was met."""
@@ -58,6 +59,7 @@ IN_ANOTHER_STORY = {
     ("tendermint", "forge-certificates"),
     ("tendermint", "repeat-signer"),
     ("tendermint", "false-proof"),
+    ("tendermint", "nudge-certificates"),
     ("tendermint", "thin-proof"),
     ("tendermint", "no-proof"),
 }

@@ -22,6 +22,7 @@ RARE = [
     ("tendermint", "forge-certificates"),
     ("tendermint", "repeat-signer"),
     ("tendermint", "false-proof"),
+    ("tendermint", "nudge-certificates"),
     ("tendermint", "thin-proof"),
     ("tendermint", "no-proof"),
 ]
@@ -29,7 +30,7 @@ RARE = [
 
 def lying(model, how):
     """Drawn storms in which nobody else stays broken; each office lies in its turn, but for those that are asked."""
-    for scenario in (drawn(model, seed) for seed in SEEDS):
+    for scenario in (drawn(model, seed, draw=1) for seed in SEEDS):
         if byzantine_offices(scenario) or any(fault.id.startswith("broken-") for fault in scenario.faults):
             continue
         until_us = min(step.at_us for step in scenario.steps if step.id == "core-settles")

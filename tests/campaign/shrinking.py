@@ -94,7 +94,7 @@ def shrunk(mutant: str, left: Callable[[], int | None] = endless) -> Row:
 
 def _found(model: str, left: Callable[[], int | None]) -> Shrunk | None:
     for seed in range(SCHEDULES):
-        schedule = drawn(model, seed)
+        schedule = drawn(model, seed, draw=1)
         try:
             if play(schedule).broken:
                 return shrink(schedule, left=left, where=WorkerPool(1))

@@ -18,12 +18,12 @@ PACE = Pace(10 * MILLISECOND, 100 * MILLISECOND, 10 * MILLISECOND, 500, tiny=Fal
 
 def calm(model):
     """A schedule of this model without its faults and steps."""
-    return replace(drawn(model, 0), faults=(), steps=())
+    return replace(drawn(model, 0, draw=1), faults=(), steps=())
 
 
 def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_like_any(monkeypatch):
     """Found by this schedule: all offices waited for one whose delay was 16 timeouts."""
-    schedule = drawn("raft", 641)
+    schedule = drawn("raft", 641, draw=1)
     settings = replace(schedule.consensus.settings, commit_notice=False)  # the timing with which it was found
     schedule = replace(schedule, consensus=replace(schedule.consensus, settings=settings))
     assert play(schedule).broken == ()
@@ -47,7 +47,7 @@ def test_in_a_calm_schedule_only_new_leads_and_one_block_take_time(model, patien
 
 
 def test_whatever_may_wait_takes_a_block_each_where_blocks_hold_one_entry():
-    scenario = drawn("authority", 20068)
+    scenario = drawn("authority", 20068, draw=1)
     one_by_one, together = (settles_us(scenario, replace(PACE, block_size=size), ()) for size in (1, 500))
 
     assert one_by_one - together > 60 * (PACE.block_interval_us + 2 * PACE.delay_us)
@@ -55,7 +55,7 @@ def test_whatever_may_wait_takes_a_block_each_where_blocks_hold_one_entry():
 
 def test_where_a_message_holds_one_block_the_last_of_six_followers_waits_for_the_others():
     """Found by drawn schedules 69894 and 75559: one of six had the last old block after everybody else."""
-    scenario = replace(drawn("raft", 75559), faults=())
+    scenario = replace(drawn("raft", 75559, draw=1), faults=())
     tiny = scenario.consensus.settings
     roomy = replace(scenario.consensus, settings=replace(tiny, max_append_bytes=2_000))
 
@@ -69,7 +69,7 @@ def test_where_a_message_holds_one_block_the_last_of_six_followers_waits_for_the
 
 def test_all_may_agree_later_where_lagging_offices_get_blocks_one_by_one():
     """Found by drawn schedule 98838: six followers had missed forty blocks, and two at a time were given them."""
-    scenario = drawn("raft", 98838)
+    scenario = drawn("raft", 98838, draw=1)
     roomy = replace(scenario.consensus, settings=replace(scenario.consensus.settings, max_append_bytes=2_000))
 
     assert agrees_us(replace(scenario, consensus=roomy), PACE) == 8 * SECOND < agrees_us(scenario, PACE)

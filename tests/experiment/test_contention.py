@@ -14,7 +14,7 @@ from ipchain.trace import CopyConfirmed
 
 def told(model, seed):
     """The verdict on the answers of a drawn schedule with a contested right."""
-    scenario = drawn(model, seed)
+    scenario = drawn(model, seed, draw=1)
     if not any(step.id.startswith("contested") for step in scenario.steps):
         scenario = with_contested_right(scenario, RandomStream(seed, "contention"), 4 * SECOND)
     verdicts = {one.id: one for one in run(scenario, keep_messages=False).verdicts}

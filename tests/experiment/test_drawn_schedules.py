@@ -45,7 +45,7 @@ def test_the_core_is_a_quorum_and_not_always_more(model):
 def test_every_kind_of_fault_is_drawn_and_no_schedule_has_only_one_mix():
     mixes = [frozenset(fault.kind for fault in drawn("raft", seed).faults) for seed in range(100)]
 
-    assert frozenset().union(*mixes) == set(KINDS)
+    assert frozenset().union(*mixes) == {*KINDS, "insist"}
     assert len(set(mixes)) > 50
 
 
@@ -68,4 +68,4 @@ def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
     ],
 )
 def test_what_once_broke_holds(model, seed):
-    assert play(drawn(model, seed)).broken == ()
+    assert play(drawn(model, seed, draw=1)).broken == ()

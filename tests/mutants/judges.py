@@ -22,7 +22,7 @@ from ipchain.adversary.catalogue import is_possible_under
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.fuzz.campaign import play
 from ipchain.experiment.fuzz.schedule import OUT_OF_THE_CORE, WHOLE_BLOCKS, drawn, with_contested_right, with_liars
-from ipchain.names import SECOND, OfficeId, RightId
+from ipchain.names import SECOND, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.faults import Byzantine, Fault, KeyFault, Partition, Skew, TargetRole
@@ -87,20 +87,6 @@ def _with_stopped_clocks(scenario: Scenario) -> Scenario:
     away = tuple(fault for fault in scenario.faults if fault.id.startswith(OUT_OF_THE_CORE))
     unasked = replace(scenario.consensus, settings=settings)
     return _with_questions(replace(scenario, consensus=unasked, faults=(*away, *faults)))
-
-
-def _with_a_deaf_office(scenario: Scenario) -> Scenario:
-    """An office that stays faulty can send but not receive."""
-    everybody = tuple(office.code for office in scenario.offices)
-    faults = []
-    for fault in scenario.faults:
-        if fault.id.startswith(OUT_OF_THE_CORE) and fault.kind != "byzantine":
-            deaf = OfficeId(fault.id.removeprefix(OUT_OF_THE_CORE))
-            cut = Partition(unheard=tuple(one for one in everybody if one != deaf), deaf=(deaf,))
-            faults.append(replace(fault, kind="partition", what=cut))
-        else:
-            faults.append(fault)
-    return replace(scenario, faults=tuple(faults))
 
 
 def _who_lie(*ways: str) -> Callable[[Scenario], Scenario]:
@@ -174,7 +160,6 @@ JUDGES: dict[str, Callable[[Scenario], Scenario]] = {
     "schedules": lambda scenario: scenario,
     "questions": _with_questions,
     "questions and clocks": _with_stopped_clocks,
-    "deaf": _with_a_deaf_office,
     "twins": _who_lie("twins"),
     "false ledgers": _who_lie("false-ledger", "forge-certificates"),
     "false proofs": _who_lie("false-proof", "forge-certificates"),

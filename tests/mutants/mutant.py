@@ -6,6 +6,7 @@ each mutant is a line or a small function.
 Not here: the mutants themselves (`raft_mutants`, `pbft_mutants`, ...), and how they are hunted (`judges`).
 """
 
+import sys
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
@@ -41,6 +42,17 @@ def put(place: object, name: str, wrong: object) -> Plant:
 def around(place: object, name: str, make: Callable) -> Plant:
     """Replace an attribute with `make(original)`."""
     return lambda patches: patches.setattr(place, name, make(getattr(place, name)))
+
+
+def everywhere(package: str, name: str, make: Callable) -> Plant:
+    """Replace a function with `make(original)` in every module of a package that has imported it."""
+
+    def plant(patches):
+        for module_name, module in tuple(sys.modules.items()):
+            if module_name.startswith(f"{package}.") and hasattr(module, name):
+                patches.setattr(module, name, make(getattr(module, name)))
+
+    return plant
 
 
 def together(*plants: Plant) -> Plant:

@@ -1,8 +1,6 @@
 """Mistakes in PBFT."""
 
-import sys
-
-from mutant import SETTLES, Mutant, around, does_nothing, put, record_late, together
+from mutant import SETTLES, Mutant, around, does_nothing, everywhere, put, record_late, together
 
 from ipchain.consensus.core import Broadcast, Commit, Persist
 from ipchain.consensus.pbft import catch_up, certificates, committee, view_change, view_changer, voting
@@ -181,10 +179,10 @@ def _any_quorum(patches):
 
 def _prepares_count_as_commits(patches):
     """The signed bytes do not name the phase, and a PREPARE fills the place of a COMMIT that is missing."""
-    statement, advance = voting.vote_statement, Voting.advance
+    advance = Voting.advance
 
-    def without_phase(kind, *about):
-        return statement("prepare" if kind == "commit" else kind, *about)
+    def without_phase(statement):
+        return lambda kind, *about: statement("prepare" if kind == "commit" else kind, *about)
 
     def filled(self, slot, out):
         if slot.commit_count == self._replica.committee.quorum - 1:
@@ -194,9 +192,7 @@ def _prepares_count_as_commits(patches):
                     slot.commit_count += 1
         advance(self, slot, out)
 
-    for name, module in tuple(sys.modules.items()):
-        if name.startswith("ipchain.consensus.pbft.") and hasattr(module, "vote_statement"):
-            patches.setattr(module, "vote_statement", without_phase)
+    everywhere("ipchain.consensus.pbft", "vote_statement", without_phase)(patches)
     patches.setattr(Voting, "advance", filled)
 
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import hotstuff_mutants
 import ledger_mutants
+import occasion_mutants
 import office_mutants
 import pbft_mutants
 import storage_mutants
@@ -16,7 +17,6 @@ from raft_mutants import IN_CHANGES, IN_CHANGES_OF_OFFICES, IN_OFFICES, MUTANTS
 SHOWN_BY = {
     "questions": ("m17", "R39"),
     "questions and clocks": ("m19",),
-    "deaf": ("R28",),
     "everything twice": ("m65", "H08"),
     "slow lines": ("m42", "H25"),
     "false ledgers": ("m54", "H28"),
@@ -25,7 +25,7 @@ SHOWN_BY = {
     "far rounds": ("m77",),
     "liars": ("m80",),
     "bare cores": (
-        "m01", "m02", "m04", "m08", "m12", "R17", "m18", "R36", "m27", "m32", "m35", "P21", "m70", "m76", "H23", "H24",
+        "m01", "m02", "m04", "m08", "m12", "R17", "R36", "m32", "m35", "P21", "m70", "m76", "H23", "H24",
         "H26",
     ),
     "changing cores": ("m22", "m23", "m24", "R37", "R38", "m30", "R15"),
@@ -49,6 +49,7 @@ ALL = (
     *_under("hotstuff", *hotstuff_mutants.MUTANTS),
     *_under("tendermint", *tendermint_mutants.MUTANTS),
     *office_mutants.MUTANTS,
+    *occasion_mutants.MUTANTS,
     *_under("storage", *storage_mutants.MUTANTS),
     *_under("wire", *wire_mutants.MUTANTS),
     *_under("ledger", *ledger_mutants.MUTANTS),

@@ -36,7 +36,7 @@ def test_a_harmless_change_is_not_reported(control, model):
 
 @pytest.mark.parametrize("judge", [*JUDGES, *HARNESSES])
 def test_where_nothing_is_planted_no_judge_sees_anything(judge):
-    model = "raft" if judge in {"deaf", "questions", "questions and clocks"} else "pbft"
+    model = "raft" if judge in {"questions", "questions and clocks"} else "pbft"
 
     assert [shown(judge, model, seed)[0] for seed in range(3)] == [()] * 3
 

@@ -24,7 +24,7 @@ from ipchain.report.page.render import page
     ],
 )
 def test_a_drawn_schedule_has_its_page_in_both_languages(model, seed, processing_us):
-    schedule = drawn(model, seed)
+    schedule = drawn(model, seed, draw=1)
     dossier = collect_run_data(run(replace(schedule, network=replace(schedule.network, processing_us=processing_us))))
     for language in ("en", "zh"):
         assert page(dossier, language).startswith(b"<!doctype html>")

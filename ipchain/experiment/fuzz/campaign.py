@@ -1,6 +1,6 @@
 """Run random schedules, and count violations and coverage.
 
-`find_violations` is the function behind `ipchain fuzz`; tests with planted bugs call it too. A campaign passes only if
+`find_violations` is `ipchain fuzz` as a function; tests with planted bugs call it. A campaign passes only if
 it reached every situation listed in `coverage`.
 """
 
@@ -11,9 +11,10 @@ from typing import cast
 
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.coverage import PROBES, situations_reached
-from ipchain.experiment.fuzz.overlay import with_random_faults
-from ipchain.experiment.fuzz.schedule import drawn
+from ipchain.experiment.fuzz.coverage import PROBES, Pair, never_refused, pairs_reached, situations_reached
+from ipchain.experiment.fuzz.guidance import Lineage, varied
+from ipchain.experiment.fuzz.overlay import DRAWN, with_random_faults
+from ipchain.experiment.fuzz.schedule import NEWEST, Draw, drawn
 from ipchain.experiment.fuzz.tuning import ModelName
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.experiment.shrinking.reproduction import kind_of
@@ -39,7 +40,8 @@ class Played:
     """The result of one schedule, as picklable values.
 
     `digest` is the trace hash and `lasted_us` the simulated time. `tested` lists the exercised checks, `reached` the
-    situations of `coverage`, and `uncounted` the failed checks that the model does not guarantee.
+    situations of `coverage`, and `uncounted` the failed checks that the model does not guarantee. `pairs` are
+    those of state and event, and `sent` the kinds of message.
     """
 
     seed: int
@@ -50,6 +52,8 @@ class Played:
     reached: tuple[str, ...]
     breaches: tuple[Breach, ...]
     uncounted: tuple[str, ...] = ()
+    pairs: frozenset[Pair] = frozenset()
+    sent: frozenset[str] = frozenset()
 
     @property
     def broken(self) -> tuple[str, ...]:
@@ -57,19 +61,31 @@ class Played:
         return tuple(breach.check for breach in self.breaches)
 
 
-def schedule_of(target: str, seed: int, cells: Sequence[Choice] = (), *, liars: bool = False) -> Scenario:
+def schedule_of(
+    target: str, seed: int, cells: Sequence[Choice] = (), *, liars: bool = False, draw: Draw = NEWEST
+) -> Scenario:
     """The schedule of a seed: generated for a consensus model, or a scenario with random faults added.
 
     Seeds rotate through the `cells` of a comparison; empty means all. With `liars`, every generated schedule has
     Byzantine offices if the model tolerates them.
     """
     if target in MODELS:
-        return drawn(cast("ModelName", target), seed, liars=liars)
+        return drawn(cast("ModelName", target), seed, liars=liars, draw=draw)
     scenario = load(target)
     if scenario.compare is not None:
         choices = cells or [cell.choice for cell in scenario.compare.cells]
         scenario = cell_of(text_of(scenario), choices[seed % len(choices)])
     return with_random_faults(scenario, seed)
+
+
+def variant_of(
+    target: str, lineage: Lineage, cells: Sequence[Choice] = (), *, liars: bool = False, draw: Draw = NEWEST
+) -> Scenario:
+    """The schedule of the first seed, varied by each further one."""
+    schedule = schedule_of(target, lineage[0], cells, liars=liars, draw=draw)
+    for seed in lineage[1:]:
+        schedule = varied(schedule, seed, "" if target in MODELS else DRAWN)
+    return schedule
 
 
 def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
@@ -87,6 +103,8 @@ def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
             Breach(one.id, str(one.observed), kind_of(one.observed)) for one in broken if is_needed(one.severity)
         ),
         uncounted=tuple(one.id for one in broken if not is_needed(one.severity)),
+        pairs=pairs_reached(result.trace.compact),
+        sent=frozenset(result.trace.counts),
     )
 
 
@@ -98,6 +116,7 @@ def find_violations(
     signatures: Signatures = "ideal",
     cells: Sequence[Choice] = (),
     liars: bool = False,
+    draw: Draw = NEWEST,
 ) -> Iterator[Played]:
     """Play the schedules of these seeds in order; with `stop_at_first`, none after the first in which a check broke.
 
@@ -105,7 +124,7 @@ def find_violations(
     """
     for seed in seeds:
         try:
-            played = play(schedule_of(target, seed, cells, liars=liars), signatures)
+            played = play(schedule_of(target, seed, cells, liars=liars, draw=draw), signatures)
         except Exception as error:
             error.add_note(f"In the schedule of seed {seed} for {target}{', with liars' * liars}.")
             raise
@@ -129,6 +148,10 @@ class Campaign:
         self.broken: Counter[str] = Counter()
         self.uncounted: Counter[str] = Counter()
         self.reached: Counter[str] = Counter()
+        self.pairs: Counter[Pair] = Counter()
+        self.last_new = 0
+        """The number of schedules after which no new pair came."""
+        self._sent: set[str] = set()
         self.messages = 0
         self._simulated_us: Micros = 0
 
@@ -141,6 +164,10 @@ class Campaign:
         self.broken.update(played.broken)
         self.uncounted.update(played.uncounted)
         self.reached.update(played.reached)
+        if not played.pairs <= self.pairs.keys():
+            self.last_new = len(self.seeds)
+        self.pairs.update(played.pairs)
+        self._sent |= played.sent
         self.messages += played.messages
         self._simulated_us += played.lasted_us
 
@@ -148,6 +175,17 @@ class Campaign:
     def unreached(self) -> tuple[str, ...]:
         """The situations of this model that never occurred, in their order; none for a scenario."""
         return tuple(name for name in PROBES.get(self.target, ()) if not self.reached[name])
+
+    @property
+    def never_sent(self) -> tuple[str, ...]:
+        """The kinds of message in this model's table that no office sent; none for a scenario."""
+        kinds = MODELS[self.target].message_table.kinds if self.target in MODELS else ()
+        return tuple(sorted({kind.__name__ for kind in kinds} - self._sent))
+
+    @property
+    def never_refused(self) -> tuple[str, ...]:
+        """The reasons for which no office of this model refused a message; none for a scenario."""
+        return never_refused(self.target, self.pairs) if self.target in MODELS else ()
 
     @property
     def is_tested(self) -> bool:
@@ -168,5 +206,9 @@ class Campaign:
             "broken": dict(sorted(self.broken.items())),
             "broken_uncounted": dict(sorted(self.uncounted.items())),
             "reached": {name: self.reached[name] for name in PROBES.get(self.target, ())},
+            "pairs": len(self.pairs),
+            "last_new_pair_in": self.last_new,
+            "never_sent": self.never_sent,
+            "never_refused": self.never_refused,
             "wall_s": wall_us // SECOND,
         }

@@ -1,26 +1,39 @@
-"""Situations that a fuzzing campaign must reach.
+"""What a fuzzing campaign reached: listed situations, which it must, and pairs of protocol state and event.
 
-They are detected from the trace alone. Most are a single event; others are a value that survives into a later round, or
-two events close together.
+Situations are detected from the trace alone. Most are a single event; others are a value that survives into a later
+round, or two events close together.
 """
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import Final
+from typing import Any, Final
 
+from ipchain.consensus.authority import refusals as of_authority
+from ipchain.consensus.hotstuff import refusals as of_hotstuff
+from ipchain.consensus.hub import refusals as of_hub
+from ipchain.consensus.pbft import refusals as of_pbft
+from ipchain.consensus.raft import reasons as of_raft
+from ipchain.consensus.tendermint import refusals as of_tendermint
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.trace import (
     BlockCommitted,
     CheckpointStable,
     Contradicted,
+    CopyAsked,
+    CopyConfirmed,
     DecisionEnacted,
+    EntryExecuted,
     Event,
+    LeaderChosen,
     NodeProposed,
+    OfficeResumed,
     OfficeStarted,
     OfficeStopped,
+    QuorumReached,
     Rejected,
     RoundEntered,
     SteppedDown,
     VoteCast,
+    VotersChanged,
 )
 
 Record = tuple[Micros, Event]
@@ -209,3 +222,82 @@ PROBES: Final[Mapping[str, Mapping[str, Probe]]] = {
 def situations_reached(model: str, records: Iterable[Record]) -> tuple[str, ...]:
     """The listed situations that occurred. `records` is iterated several times."""
     return tuple(name for name, found in PROBES[model].items() if found(records))
+
+
+# ---- pairs of state and event -------------------------------------------------------------------
+
+Pair = tuple[str, str]
+"""An office's role, lag and last step in the protocol, or the state of a right; and the event that met it there."""
+
+_STEPS: Final[Mapping[type[Event], Callable[[Any], str]]] = {
+    VoteCast: lambda event: f"votes {event.phase}{' nil' * (event.choice == 'nil')}",
+    RoundEntered: lambda event: f"enters a round ({event.why})",
+    LeaderChosen: lambda _event: "leads",
+    SteppedDown: lambda event: f"steps down ({event.why})",
+    BlockCommitted: lambda event: "commits" if event.entries else "commits an empty block",
+    OfficeStarted: lambda event: "restarts" if event.again else "starts",
+    OfficeResumed: lambda _event: "resumes",
+    VotersChanged: lambda event: "counts two groups" if event.outgoing else "counts new voters",
+}
+"""The events that change the state of an office."""
+
+_OTHERS: Final[Mapping[type[Event], Callable[[Any], str]]] = {
+    Rejected: lambda event: f"refuses {event.kind} ({event.reason})",
+    QuorumReached: lambda _event: "counts a quorum",
+    CheckpointStable: lambda _event: "has a stable checkpoint",
+    Contradicted: lambda event: f"sees two of {event.phase}",
+    OfficeStopped: lambda event: "crashes and loses records" if event.unsynced > 0 else "crashes",
+    CopyAsked: lambda _event: "is asked",
+    CopyConfirmed: lambda _event: "answers",
+    DecisionEnacted: lambda event: f"enacts {event.kind}",
+}
+
+_NAMED: Final = {**_STEPS, **_OTHERS}
+
+REFUSALS: Final[Mapping[str, frozenset[str]]] = {
+    "raft": of_raft.ORDINARY | of_raft.SUSPICIOUS,
+    "pbft": of_pbft.ALL,
+    "hotstuff": of_hotstuff.ALL,
+    "tendermint": of_tendermint.ALL,
+    "authority": of_authority.ALL,
+    "hub": of_hub.ALL,
+}
+"""Every reason for which each model refuses a message."""
+
+
+def pairs_reached(records: Iterable[Record]) -> frozenset[Pair]:
+    """The pairs that occurred in a run."""
+    found: set[tuple[bool, bool, str, str]] = set()
+    acts: set[Pair] = set()
+    last: dict[OfficeId, str] = {}
+    heights: dict[OfficeId, int] = {}
+    leaders: set[OfficeId] = set()
+    highest = 0
+    event: Any
+    for _, event in records:
+        kind = type(event)
+        if kind is EntryExecuted and event.office == event.signer:
+            acts.add((f"{event.kind} {event.status_before}".strip(), f"{event.verb} ({event.reason or event.outcome})"))
+        if (named := _NAMED.get(kind)) is None:
+            continue
+        office, name = event.office, named(event)
+        found.add((office in leaders, heights.get(office, 0) + 1 < highest, last.get(office, "nothing"), name))
+        if kind in _STEPS:
+            last[office] = name
+        if kind is BlockCommitted:
+            heights[office] = event.height
+            highest = max(highest, event.height)
+        elif kind is LeaderChosen:
+            leaders.add(office)
+        elif kind is SteppedDown or kind is OfficeStarted:
+            leaders.discard(office)
+    return frozenset(acts).union(
+        (f"{'leader' if leads else 'follower'}{', behind' * lags}, last: {step}", name)
+        for leads, lags, step, name in found
+    )
+
+
+def never_refused(model: str, pairs: Iterable[Pair]) -> tuple[str, ...]:
+    """The model's reasons for refusing a message that occur in none of the pairs, sorted."""
+    given = {event.rpartition("(")[2].removesuffix(")") for _, event in pairs if event.startswith("refuses ")}
+    return tuple(sorted(REFUSALS[model] - given))

@@ -15,6 +15,9 @@ from ipchain.random_streams import RandomStream
 from ipchain.scenario.expectations import Always, Expectation
 from ipchain.scenario.model import Budget, Scenario
 
+DRAWN: Final = "drawn-"
+"""Id prefix of the added faults."""
+
 _PACE: Final = Pace(50 * MILLISECOND, SECOND, SECOND, 500, tiny=False)
 """The timing of a consortium with default settings."""
 
@@ -33,7 +36,7 @@ def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
         seed=seed,
         budget=Budget(),  # a truncated schedule proves nothing, and the campaign has its own budget
         duration_us=scenario.duration_us + _CALM_US,
-        faults=(*scenario.faults, *(replace(fault, id=f"drawn-{fault.id}") for fault in drawn)),
+        faults=(*scenario.faults, *(replace(fault, id=DRAWN + fault.id) for fault in drawn)),
         expect=tuple(one for one in scenario.expect if _is_promised(one)),
     )
 

@@ -11,15 +11,21 @@ Where the protocol supports it, one schedule in five has Byzantine offices, thre
 in four has concurrent sales and linearizable reads of one right. Half of all schedules have motions (`votes`). A
 schedule is an ordinary scenario, so a failing one can be written to a file.
 
+That is draw 1. Draw 2 adds to it, from random streams of its own: more liars, legal acts (`acts`), deaf offices, late
+replies, deposed leaders and calm networks (`occasions`). A draw never changes, so a recorded seed keeps its schedule.
+
 Not here: the faults (`fault_kinds`) and the protocol settings (`tuning`).
 """
 
 from dataclasses import replace
 from fractions import Fraction
-from typing import Final
+from typing import Final, Literal
 
 from ipchain.adversary.catalogue import DECEITS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.raft.settings import RaftSettings
+from ipchain.experiment.fuzz import occasions
+from ipchain.experiment.fuzz.acts import with_acts
 from ipchain.experiment.fuzz.fault_kinds import FaultTargets, fault, silences, storm
 from ipchain.experiment.fuzz.time_bounds import agrees_us, goes_on_us, settles_us
 from ipchain.experiment.fuzz.tuning import ModelName, Pace, may_be_away, pace, settings, with_other_guards
@@ -32,8 +38,13 @@ from ipchain.scenario.expectations import Always, Eventually, Expectation
 from ipchain.scenario.faults import Byzantine, Crash, Fault, FaultKind, MessageFault, Mishap, Partition, Pause, Slow
 from ipchain.scenario.guarantees import byzantine_offices
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.offices import INVENTED_CODES, Party, invented_profile
+from ipchain.scenario.offices import INVENTED_CODES, Party, invented_profile, load_profile
 from ipchain.scenario.steps import Assign, Extend, Query, Register, Step, StepAction, Verb
+
+Draw = Literal[1, 2]
+"""A version of the generator."""
+
+NEWEST: Final[Draw] = 2
 
 CONTESTED: Final = RightId("contested")
 _PARTIES: Final = (PartyId("first"), PartyId("second"))
@@ -121,8 +132,25 @@ def with_liars(scenario: Scenario, chance: RandomStream) -> Scenario:
     return replace(scenario, faults=(*scenario.faults, _lie(chance, model, chance.choose(others), 0, healed_us)))
 
 
+_NUDGES: Final = "nudge-certificates"
+
+
+def _with_nudged_certificates(scenario: Scenario, chance: RandomStream, *, always: bool) -> Scenario:
+    """One more schedule in four gets liars, and these also change the certificates that they pass on."""
+    lied = with_liars(scenario, chance) if chance.happens(1, 4) else scenario
+    if lied is scenario or lied.steps != scenario.steps:  # no expulsion is given up for them
+        return with_liars(replace(scenario, name=f"{scenario.name}-with-liars"), chance) if always else scenario
+    faults = tuple(
+        replace(one, what=replace(one.what, behaviours=(*one.what.behaviours[1:], _NUDGES)))
+        if isinstance(one.what, Byzantine)
+        else one
+        for one in lied.faults
+    )
+    return replace(lied, faults=faults)
+
+
 def _lie(chance: RandomStream, model: str, office: OfficeId, begins_us: Micros, until_us: Micros) -> Fault:
-    able = [behaviour for behaviour in DECEITS if is_possible_under(behaviour, model)]
+    able = [behaviour for behaviour in DECEITS if is_possible_under(behaviour, model) and behaviour != _NUDGES]
     ways = chance.sample(able, chance.between(1, MOST_WAYS))
     return Fault(f"lies-{office}", "byzantine", Byzantine(office, ways), begins_us, None, until_us - begins_us, "", 0)
 
@@ -130,12 +158,19 @@ def _lie(chance: RandomStream, model: str, office: OfficeId, begins_us: Micros, 
 _CITIES: Final = tuple(map(OfficeId, ("EM", "US", "JP", "KR", "CN", "GB", "AU")))
 _OWNER: Final = PartyId("ann")
 
+_REAL: Final = tuple(map(OfficeId, ("AU", "CH", "CN", "DE", "EM", "GB", "IN", "JP", "KR", "US")))
+"""Offices whose laws differ in opposition, start of the term and licences."""
 
-def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
+
+def drawn(model: ModelName, seed: int, *, liars: bool = False, draw: Draw = NEWEST) -> Scenario:
     """The schedule of this seed and model. Any integer is a seed. `liars` forces Byzantine offices."""
     chance = RandomStream(seed, f"fuzz:{model}")
     size = chance.choose((3, 3, 3, 5, 5, 7) if MODELS[model].smallest < 4 else (4, 4, 4, 5, 7))
-    offices = INVENTED_CODES[:size]
+    legal = RandomStream(seed, f"fuzz:{model}:acts")
+    has_acts = draw > 1 and legal.happens(1, 3)
+    # Real offices are never shown lying.
+    is_real = has_acts and MODELS[model].trust != "may lie" and legal.happens(1, 2)
+    offices = tuple(sorted(legal.sample(_REAL, size))) if is_real else INVENTED_CODES[:size]
     quick = pace(chance)
     tuned = settings(model, quick, chance)
     storm_us = chance.between(1_000, 4_000) * MILLISECOND
@@ -169,7 +204,8 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
     scenario = replace(
         scenario,
         offices=tuple(
-            invented_profile(code, f"Place {code}", city) for code, city in zip(offices, _CITIES, strict=False)
+            load_profile(code) if is_real else invented_profile(code, f"Place {code}", city)
+            for code, city in zip(offices, _CITIES, strict=False)
         ),
         parties=(Party(_OWNER, "Ann", offices[0]),),
     )
@@ -185,14 +221,78 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False) -> Scenario:
     contention = RandomStream(seed, f"fuzz:{model}:contention")
     if MODELS[model].confirms and contention.happens(1, 4):
         scenario = with_contested_right(scenario, contention, storm_us)
-    healed = _healed(scenario, model, fault_targets, speaker, RandomStream(seed, f"fuzz:{model}:core"))
-    return sometimes_with_liars(healed, RandomStream(seed, f"fuzz:{model}:liars"), always=liars)
+    lies = RandomStream(seed, f"fuzz:{model}:liars")
+    if draw == 1:
+        return sometimes_with_liars(_healed(scenario, model, fault_targets, speaker), lies, always=liars)
+    if has_acts:
+        scenario = with_acts(scenario, legal, speaker)
+    scenario = _with_occasions(scenario, model, fault_targets, speaker)
+    if has_acts:
+        scenario = replace(scenario, expect=(*scenario.expect, _always("due-dates")))
+    if any(one.id == STEADY for one in scenario.expect) and not liars:
+        return scenario
+    # A liar may force a change of leader.
+    scenario = replace(scenario, expect=tuple(one for one in scenario.expect if one.id != STEADY))
+    lied = sometimes_with_liars(scenario, lies)
+    if lied is not scenario:
+        return lied
+    return _with_nudged_certificates(scenario, RandomStream(seed, f"fuzz:{model}:certificates"), always=liars)
+
+
+STEADY: Final = "steady-leader"
+
+
+def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets, speaker: OfficeId) -> Scenario:
+    """Heal the schedule; half of them first get one of the `occasions`."""
+    chance = RandomStream(scenario.seed, f"fuzz:{model}:occasions")
+    roll, storm_us = chance.below(8), scenario.duration_us
+    if roll == 0 and model != "hub":
+        return _calm(occasions.with_calm_network(scenario, chance, targets), model, targets, speaker)
+    if roll == 1:
+        scenario = occasions.with_deaf_office(scenario, chance, targets)
+    elif roll == 2:
+        scenario = occasions.with_late_replies(scenario, chance, targets)
+    elif roll == 3 and MODELS[model].confirms:
+        if not any(party.id in _PARTIES for party in scenario.parties):
+            scenario = with_contested_right(scenario, chance, storm_us)
+        scenario = occasions.with_deposed_leaders(scenario, chance, targets)
+    settings = scenario.consensus.settings
+    if roll in {2, 3} and isinstance(settings, RaftSettings) and chance.happens(2, 3):
+        # Without these guards, elections follow each other and an old leader stays in office.
+        unguarded = replace(settings, pre_vote=chance.happens(1, 3), check_quorum=False)
+        healed = _healed(scenario, model, targets, speaker, all_recover=True)
+        return replace(healed, consensus=replace(healed.consensus, settings=unguarded))
+    healed = _healed(scenario, model, targets, speaker)
+    faults = tuple(
+        replace(
+            one, kind="partition", what=occasions.deafness(OfficeId(one.id[len(OUT_OF_THE_CORE) :]), targets.offices)
+        )
+        if one.id.startswith(OUT_OF_THE_CORE) and chance.happens(1, 4)
+        else one
+        for one in healed.faults
+    )
+    return replace(healed, faults=faults)
+
+
+def _calm(scenario: Scenario, model: ModelName, targets: FaultTargets, speaker: OfficeId) -> Scenario:
+    """Every office recovers, and the leader must stay: throughout, or after a storm once the backlog is gone."""
+    healed = _healed(scenario, model, targets, speaker, all_recover=True)
+    has_storm = len(scenario.faults) > 1
+    steady = replace(_always(STEADY), after="core-goes-on" if has_storm else None)
+    last_us = healed.steps[-1].at_us or 0
+    load = replace(scenario.load[0], id="calm", from_us=last_us, until_us=last_us + 10 * targets.pace.timeout_us)
+    return replace(healed, consensus=scenario.consensus, load=(*healed.load, load), expect=(*healed.expect, steady))
+
+
+def _always(guarantee: str) -> Expectation:
+    return Expectation(guarantee, "always", Always(guarantee), "must", "", "", "", 0)
 
 
 def _healed(
-    scenario: Scenario, model: ModelName, fault_targets: FaultTargets, speaker: OfficeId, chance: RandomStream
+    scenario: Scenario, model: ModelName, fault_targets: FaultTargets, speaker: OfficeId, *, all_recover: bool = False
 ) -> Scenario:
     """After the storm the core must make progress while the others stay faulty. Sometimes all heal at the end."""
+    chance = RandomStream(scenario.seed, f"fuzz:{model}:core")
     healed_us, quick, tuned = scenario.duration_us, fault_targets.pace, scenario.consensus.settings
     # The hub alone orders everything: it is the first office, and always of the core.
     spared = {speaker, fault_targets.offices[0]} if model == "hub" else {speaker}
@@ -202,7 +302,7 @@ def _healed(
         most = len(fault_targets.offices) - 1 - MODELS[model].restart_quorum(len(fault_targets.offices))
     else:
         most = may_be_away(tuned, model, least_members(scenario))
-    away = tuple(sorted(chance.sample(others, chance.between(0, min(most, len(others))))))
+    away = tuple(sorted(chance.sample(others, 0 if all_recover else chance.between(0, min(most, len(others))))))
     core = tuple(office for office in fault_targets.offices if office not in away)
     broken = {office: _permanent_fault(chance, office, quick) for office in away}
     mishaps = [what for _, what in broken.values()]

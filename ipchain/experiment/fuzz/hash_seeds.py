@@ -1,0 +1,59 @@
+"""Play schedules in new processes under different hash seeds, and compare their traces.
+
+All offices of a simulation share one process, and so one order of sets. A decision that depends on that order is the
+same at every office there, and differs between real ones.
+"""
+
+import json
+import os
+import subprocess
+import sys
+from collections.abc import Sequence
+from typing import Final
+
+from ipchain.errors import ComputerError
+from ipchain.experiment.fuzz.campaign import play
+from ipchain.scenario.loader import parse
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.writer import self_contained
+
+SAME_TRACE: Final = "same-trace"
+"""The name of this check."""
+
+_HASH_SEEDS: Final = ("1", "2")
+
+
+def differing(schedules: Sequence[Scenario]) -> list[int]:
+    """The places of the schedules whose trace depends on the hash seed. Raises ComputerError if a process fails."""
+    files = json.dumps([(one.name, self_contained(one)) for one in schedules])
+    first, second = (_digests(files, hash_seed) for hash_seed in _HASH_SEEDS)
+    return [place for place, (one, other) in enumerate(zip(first, second, strict=True)) if one != other]
+
+
+def _digests(files: str, hash_seed: str) -> list[str]:
+    # -P: a folder named ipchain in the user's working directory is not the program.
+    done = subprocess.run(  # noqa: S603 - our own interpreter and module
+        (sys.executable, "-P", "-m", __name__),
+        input=files,
+        env={**os.environ, "PYTHONHASHSEED": hash_seed, "PYTHONPATH": os.pathsep.join(filter(None, sys.path))},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    if done.returncode:
+        why = done.stderr.strip().rpartition("\n")[2] or f"exit code {done.returncode}"
+        raise ComputerError(f"the process that repeats schedules under another hash seed failed: {why}")
+    return done.stdout.splitlines()
+
+
+def _digest(name: str, text: str) -> str:
+    scenario, _ = parse(text, name)
+    assert scenario is not None, name
+    try:
+        return play(scenario).digest
+    except Exception as error:  # noqa: BLE001 - a crash under one hash seed is a difference too
+        return type(error).__name__
+
+
+if __name__ == "__main__":
+    sys.stdout.writelines(f"{_digest(name, text)}\n" for name, text in json.load(sys.stdin))
