@@ -17,6 +17,7 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.files import SUFFIX, shipped_scenarios
 from ipchain.scenario.json_schema import SCHEMA_ID, scenario_schema
+from ipchain.scenario.loader import load
 
 SCHEMA_FILE: Final = "ipchain.schema.json"
 
@@ -91,6 +92,7 @@ def copy(
     """Copy a shipped scenario into a folder or to a file, with the schema for editors beside it."""
     file, content = example(name)
     target = where if where.suffix in {".yaml", ".yml"} and not where.is_dir() else where / file
-    write_files(with_schema(target, content), force=force)
+    beside = {target.parent / named: raw for named, raw in load(name).beside} if b"\nholdings:" in content else {}
+    write_files(with_schema(target, content) | beside, force=force)
     print(visible_text(f"{target} is yours to change. Run it: ipchain run {shlex.quote(str(target))}"))
     return Exit.HELD

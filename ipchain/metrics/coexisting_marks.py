@@ -9,7 +9,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.legal_calendar import legal_calendar
 from ipchain.metrics.replayed_registers import replay
 from ipchain.names import Micros, OfficeId
-from ipchain.rights.actions import Correct, Register
+from ipchain.rights.actions import IMPORT, Correct, Import, Register
 from ipchain.rights.earlier_marks import MarkIndex, comparable
 from ipchain.rights.entry_reader import read
 from ipchain.rights.register import Registers
@@ -33,12 +33,20 @@ def coexisting_marks(scenario: Scenario, records: Sequence[tuple[Micros, Event]]
     profiles = {office.code: office.legal for office in scenario.offices}
     run = replay(records, profiles, latest_start(scenario))
     words = list(filter(None, map(_words_of, run.entries)))
-    if len(set(words)) == len(words):
+    # Two existing marks stood side by side before the run; only a new one is news.
+    if len(set(words)) == len(words) and (not words or set(words).isdisjoint(_imported_words(run.entries))):
         return ()
     for _ in run:
         pass
     today = max(run.registers.today, legal_calendar(scenario.calendar, records).on(records[-1][0]))
-    return tuple(pair for office in profiles for pair in _at(office, run.registers, today))
+    return tuple(pair for office in profiles for pair in _at(office, run.registers, today, set(words)))
+
+
+def _imported_words(entries: Sequence[EntryExecuted]) -> Iterator[str]:
+    for entry in entries:
+        action = read(SignedTransaction(entry.body, entry.signature)).action if entry.verb == IMPORT else None
+        if isinstance(action, Import):
+            yield from (comparable(holding.words) for holding in action.holdings)
 
 
 def _words_of(entry: EntryExecuted) -> str:
@@ -49,10 +57,11 @@ def _words_of(entry: EntryExecuted) -> str:
             return ""
 
 
-def _at(office: OfficeId, registers: Registers, today: date) -> Iterator[CoexistingMarks]:
+def _at(office: OfficeId, registers: Registers, today: date, words: set[str]) -> Iterator[CoexistingMarks]:
     index = MarkIndex({office}, registers.right)
     held = (right for right in map(registers.right, registers.rights()) if right and right.part(office, today))
-    for right in sorted(held, key=lambda right: index.rank(right, office, today) or date.max):
+    new = (right for right in held if comparable(right.words) in words)
+    for right in sorted(new, key=lambda right: index.rank(right, office, today) or date.max):
         if earlier := index.earlier(right, office, today):
             classes = tuple(number for number in right.scope if number in earlier.scope)
             yield CoexistingMarks(office, right.id, earlier.id, right.words, classes)

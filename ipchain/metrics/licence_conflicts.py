@@ -8,7 +8,7 @@ conflict is wrong when no licence on record truly conflicts with the request.
 Not here: which of two conflicting licences prevails in law; and sub-licences, which live off the licence above them.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
@@ -17,11 +17,12 @@ from typing import Final
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.legal_calendar import EntryDates
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.rights.actions import License
+from ipchain.rights.actions import Holding, Import, License
 from ipchain.rights.calendar import add_term, spans_overlap
 from ipchain.rights.entry_reader import read
 from ipchain.rights.legal_profile import Term
 from ipchain.rights.licences import goods_overlap
+from ipchain.rights.recorded_dealings import held_licence_name
 from ipchain.trace import EffectShown, EntryExecuted, Event
 
 _CONFLICT: Final = "exclusive-conflict"
@@ -68,6 +69,7 @@ def licence_conflicts(records: Iterable[tuple[Micros, Event]], start: date | Non
     asked: dict[tuple[Height, int], Asked] = {}
     flagged: dict[str, frozenset[str]] = {}
     today: dict[OfficeId, date] = {}
+    held: dict[str, tuple[OfficeId, Holding]] = {}
     for _, event in records:
         dates.observe(event)
         if type(event) is EffectShown and event.verb == "license":
@@ -82,7 +84,20 @@ def licence_conflicts(records: Iterable[tuple[Micros, Event]], start: date | Non
                 if isinstance(reading.action, License):
                     place = (event.height, event.index)
                     asked.setdefault(place, _asked(event, reading.action, day))
-    return _judged([asked[place] for place in sorted(asked)], flagged)
+                elif isinstance(reading.action, Import) and event.outcome == "final":
+                    held |= {one.right: (event.signer, one) for one in reading.action.holdings if one.licences}
+    licensed = dict.fromkeys(one.action.right for one in asked.values())
+    before = [one for right in licensed if right in held for one in _held(*held[right])]
+    return _judged([*before, *(asked[place] for place in sorted(asked))], flagged, len(before))
+
+
+def _held(office: OfficeId, holding: Holding) -> Iterator[Asked]:
+    """The licences that came with an existing right."""
+    for number, one in enumerate(holding.licences, 1):
+        territory = one.territory or (office, *holding.territory)
+        action = License(holding.right, holding.owners[0], one.licensee, territory, one.exclusive, 0, 0, 0, False)
+        begins, until = date.fromordinal(one.begins_on or 1), date.fromordinal(one.until) if one.until else None
+        yield Asked(held_licence_name(holding.right, number), office, action, begins, until, "")
 
 
 def _asked(event: EntryExecuted, action: License, day: date) -> Asked:
@@ -91,11 +106,12 @@ def _asked(event: EntryExecuted, action: License, day: date) -> Asked:
     return Asked(event.reference, event.signer, action, day, until, event.reason)
 
 
-def _judged(asked: list[Asked], flagged: dict[str, frozenset[str]]) -> LicenceConflicts:
+def _judged(asked: list[Asked], flagged: dict[str, frozenset[str]], held: int) -> LicenceConflicts:
+    """The first `held` licences came with their rights, and were not asked for."""
     true: list[tuple[str, str]] = []
     noticed: list[tuple[str, str]] = []
     false: list[str] = []
-    for place, later in enumerate(asked):
+    for place, later in enumerate(asked[held:], held):
         if later.refused_for not in {"", _CONFLICT}:
             continue
         against = [one for one in asked[:place] if one.is_on_record and _conflict(later, one)]

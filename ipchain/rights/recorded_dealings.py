@@ -191,7 +191,16 @@ def _conflicts(act: Act, right: Right, by_entry: Mapping[Digest, str]) -> tuple[
     mine = next((licence for licence in right.licences if licence.entry == act.entry), None)
     if mine is None:
         return ()
-    return tuple(by_entry.get(numbered[number].entry, "") for number in mine.conflicts if number in numbered)
+    return tuple(
+        by_entry.get(numbered[number].entry) or held_licence_name(right.id, number)
+        for number in mine.conflicts
+        if number in numbered
+    )
+
+
+def held_licence_name(right: RightId, number: int) -> str:
+    """The reference of a licence that came with its right, and so has no request of its own."""
+    return f"{right}/licence-{number}"
 
 
 def _of_extension(

@@ -5,6 +5,7 @@ from fractions import Fraction
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.report.answer import faults, members, rights
 from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.imports import of_imports
 from ipchain.report.answer.words import Text, Told, as_clause, rounded, say, without_stop
 from ipchain.report.data.localized import in_every_language, with_names
 from ipchain.scenario.expectations import Always, AtEnd, Decision, Eventually, Expectation, Limit, Outcome
@@ -45,6 +46,8 @@ def _on_subject(run: RunFacts, expectation: Expectation, verdict: Verdict) -> To
             told = _of_agreement(run, expectation, check, verdict)
         case AtEnd(right=str() as right, owner=str()) if holds or (check.licensees, check.status) == (None, None):
             told = rights.of_owner(run, right)
+        case Limit(metric="catch_up_time" | "refused_records"):
+            told = of_imports(run)
         case Limit():
             told = _of_limit(run, expectation, check, verdict)
         case Decision():

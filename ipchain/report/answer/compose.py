@@ -14,6 +14,7 @@ from ipchain.metrics.coexisting_marks import coexisting_marks
 from ipchain.report.answer import checks, failures, faults, members, rights
 from ipchain.report.answer.expected import expected_of
 from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.imports import import_clauses, of_imports
 from ipchain.report.answer.law import identical_marks, law_of
 from ipchain.report.answer.model import Answer, RegisterState
 from ipchain.report.answer.split import split_of
@@ -52,6 +53,8 @@ def answer_from(run: RunFacts) -> Answer:
         first = _with_yes_or_no(first, *asked)
     register = _STATES.get(told.topic, "whole")
     remarks = (*identical_marks(run, coexisting_marks(run.scenario, run.records)), *refused_load(run))
+    said = " ".join(clause.en for clause in (first, told.more) if clause)
+    remarks += tuple(clause for clause in import_clauses(run) if clause.en not in said)
     return Answer(
         sentences=tuple(map(as_sentence, filter(None, (first, told.more)))),
         register=register,
@@ -106,6 +109,7 @@ def _topics(run: RunFacts) -> Iterator[Told]:
     yield from filter(None, (rights.of_refusals(run),))
     yield from (rights.of_claim(run, claim) for claim in claims)
     yield from filter(None, (members.of_new_key(run, step) for step in steps))
+    yield from filter(None, (of_imports(run),))
     if run.faults and not run.liars:
         yield faults.of_loss(run)
     if not run.faults and not run.scenario.load and len(run.filings) == 1:

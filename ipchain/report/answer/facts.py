@@ -183,11 +183,19 @@ class RunFacts:
         """The rights that steps file."""
         return {step.act.right: step.act for step in reversed(self.scenario.steps) if isinstance(step.act, Register)}
 
+    @cached_property
+    def _held_marks(self) -> Mapping[str, str]:
+        """The words of the existing marks that the scenario names."""
+        held = (right for one in self.scenario.holdings for right in one.rights if right.right in one.named)
+        return {right.right: right.words for right in held if right.kind == Kind.TRADE_MARK.value}
+
     def right(self, name: str) -> Text:
         """A mark by its words, any other right by its name in the file."""
         filing = self.filings.get(name)
         if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
             return plain(filing.words)
+        if words := self._held_marks.get(name):
+            return plain(words)
         return say("quoted", name=name)
 
     def act(self, step: Step) -> Text:

@@ -27,6 +27,8 @@ METRICS: Final[Mapping[str, str]] = {
     "participation": "measured.participation",
     "deadlock_rate": "measured.deadlock_rate",
     "refused_share": "measured.refused_share",
+    "catch_up_time": "measured.catch_up_time",
+    "refused_records": "measured.refused_records",
     "evidence_time": "measured.evidence_time",
 }
 """By metric, the key of its name."""
