@@ -1,7 +1,7 @@
 """The result of a run: verdict, tables and page. Tables are computed on first use.
 
 r = ipchain.run("cable-cut", seed=42)
-r.verdict, r.expectations, r.metrics["time_to_final"].p95, r.right("aurora-mark").history
+r.answer, r.verdict, r.expectations, r.metrics["time_to_final"].p95, r.right("aurora-mark").history
 """
 
 from collections.abc import Iterator, Mapping
@@ -31,10 +31,11 @@ from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions
 from ipchain.report import office_tables, run_tables, tables
 from ipchain.report import run_tables as vote_tables
+from ipchain.report.answer.model import Answer
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.folder import point_latest, ready
-from ipchain.report.markdown import ENDED, VERDICTS, how_many_hold
+from ipchain.report.markdown import ENDED, VERDICTS, answer_lines, expected, headword, how_many_hold
 from ipchain.report.page import story
 from ipchain.report.page.render import page
 from ipchain.report.page.scorecard import STREAMS, shows
@@ -131,8 +132,9 @@ def result_shown(dossier: RunData, summary: Summary) -> Markup:
     return rendered(
         "result.html.j2",
         summary=summary,
-        verdict=VERDICTS[summary.verdict],
-        counts=how_many_hold(summary),
+        answer=list(answer_lines(summary)),
+        verdict=headword(summary),
+        counts=expected(summary),
         ended=ENDED.get(summary.ended, ""),
         checks=[(VERDICTS[check.verdict], check) for check in told],
         silent=len(summary.checks) - len(told),
@@ -143,6 +145,7 @@ def result_shown(dossier: RunData, summary: Summary) -> Markup:
 
 def _failing(summary: Summary, reproduce: str) -> Iterator[str]:
     origin = summary.made_from
+    yield from answer_lines(summary)
     said = f"{VERDICTS[summary.verdict]}: {how_many_hold(summary)}."
     yield visible_text(f"{origin.scenario}, seed {origin.seed}: {said}")
     if summary.ended in ENDED:
@@ -161,6 +164,7 @@ def _check(check: Judged) -> Iterator[str]:
 
 
 _NAMES: Final = (
+    "answer",
     *("assert_holds", "at", "decisions", "ended", "ended_at_us", "events", "expectations", "finding", "governance"),
     *("ledger", "metrics", "offices", "ok", "path", "provenance", "report", "requests", "right", "save", "scenario"),
     *("scenario_hash", "scorecard", "seed", "series", "trace", "trace_hash", "verdict", "verdicts", "votes"),
@@ -176,6 +180,12 @@ class Result:
         self._allow_large = allow_large
         self._path: Path | None = None
         self._executions = SharedExecutions()
+
+    @property
+    def answer(self) -> Answer:
+        """What happened, as one or two sentences: `print(r.answer)`, `r.answer.text("zh")`, `r.answer.register`."""
+        assert self._summary.answer is not None
+        return self._summary.answer
 
     # ---- did it hold -----------------------------------------------------------------------------
 
@@ -400,7 +410,8 @@ class Result:
     # ---- how it shows itself -----------------------------------------------------------------------
 
     def __repr__(self) -> str:
-        return f"Result({self._played.scenario.name}, seed {self.seed}: {self.finding.value}, {self.ended})"
+        failed = "" if self.answer.register == "whole" else f", register {self.answer.register}"
+        return f"Result({self._played.scenario.name}, seed {self.seed}: {self.finding.value}, {self.ended}{failed})"
 
     def _repr_html_(self) -> Markup:
         return result_shown(self._dossier, self._summary)

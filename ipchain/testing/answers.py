@@ -5,6 +5,7 @@ Tests hand their answers over as properties, so this works under xdist too.
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
 import pytest
@@ -28,62 +29,81 @@ def properties(answer: "Answer | None") -> list[tuple[str, object]]:
     return [*((name, visible_text(text)) for name, text in texts.items()), ("register", answer.register)]
 
 
+@dataclass(frozen=True, slots=True)
+class _Told:
+    """The answer of one run of a test. That of a whole comparison has no `law`."""
+
+    test: str
+    answer: str
+    register: str
+    law: str = ""
+    expected: str = ""
+
+    @property
+    def has_failed(self) -> bool:
+        return self.register in _COUNTED_AS
+
+
 class Answers:
-    """Collects the answers of scenario files, and prints them before pytest's own summary."""
+    """Collects the answers, and prints them before pytest's own summary."""
 
     def __init__(self) -> None:
-        self._by_file: dict[str, list[tuple[str, dict[str, object]]]] = {}
+        self._by_file: dict[str, list[_Told]] = {}
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        """Keep the answer of a test that has one."""
-        if told := _told(report):
-            self._by_file.setdefault(report.nodeid.partition("::")[0], []).append((report.nodeid, told))
+        """Keep the answers of a test."""
+        for told in _told(report):
+            self._by_file.setdefault(report.nodeid.partition("::")[0], []).append(told)
 
     def pytest_report_teststatus(
         self, report: pytest.TestReport
     ) -> tuple[str, str, tuple[str, dict[str, bool]]] | None:
         """Give a test that passed with a failed register a letter and a word of its own."""
-        register = str(_told(report).get("register"))
-        if not report.passed or register not in _COUNTED_AS:
+        failed = next((told for told in _told(report) if told.has_failed), None)
+        if failed is None or not report.passed:
             return None
-        return "passed", "!", (f"PASSED {_COUNTED_AS[register]}", {"yellow": True})
+        return "passed", "!", (f"PASSED {_COUNTED_AS[failed.register]}", {"yellow": True})
 
     def pytest_terminal_summary(self, terminalreporter: pytest.TerminalReporter) -> None:
         """Print the answers. Under `-q` only failed registers are shown; they come last."""
-        for runs in self._by_file.values():
-            for state, count in _failures(runs).items():
-                terminalreporter.stats.setdefault(_COUNTED_AS[state], []).extend([None] * count)
-        is_quiet = terminalreporter.config.get_verbosity() < 0
-        most = None if terminalreporter.config.get_verbosity() > 0 else _MOST_PER_FILE
-        files = sorted(self._by_file.items(), key=lambda file: (bool(_failures(file[1])), file[0]))
-        files = [(name, runs) for name, runs in files if not is_quiet or _failures(runs)]
+        verbosity = terminalreporter.config.get_verbosity()
+        files = sorted((any(told.has_failed for told in every), name, every) for name, every in self._by_file.items())
+        files = [file for file in files if file[0] or verbosity >= 0]
         if files:
             terminalreporter.section("what happened")
-        for name, runs in files:
-            for line in _lines(name, runs, most):
-                terminalreporter.line(line, red=bool(_failures(runs)))
+        for has_failed, name, every in files:
+            for line in _lines(name, every, None if verbosity > 0 else _MOST_PER_FILE):
+                terminalreporter.line(line, red=has_failed)
+            for state, count in (_failures(every) or _failures(every, of_runs=False)).items():
+                terminalreporter.stats.setdefault(_COUNTED_AS[state], []).extend([None] * count)
 
 
-def _told(report: pytest.TestReport) -> dict[str, object]:
-    """The properties of the call of a scenario file's test; empty for other reports."""
-    found = dict(getattr(report, "user_properties", ())) if report.when == "call" else {}
-    return found if "ipchain" in found and "answer" in found else {}
+def _told(report: pytest.TestReport) -> Iterator[_Told]:
+    """The answers among the properties of a test's call. Each begins with `answer` and ends with `register`."""
+    found: dict[str, str] = {}
+    for name, value in getattr(report, "user_properties", ()) if report.when == "call" else ():
+        if name in ("answer", "law", "expected"):
+            found[name] = str(value)
+        elif name == "register" and "answer" in found and value in ("whole", *_COUNTED_AS):
+            yield _Told(report.nodeid, register=str(value), **found)
+            found = {}
 
 
-def _failures(runs: Sequence[tuple[str, dict[str, object]]]) -> Counter[str]:
-    return Counter(str(told["register"]) for _, told in runs if told["register"] != "whole")
+def _failures(every: Sequence[_Told], *, of_runs: bool = True) -> Counter[str]:
+    return Counter(told.register for told in every if told.has_failed and bool(told.law) == of_runs)
 
 
-def _lines(file: str, runs: Sequence[tuple[str, dict[str, object]]], most: int | None) -> Iterator[str]:
+def _lines(file: str, every: Sequence[_Told], most: int | None) -> Iterator[str]:
     from ipchain.report.markdown import failures_among  # noqa: PLC0415 - see above
 
-    law = None
-    for name, told in sorted(runs, key=lambda run: run[1]["register"] == "whole")[:most]:
-        yield f"{name}: {told['answer']}"
-        if told["law"] != law:
-            yield f"  law: {(law := told['law'])}"
-        yield f"  {told['expected']}"
+    runs = sorted((told for told in every if told.law), key=lambda told: not told.has_failed)
+    for before, told in zip((None, *runs), runs[:most], strict=False):
+        yield f"{told.test}: {told.answer}"
+        if before is None or before.law != told.law:
+            yield f"  law: {told.law}"
+        yield f"  {told.expected}"
     if most is not None and len(runs) > most:
         yield f"{file}: {len(runs) - most} more; -v shows them"
     if len(runs) > 1 and (failures := _failures(runs)):
         yield f"{file}: {failures_among(failures, len(runs))}"
+    yield from (f"{told.test}: {told.answer}" for told in every if not told.law)

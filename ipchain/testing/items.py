@@ -19,6 +19,7 @@ from ipchain.experiment import comparison, runner
 from ipchain.experiment.plan import cells_where, is_stored_input, seeds_of
 from ipchain.experiment.tally import Check, worst
 from ipchain.experiment.workers import WorkerPool
+from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.markdown import ENDED, VERDICTS, how_many_hold
 from ipchain.report.moments import clock
 from ipchain.report.provenance import reproduce_run
@@ -38,8 +39,8 @@ REGRESSIONS: Final = "regressions"
 """Scenarios in a folder of this name run first."""
 
 MOST_LINES: Final = 25
-_MOST_CHECKS: Final = 3
-"""Each has up to five lines; six more stand around them."""
+_MOST_CHECKS: Final = 4
+"""Each has up to five lines; five more stand around them."""
 _MOST_TOGETHER: Final = 20
 
 
@@ -91,9 +92,8 @@ def _failure(
     if summary.answer is not None:
         # pytest's short summary shows only this line.
         yield visible_text(summary.answer.text())
-    yield visible_text(f"{origin.scenario}{cell}, seed {origin.seed}: {_WORDS[word]}, {how_many_hold(summary)}")
-    if summary.ended in ENDED:
-        yield ENDED[summary.ended]
+    ended = f". {ENDED[summary.ended]}" if summary.ended in ENDED else ""
+    yield visible_text(f"{origin.scenario}{cell}, seed {origin.seed}: {_WORDS[word]}, {how_many_hold(summary)}{ended}")
     wrong = [check for check in summary.checks if check.needs_attention]
     # Failed `must` checks come first, `should` checks last.
     wrong.sort(key=lambda check: (check.severity == "should", check.verdict != "does-not-hold"))
@@ -248,6 +248,8 @@ class TogetherItem(_ScenarioItem):
         )
         if made.ended == "interrupted":
             raise KeyboardInterrupt
+        if (answer := comparison_summary(made, figures=()).answer) is not None:
+            self.user_properties += [("answer", visible_text(answer.text())), ("register", answer.register)]
         asked = [check for check in made.checks if not check.runs.is_all]
         unmet = [check for check in asked if check.needed and check.word != "holds"]
         if unmet:

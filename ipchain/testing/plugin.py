@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from ipchain.testing.answers import Answers
+from ipchain.testing.answers import Answers, properties
 from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
 from ipchain.version import VERSION
 
@@ -98,6 +98,7 @@ def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
             ("seed", str(result.seed)),
             ("verdict", result.verdict),
             ("trace_sha256", result.trace_hash),
+            *properties(result.answer),
         ]
         return result
 

@@ -412,11 +412,11 @@ def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing
     assert left(here) == []
 
 
-def test_the_first_line_comes_before_the_run(here):
-    said = ipchain("run", "healthy.ipchain.yaml", cwd=here)
-    assert said.out.splitlines()[0].endswith("simulated · seed 5 · 3 offices · raft · one-office-one-vote")
-    other = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
-    assert " · seed 9 · " in other.out.splitlines()[0]
+def test_the_answer_comes_first_and_the_header_names_the_seed(here):
+    said = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
+    lines = [line for line in said.out.splitlines() if not line.startswith("  running")]
+    assert lines[0] == "All 3 offices show Aurora Foods as the owner of AURORA."
+    assert any(line.endswith("simulated · seed 9 · 3 offices · raft · one-office-one-vote") for line in lines)
 
 
 def test_what_stops_a_later_run_does_not_lose_the_reports_of_earlier_ones(here, monkeypatch):

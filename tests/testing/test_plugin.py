@@ -83,13 +83,35 @@ def test_what_holds_passes_and_what_does_not_or_was_not_tested_fails(tests, pyte
     cases = {case.get("name"): case for case in ET.parse(pytester.path / "junit.xml").iter("testcase")}
     broken = cases["broken[seed=5]"].find("failure").text.splitlines()
     assert 20 <= len(broken) <= 25
-    assert broken[1].strip() == "does not hold  too-fast-1"
+    assert broken[2].strip() == "does not hold  too-fast-1"
     assert "broken.ipchain.yaml:15 > - {id: too-fast-1" in "\n".join(broken)
     assert broken[-1] == "Reproduce: ipchain run broken.ipchain.yaml --seed 5"
     assert "not tested  no-sale" in cases["untested[seed=5]"].find("failure").text
     told = {one.get("name"): one.get("value") for one in cases["untested[seed=5]"].iter("property")}
     assert (told["seed"], told["verdict"]) == ("5", "not-tested")
     assert told["trace_sha256"] in cases["untested[seed=5]"].find("failure").text
+
+
+LIAR = """\
+ipchain: 1
+title: A leader lies
+duration: 20 s
+offices: {QM: {name: Meridia, near: EM}, QN: {name: Norland, near: RU}, QX: {name: Examplia, near: SG}}
+consensus: {model: raft, first_leader: QX}
+load: [{id: filings, register: {kind: trade-mark}, rate: 2 / s}]
+faults: [{id: lie, at: 5 s, for: 5 s, byzantine: {office: QX, behaviour: equivocate}}]
+expect: [{id: it-splits, violates: same-ledger}]
+"""
+
+
+@pytest.mark.parametrize("flag", ["-q", "-v"])
+def test_a_test_that_passes_with_a_split_register_says_so_in_the_last_line(tests, flag):
+    ran = tests(flag, liar=LIAR, healthy=HEALTHY)
+    ran.assert_outcomes(passed=2)
+    assert ran.ret == 0
+    assert "1 with a split register" in ran.outlines[-1]
+    assert any(line.startswith("liar.ipchain.yaml::liar[seed=1]: The register split") for line in ran.outlines)
+    assert any("show Aurora Foods as the owner" in line for line in ran.outlines) == (flag == "-v")
 
 
 def test_an_unmet_wish_passes_where_every_other_warning_is_an_error(tests, pytester):

@@ -43,6 +43,9 @@ class Answer(Struct, frozen=True, kw_only=True):
     at_us: Annotated[int | None, Meta(description="the moment that it is about; null: the whole run")]
     source: Annotated[str, Meta(description="the events of data/events.jsonl that the sentences come from")]
 
+    def __str__(self) -> str:
+        return self.text()
+
     def text(self, language: Language = ENGLISH) -> str:
         """The sentences as one text."""
         return template(language, "language", "space").join(one.in_language(language) for one in self.sentences)
