@@ -195,5 +195,5 @@ def _shown(value: Value) -> str:
 def _need(library: str) -> None:
     """Raise ComputerError with the command that installs the library, where it is missing."""
     if find_spec(library) is None:
-        extra = "pip install 'ipchain[analysis]'"
-        raise ComputerError(f"this view needs {library}, which is not installed: {extra}; to_csv() needs nothing")
+        command = f"pip install {library}"
+        raise ComputerError(f"this view needs {library}, which is not installed: {command}; to_csv() needs nothing")

@@ -43,9 +43,6 @@ def law(
     *,
     propose: Annotated[bool, flag("--propose", help="Propose the installed law, and vote for it.")] = False,
     vote: Annotated[Literal["yes", "no", "abstain"] | None, flag("--vote", help="Vote on the open proposal.")] = None,
-    without: Annotated[
-        str, flag("--without", help="Offices that are down and will be upgraded before they start, such as JP,US.")
-    ] = "",
     folder: Folder = None,
     data: Data = None,
 ) -> Exit:
@@ -53,20 +50,17 @@ def law(
     if propose and vote:
         raise UsageError("--propose includes a yes vote; leave out --vote")
     place = data_of(office, folder, data)
-    absent = without.replace(",", " ").split()
 
     async def exchange() -> Exit:
         async with connect_when_ready(place) as client:
             offices = (await check_office(client, office, place)).registers
-            if unknown := sorted(set(absent) - set(offices)):
-                raise UsageError(f"{unknown[0]} is no office of this network, which has {', '.join(offices)}")
             async with asyncio.timeout(TIMEOUT_S):
                 status, installed = await client.law(), installed_law(offices)
                 if propose and status.law != installed:
-                    _check_ready(installed, status, offices, absent)
+                    _check_ready(installed, status, offices)
                     status = await _propose(client, status, installed, OfficeId(office))
                 elif vote:
-                    status = await _vote(client, status, OfficeId(office), vote, offices, absent)
+                    status = await _vote(client, status, OfficeId(office), vote, offices)
             _show(status, installed, office, offices)
             return Exit.HELD
 
@@ -78,13 +72,18 @@ def law(
         ) from None
 
 
-def _check_ready(text: str, status: LawStatus, offices: Sequence[OfficeId], absent: Sequence[str]) -> None:
-    """Raise unless every office can apply the law. The first release would record the decision and ignore it."""
+def _check_ready(text: str, status: LawStatus, offices: Sequence[OfficeId]) -> None:
+    """Raise unless every office can apply the law.
+
+    The first release would ignore the decision, and no peer can make it stop. So an office that is down counts too.
+    """
     profiles_under(text, offices)
     for office in offices:
         known = status.editions.get(office)
-        if known is None and office not in absent:
-            raise ComputerError(f"{office} is down, so its version is unknown; start it, or add --without {office}")
+        if known is None and office not in status.keyless:
+            raise ComputerError(
+                f"{office} is down, so its version is unknown; start it, or revoke its consensus key if it has left"
+            )
         if known is not None and edition_of(text) not in EDITIONS[:known]:
             raise ComputerError(f"{office} runs a version of ipchain without law {edition_of(text)}; upgrade it first")
 
@@ -106,12 +105,7 @@ async def _propose(client: ControlClient, status: LawStatus, text: str, me: Offi
 
 
 async def _vote(
-    client: ControlClient,
-    status: LawStatus,
-    me: OfficeId,
-    choice: str,
-    offices: Sequence[OfficeId],
-    absent: Sequence[str],
+    client: ControlClient, status: LawStatus, me: OfficeId, choice: str, offices: Sequence[OfficeId]
 ) -> LawStatus:
     motion = status.motion
     if motion is None:
@@ -121,7 +115,7 @@ async def _vote(
     if me not in motion.awaited:
         raise UsageError(f"{me} has voted already" if me in motion.ballots else f"{me} has no vote on this proposal")
     if choice == "yes":
-        _check_ready(motion.law, status, offices, absent)
+        _check_ready(motion.law, status, offices)
     return await _submit(client, Ballot(motion.name, choice), lambda one: me not in one.awaited)
 
 

@@ -155,7 +155,7 @@ def _on_cluster(tasks: Iterator[Task], scheduler: str) -> Generator[Answer, None
     try:
         distributed = import_module("dask.distributed")
     except ImportError as error:
-        said = "a cluster needs the extra 'cluster': pip install 'ipchain[cluster]'"
+        said = "a cluster needs Dask: pip install 'dask[distributed]'"
         raise ComputerError(f"--scheduler {scheduler}: {said}") from error
     from joblib import Parallel, delayed, parallel_config  # noqa: PLC0415 - costs 0.15 s
 

@@ -354,7 +354,7 @@ class LawMotion(Struct, frozen=True):
 class LawStatus(Struct, frozen=True, array_like=True, tag=229):
     """The law in force with its first block, the newest motion on the law, and an unused name for the next one.
 
-    For `editions`, see `peer_checks.PeerChecks`.
+    For `editions`, see `peer_checks.PeerChecks`. `keyless` are the offices whose consensus key is revoked.
     """
 
     call: int
@@ -364,6 +364,7 @@ class LawStatus(Struct, frozen=True, array_like=True, tag=229):
     free_name: str
     members: tuple[OfficeId, ...]
     editions: dict[OfficeId, int]
+    keyless: tuple[OfficeId, ...] = ()
 
 
 Told = (

@@ -259,7 +259,13 @@ class Node:
                 motion = LawMotion(poll.motion.name, law, poll.status, dict(poll.choices), awaited)
         free_name = next(name for number in count(1) if council.poll(name := f"law-{number}") is None)
         law, since = self.office.state.adopted_law or (self._config.scenario.law, 1)
-        return LawStatus(call, law, since, motion, free_name, council.constitution.members, self._checks.editions)
+        keyless = tuple(
+            member.office
+            for member in self._config.consortium.current.membership.members
+            if not member.public_key or self.office.keys.is_without(member.office, KeyRole.CONSENSUS)
+        )
+        members = council.constitution.members
+        return LawStatus(call, law, since, motion, free_name, members, self._checks.editions, keyless)
 
     def now(self) -> Micros:
         """The current time of the run."""

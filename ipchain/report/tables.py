@@ -70,7 +70,7 @@ def as_parquet(table: Table) -> bytes:
     try:
         arrow, parquet = import_module("pyarrow"), import_module("pyarrow.parquet")
     except ImportError as error:
-        said = "Parquet needs the extra 'data': pip install 'ipchain[data]'; or write --to csv or --to jsonl"
+        said = "Parquet needs Arrow: pip install pyarrow; or write --to csv or --to jsonl"
         raise ComputerError(said) from error
     kinds = {"text": arrow.string(), "whole": arrow.int64(), "number": arrow.float64(), "yes-no": arrow.bool_()}
     fields = [

@@ -125,7 +125,7 @@ def test_a_missing_library_is_reported_with_the_command_that_installs_it(monkeyp
     with pytest.raises(ComputerError) as told:
         getattr(Table(WHOLE), view)()
     assert str(told.value) == (
-        f"this view needs {library}, which is not installed: pip install 'ipchain[analysis]'; to_csv() needs nothing"
+        f"this view needs {library}, which is not installed: pip install {library}; to_csv() needs nothing"
     )
 
 

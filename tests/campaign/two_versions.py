@@ -1,19 +1,21 @@
 """Run this version and an earlier one in one network, through a rolling upgrade and a change of law.
 
-    python tests/campaign/two_versions.py PATH/.venv/bin/python [--models raft pbft]
+    python tests/campaign/two_versions.py CHECKOUT [--models raft pbft]
 
 The other version must be one without editions of the law, such as the first release. Needs Mosquitto. For each model:
 
 1. On the other version's consortium file, both versions reach the same block after filings that the new law would
    judge differently.
-2. New law cannot be proposed while the other version runs.
-3. If it is adopted while that office is down, the office is cut off and never holds a different block.
-4. After its upgrade, the office catches up. The other version then ends on that store and on a new consortium file.
+2. New law cannot be proposed while the other version runs, nor while that office is down. They still agree.
+3. After its upgrade the law is adopted. The other version then ends on that store and on a new consortium file.
+4. On a snapshot from before the upgrade, the other version is in quarantine and cut off, and holds no different block.
 """
 
 import argparse
 import asyncio
 import io
+import os
+import shutil
 import subprocess
 import sys
 import time
@@ -63,7 +65,7 @@ def agree(offices=OFFICES):
 
 def upgrade(other, start, stop):
     for office in OFFICES:
-        start(office, other if office == "US" else sys.executable)
+        start(office, other if office == "US" else None)
     agree()
     at("PL", "file", "register right=chair kind=design owner=ann")
     for owner in ("ann", "bob"):
@@ -73,18 +75,22 @@ def upgrade(other, start, stop):
     assert "US runs a version" in at("EM", "law", "--propose", 4)
 
     stop("US")
-    for office in OFFICES[:3]:
-        until(lambda office=office: "US" not in ask(office, "law").editions, "US is not seen to be down")
-        at(office, "law", "--propose --without US")
-    since = ask("PL", "law").since
+    until(lambda: "US" not in ask("EM", "law").editions, "US is not seen to be down")
+    assert "US is down" in at("EM", "law", "--propose", 4)
+    data = Path("network/offices/US/data")
+    shutil.copytree(data, "snapshot")
     start("US", other)
-    until(lambda: "peer-outdated" in Path("EM.log").read_text(), "US is not reported")
-    at("PL", "file", "register right=table kind=design owner=ann")
-    time.sleep(5)
-    assert ask("US", "standing").height < since - 1, "US executed the decision"
+    at("PL", "file", "register right=stool kind=design owner=ann")
+    agree()
 
     stop("US")
-    start("US", sys.executable)
+    start("US", None)
+    for office in OFFICES[:3]:
+        until(lambda office=office: ask(office, "law").editions.get("US"), "US is not seen to be upgraded")
+        at(office, "law", "--propose")
+    since = ask("PL", "law").since
+    at("US", "file", "register right=lamp kind=trade-mark owner=ann")
+    at("PL", "file", "register right=table kind=design owner=ann")
     assert "challenged" in at("PL", "file", "oppose right=table by=bob")
     agree()
     stop("US")
@@ -94,20 +100,33 @@ def upgrade(other, start, stop):
     assert start("US", other, "new").wait(TIMEOUT_S) == 2
     assert "unknown key 'law'" in Path("US.log").read_text()
 
+    shutil.rmtree(data)
+    Path("snapshot").rename(data)
+    start("US", other)
+    until(lambda: "peer-outdated" in Path("EM.log").read_text(), "US is not reported")
+    until(lambda: not ask("US", "standing").may_vote, "US is not in quarantine")
+    time.sleep(3)
+    assert ask("US", "standing").height < since - 1, "US executed the decision"
+
+
+def started(checkout, words, **options):
+    """The command of this version, or of the one in `checkout`."""
+    environment = os.environ | ({"PYTHONPATH": str(checkout)} if checkout else {})
+    return subprocess.Popen([sys.executable, "-m", "ipchain", *words.split()], env=environment, **options)
+
 
 def play(other, model):
     Path("mixed.ipchain.yaml").write_text(
         f"ipchain: 1\ntitle: Mixed\nduration: 1 min\noffices: [EM, JP, PL, US]\nconsensus: {model}\n"
     )
-    words = ["network", "up", "mixed.ipchain.yaml", "--no-start", "--port", "8883"]
-    subprocess.run([other, "-m", "ipchain", *words], check=True, stdout=subprocess.DEVNULL)
+    assert not started(other, "network up mixed.ipchain.yaml --no-start --port 8883", stdout=subprocess.DEVNULL).wait()
     nodes = {}
 
-    def start(office, python, folder="network"):
+    def start(office, checkout, folder="network"):
         new = "" if Path("network/offices", office, "data").exists() else "--new"
         words = f"node {office} --consortium {folder}/consortium.yaml --broker {broker.address} --test-keys {new}"
         with Path(f"{office}.log").open("w") as log:
-            nodes[office] = subprocess.Popen([python, "-m", "ipchain", *words.split()], stdout=log, stderr=log)
+            nodes[office] = started(checkout, words, stdout=log, stderr=log)
         return nodes[office]
 
     def stop(office):
@@ -127,11 +146,11 @@ def play(other, model):
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("python", type=Path, help="the Python in which the other version is installed")
+    parser.add_argument("checkout", type=Path, help="a checkout of the other version")
     parser.add_argument("--models", nargs="+", choices=list(MODELS), default=list(MODELS))
     asked = parser.parse_args()
-    python = asked.python.absolute()
+    checkout = asked.checkout.absolute()
     for model in asked.models:
         with TemporaryDirectory() as folder, chdir(folder):
-            play(python, model)
+            play(checkout, model)
         print(f"{model}: all four steps hold", flush=True)

@@ -174,7 +174,7 @@ def test_4_without_the_extra_for_clusters(here, monkeypatch):
     monkeypatch.setitem(sys.modules, "dask.distributed", None)
     said = ipchain("run", "compared.ipchain.yaml", "--scheduler", "tcp://x:1", cwd=here)
     assert said.code == 4
-    assert "pip install 'ipchain[cluster]'" in said.err
+    assert "pip install 'dask[distributed]'" in said.err
 
 
 # ---- selection ------------------------------------------------------------------------------------
@@ -453,7 +453,7 @@ def test_without_the_extra_for_parquet_the_remedy_is_reported(here, monkeypatch)
     monkeypatch.setitem(sys.modules, "pyarrow", None)
     said = ipchain("export", "runs/healthy-5", "--to", "parquet", cwd=here)
     assert said.code == 4
-    assert "pip install 'ipchain[data]'" in said.err
+    assert "pip install pyarrow" in said.err
 
 
 def test_a_file_that_differs_is_not_overwritten(here):

@@ -37,7 +37,7 @@ def test_on_two_workers_of_a_cluster_the_rows_are_the_same(cluster):
 
 def test_without_the_extra_the_remedy_is_reported(monkeypatch):
     monkeypatch.setitem(sys.modules, "dask.distributed", None)
-    with pytest.raises(ComputerError, match=r"needs the extra 'cluster': pip install 'ipchain\[cluster\]'"):
+    with pytest.raises(ComputerError, match=r"needs Dask: pip install 'dask\[distributed\]'"):
         compare(small(), where=WorkerPool(scheduler="tcp://127.0.0.1:1"))
 
 

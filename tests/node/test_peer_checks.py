@@ -14,10 +14,14 @@ from ipchain.cli.law import law
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.governance.motions import Ballot, Motion, Upgrade
+from ipchain.identity.key_changes import RevokeKey, SignedChange, signature_of
+from ipchain.identity.purposes import KeyRole
 from ipchain.names import DAY, SECOND
 from ipchain.node import control_server
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused
+from ipchain.node.keys import renewed
+from ipchain.node.keys.key_store import open_key
 from ipchain.node.node import Node
 from ipchain.node.peer_checks import ClockWasSet, StatesDiffer
 from ipchain.node.status_page import ailment
@@ -135,7 +139,15 @@ async def test_offices_whose_states_differ_stop_unless_they_are_the_majority(tmp
             await start(AsyncExitStack(), network, ["PL"], "2026-11")
 
 
-async def test_a_vote_on_the_law_needs_every_office_and_can_be_lost(tmp_path, capsys):
+def revoke_consensus_key(network, office, after):
+    keys, name = network.folder / "keys" / office, network.consortium.network
+    recovery = open_key(keys, name, office, KeyRole.RECOVERY, None, test_keys=True)
+    change = RevokeKey(office, KeyRole.CONSENSUS, network.consortium.key_of(office, KeyRole.CONSENSUS))
+    signed = SignedChange(change, by_recovery=signature_of(change, name, office, recovery))
+    network.consortium = renewed(network.consortium, [signed], after)
+
+
+async def test_a_vote_on_the_law_needs_every_office_with_a_key_and_can_be_lost(tmp_path, capsys):
     async def command(office, **flags):
         await asyncio.to_thread(law, office, data=network.data(office), **flags)
         return capsys.readouterr().out
@@ -148,8 +160,12 @@ async def test_a_vote_on_the_law_needs_every_office_and_can_be_lost(tmp_path, ca
                 await command("EM", vote="yes")
             with pytest.raises(ComputerError, match="PL is down"):
                 await command("EM", propose=True)
+        revoke_consensus_key(network, "PL", network.running["EM"].office.height)
+        async with AsyncExitStack() as stack:
+            await start(stack, network, OFFICES[:3])
+            await everywhere(network, OFFICES[:3], lambda node: len(node.law_status(0).editions) == 3)
             for _ in range(2):
-                assert "open (EM yes)" in await command("EM", propose=True, without="PL")
+                assert "open (EM yes)" in await command("EM", propose=True)
             with pytest.raises(UsageError, match="voted already"):
                 await command("EM", vote="no")
             await everywhere(network, OFFICES[:3], lambda node: node.law_status(0).motion)
