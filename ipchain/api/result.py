@@ -36,9 +36,10 @@ from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.folder import point_latest, ready
 from ipchain.report.markdown import ENDED, VERDICTS, answer_lines, expected, headword, how_many_hold
-from ipchain.report.page import story
 from ipchain.report.page.render import page
 from ipchain.report.page.scorecard import STREAMS, shows
+from ipchain.report.page.sections import Reader
+from ipchain.report.page.story import MOST_CAPTIONS, outcome_of
 from ipchain.report.page.words import Words
 from ipchain.report.provenance import Making, Provenance, provenance, reproduce_run
 from ipchain.report.run_files import file_run
@@ -128,7 +129,9 @@ def assert_that(summary: Summary, reproduce: str) -> None:
 def result_shown(dossier: RunData, summary: Summary) -> Markup:
     """The verdict, the checks and a small timeline."""
     told = [check for check in summary.checks if not check.built_in or check.needs_attention]
-    shown = story.shows(dossier, Words("en"))
+    end = max(1, summary.ended_at_us)
+    steps = [(step.due_us, step) for step in dossier.story.steps[:MOST_CAPTIONS] if step.due_us is not None]
+    faults = [(fault.began_us, fault) for fault in dossier.story.faults if fault.began_us is not None]
     return rendered(
         "result.html.j2",
         summary=summary,
@@ -138,7 +141,9 @@ def result_shown(dossier: RunData, summary: Summary) -> Markup:
         ended=ENDED.get(summary.ended, ""),
         checks=[(VERDICTS[check.verdict], check) for check in told],
         silent=len(summary.checks) - len(told),
-        drawing=None if shown is None else shown.drawing,
+        steps=[(100 * due / end, outcome_of(step.outcome)[1]) for due, step in steps],
+        faults=[(100 * at / end, 100 * ((fault.ended_us or end) - at) / end, fault.say.en) for at, fault in faults],
+        end=Words("en").time(end),
         simulated=summary.note,
     )
 
@@ -362,13 +367,14 @@ class Result:
 
     # ---- what people read of it --------------------------------------------------------------------
 
-    def report(self, lang: str = "") -> Page:
+    def report(self, lang: str = "", *, reader: Reader = "member") -> Page:
         """The page of the run, in `en` or `zh`; without a language, in the scenario's. Raises UsageError.
 
+        `reader` is `member`, `researcher` or `engineer`.
         Nothing is written: `r.report().save("cable-cut.html")` does that.
         """
         language = language_of(lang) if lang else self._dossier.language
-        return Page(page(self._dossier, language), language)
+        return Page(page(self._dossier, language, reader), language)
 
     @property
     def path(self) -> Path | None:

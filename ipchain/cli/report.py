@@ -27,7 +27,7 @@ def report(
     *,
     lang: Lang = "",
     reader: Annotated[
-        Reader, flag("--for", help="Whose sections start open: member, researcher or engineer.")
+        Reader, flag("--for", help="Whose page it is: member, researcher or engineer.")
     ] = USUAL_READER,
     output: Annotated[Path | None, flag("--output", "-o", help="Write the page here.")] = None,
     open_it: Open = False,

@@ -35,7 +35,7 @@ def test_the_sheet_and_the_page_say_so_too():
     assert wording("terminal.broke-in", cells="trusting") + "." in sheet
     assert "| trusting | SPLIT; a guarantee broke: same-ledger" in sheet
     page = unescape(html(text=LIED_TO).decode())
-    assert page.count(wording("verdict.holds-but")) == 2  # over all, and in the one cell
+    assert page.count(wording("verdict.holds-but")) == 3  # in the tab, over all, and in the one cell
     assert "In trusting a guarantee broke" in page
 
 

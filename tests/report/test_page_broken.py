@@ -3,13 +3,14 @@
 from functools import cache
 
 import pytest
+from msgspec.structs import replace
 from page_reader import scenario_of
 from wording import wording
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.markdown import how_many_hold
-from ipchain.report.page.verdict import shows
+from ipchain.report.page.verdict import shows, top
 from ipchain.report.page.words import Words
 from ipchain.report.summary import made_from, summarise
 
@@ -40,25 +41,18 @@ def played(more=""):
     return result, summarise(result, made_from(result, b""), None)
 
 
-@pytest.mark.parametrize(
-    ("more", "split"),
-    [
-        ("", "The register split"),
-        ("  - {id: it-splits, violates: same-ledger}\n", "A guarantee broke, as the scenario expects"),
-    ],
-)
-def test_a_split_register_is_the_first_answer_although_nothing_promised_broke(more, split):
+@pytest.mark.parametrize("more", ["", "  - {id: it-splits, violates: same-ledger}\n"])
+def test_a_split_register_raises_the_alarm_although_nothing_promised_broke(more):
     result, summary = played(more)
     assert summary.verdict == "holds"
     dossier = collect_run_data(result, summary)
     told = {language: shows(dossier, Words(language)) for language in ("en", "zh")}
     english, chinese = told["en"], told["zh"]
 
-    assert english.tone == chinese.tone == "not-tested"
-    assert english.word == wording("verdict.holds-but")
-    said = " ".join(english.remarks)
-    assert f"At 0:10.659 of the run, at Pacifica, Rivana: {split}" in said
-    assert "does not protect against lies" in said
+    assert top(dossier, Words("en")).is_alarm
+    assert top(replace(dossier, answer=None), Words("en")).answer == (wording("verdict.holds-but"),)
+    assert english.first.lead == "At 0:10.659 of the run, at Pacifica, Rivana:"
+    assert "does not protect against lies" in " ".join(english.remarks)
     assert "不能防范谎言" in " ".join(chinese.remarks)
     for one in told.values():
         assert one.first is not None

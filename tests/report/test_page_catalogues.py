@@ -12,7 +12,6 @@ from markupsafe import Markup
 import ipchain.report
 from ipchain.errors import InvariantViolation, UsageError
 from ipchain.report.page.glossary import terms
-from ipchain.report.page.sections import SECTIONS
 from ipchain.report.page.words import Words, quoted
 from ipchain.sentences.catalogue import catalogue, language_of, section
 from ipchain.sentences.glossary import glossary
@@ -41,12 +40,12 @@ def keys_in_templates():
 
 
 def test_every_key_that_is_asked_for_is_in_the_catalogue():
-    asked = keys_in_modules() | keys_in_templates() | {section.title for section in SECTIONS}
+    asked = keys_in_modules() | keys_in_templates()
     assert asked - PAGE_KEYS == set()
 
 
 def test_every_key_of_the_catalogue_is_asked_for():
-    asked = keys_in_modules() | keys_in_templates() | {section.title for section in SECTIONS}
+    asked = keys_in_modules() | keys_in_templates()
     assert PAGE_KEYS - asked == set()
 
 

@@ -62,7 +62,7 @@ class TestTheMatrix:
         rows = act("licence-record-matrix", "record-licence", language).rows
         assert len(rows) == 11
         assert [row.tone for row in rows].count("good") == 3
-        assert [row.tone for row in rows].count("stop") == 8
+        assert [row.tone for row in rows].count("none") == 8
         for row in rows:
             assert row.reason
             assert "WIPO Madrid licence page" in row.grounds[0]

@@ -16,7 +16,7 @@ from ipchain.report.data import messages
 from ipchain.report.data.file import as_json
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.page.render import page
-from ipchain.report.page.sections import SECTIONS
+from ipchain.report.page.sections import FOLDS, SECTIONS
 from ipchain.rights.reasons import REASONS
 
 VOID = {
@@ -64,7 +64,7 @@ class Outline(HTMLParser):
 
 @pytest.fixture(scope="module", params=ALL, ids="-".join)
 def outline(request):
-    return Outline(html(*request.param).decode())
+    return Outline(html(*request.param, "researcher").decode())
 
 
 def test_every_element_is_closed_where_it_was_opened(outline):
@@ -113,18 +113,27 @@ def test_every_drawing_says_in_words_what_it_shows(outline):
             assert attributes.get("aria-label") or attributes.get("aria-labelledby"), attributes
 
 
-def test_every_section_stands_in_the_contents_in_order(outline):
-    sections = [attributes["id"] for tag, attributes, _ in outline.elements if tag == "section"]
-    links = [attributes["href"][1:] for tag, attributes, inside in outline.elements if tag == "a" and "nav" in inside]
-    assert links == sections
-    known = [section.id for section in SECTIONS]
-    assert [one for one in sections if one in known] == [one for one in known if one in sections]
-    assert sections[-1] == "glossary"
+@pytest.mark.parametrize("reader", FOLDS)
+def test_a_reader_gets_its_own_folds_in_its_order_each_with_a_finding(reader):
+    text = html("holding", "en", reader).decode()
+    folds = re.findall(r'<section id="([\w-]+)"[^>]*>\n<details[^>]*>\n<summary>.*?class="finding">(.*?)</span>', text)
+    assert [name for name, _ in folds if name != "glossary"] == list(FOLDS[reader])
+    assert all(finding for _, finding in folds)
+
+
+def test_a_member_gets_the_law_and_an_engineer_the_messages():
+    member, engineer = (html("holding", "en", reader).decode() for reader in ("member", "engineer"))
+    assert '<section id="legal"' in member
+    assert '<section id="legal"' not in engineer
+    assert "space-time-data" in engineer
+    assert "space-time-data" not in member
+    assert not re.search(r'<details class="fold[^>]* open>', member)
+    assert set(FOLDS["researcher"]) == set(SECTIONS)
 
 
 @pytest.mark.parametrize(("name", "language"), ALL)
-def test_a_page_is_smaller_than_three_megabytes(name, language):
-    assert len(html(name, language)) < 3_000_000
+def test_the_longest_page_is_smaller_than_a_megabyte(name, language):
+    assert len(html(name, language, "researcher")) < 1_000_000
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
@@ -174,9 +183,10 @@ def test_every_page_says_that_it_is_simulated_and_sends_nothing():
         ("untested", "Not fully tested", wording("verdict.first-untested")),
     ],
 )
-def test_the_verdict_and_the_first_thing_that_went_wrong_stand_first(name, word, first):
-    section = html(name).decode().partition('<section id="verdict"')[2].partition("</section>")[0]
-    assert f"<span>{word}</span>" in section
+def test_without_a_stored_answer_the_verdict_and_the_first_thing_that_went_wrong_stand_first(name, word, first):
+    text = page(msgspec.structs.replace(dossier(name), answer=None), "en").decode()
+    section = text.partition('<section id="verdict"')[2].partition("</section>")[0]
+    assert f'<span class="sentence">{word}</span>' in text
     assert first in section
     assert pattern("power.nobody-blocks").search(section)
 
@@ -187,13 +197,6 @@ def test_what_went_wrong_first_names_moment_office_fault_and_reason():
     assert "refused because no-part-here" in section
     assert "The owner has paid" in section
     assert 'href="#check-1"' in section
-
-
-def test_the_reader_only_decides_which_sections_start_open():
-    pages = {reader: html("holding", "en", reader).decode() for reader in ("member", "researcher", "engineer")}
-    assert len(set(pages.values())) == 3
-    closed = {text.replace('<details class="fold" open>', '<details class="fold">') for text in pages.values()}
-    assert len(closed) == 1
 
 
 def test_a_refused_attempt_stands_in_its_place_in_the_life_of_the_right():
@@ -221,8 +224,8 @@ def test_a_long_story_is_thinned_with_a_note_and_the_name_of_the_data():
         msgspec.structs.replace(step, id=f"{step.id}-{turn}") for turn in range(60) for step in long.story.steps
     )
     text = page(msgspec.structs.replace(long, story=msgspec.structs.replace(long.story, steps=steps)), "en").decode()
-    assert text.count('class="beat beat-') == 240
-    assert wording("page.more-left-out", count=182, file="data/events.jsonl") in text
+    assert text.count('<tr class="request">') == 240
+    assert wording("page.more-left-out", count=181, file="data/events.jsonl") in text
 
 
 def test_the_window_of_messages_has_a_length_also_for_what_failed_at_the_very_end():
@@ -242,5 +245,5 @@ def test_what_a_message_costs_beside_its_way_is_told_where_the_scenario_gives_it
         ),
     )
 
-    assert told in page(costed, language).decode()
-    assert told not in html("holding", language).decode()
+    assert told in page(costed, language, "engineer").decode()
+    assert told not in html("holding", language, "engineer").decode()

@@ -12,22 +12,16 @@ from datetime import date
 from fractions import Fraction
 from typing import Final
 
-from markupsafe import Markup
-
 from ipchain.report.comparison import page_figures as comparison_figures
 from ipchain.report.comparison.data import BrokenRun, ComparisonShown, Example
 from ipchain.report.comparison.page_figures import bound, count, seeds_named, warm_up
 from ipchain.report.data.localized import LocalizedText
-from ipchain.report.page import glossary
-from ipchain.report.page.frame import Part, asset, environment, own_in, policy, said_in, style_with
-from ipchain.report.page.render import TRANSPORTS
+from ipchain.report.page.frame import Part, Top, framed, own_in, rendered
+from ipchain.report.page.setting import TRANSPORTS
 from ipchain.report.page.verdict import VERDICT_WORDS
 from ipchain.report.page.words import Words
 from ipchain.report.summary import CheckWord, VerdictWord
-from ipchain.sentences.catalogue import Language, language_tag
-
-STYLES: Final = ("page/assets/page.css", "charts/style.css", "page/assets/comparison.css")
-SCRIPTS: Final = ("page/assets/page.js", "page/assets/comparison.js")
+from ipchain.sentences.catalogue import Language
 
 CHECK_WORDS: Final[Mapping[CheckWord, str]] = {
     "holds": "comparison.word-holds",
@@ -40,15 +34,6 @@ _ENDED: Final[Mapping[str, str]] = {
     "budget": "comparison.budget",
     "failed": "comparison.failed",
 }
-
-
-@dataclass(frozen=True, slots=True)
-class _Head:
-    """The fields that the page template needs for its header."""
-
-    title: str
-    description: str
-    ipchain: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,56 +93,42 @@ class CheckRow:
 def comparison_page(shown: ComparisonShown, language: Language) -> bytes:
     """The page in UTF-8: the same bytes for the same comparison."""
     words, summary = Words(language), shown.summary
-    origin = summary.made_from
-    head = _Head(summary.title, summary.description, origin.ipchain)
-    style = style_with(STYLES, f"{origin.scenario} · {summary.runs_sha256[:16]}")
-    script = asset(SCRIPTS)
-    whole = (
-        environment()
-        .get_template("page.html.j2")
-        .render(
-            **_context(shown, head, words),
-            language=language_tag(language),
-            verdict_word=words.say(VERDICT_WORDS[summary.verdict]),
-            eyebrow=words.say("comparison.report"),
-            made_by=words.say("comparison.made-by", version=origin.ipchain),
-            facts=tuple(_facts(shown, words)),
-            parts=tuple(_parts(shown, head, words)),
-            style=Markup(style),  # noqa: S704 - our own assets, and escapes of CSS
-            script=Markup(script),  # noqa: S704 - our own assets
-            policy=policy(style, script),
-        )
+    origin, verdict = summary.made_from, _verdict(shown, words)
+    top = Top(
+        tab=words.say("page.tab", verdict=verdict.word, title=summary.title),
+        question=own_in(summary.title, shown.writer, words),
+        answer=(verdict.sentence,),
+        lines=(
+            (words.say("verdict.expected"), verdict.word),
+            *((words.say("verdict.note"), remark) for remark in verdict.remarks),
+        ),
+        is_alarm=verdict.tone == "does-not-hold",
     )
-    return whole.encode()
+    return framed(
+        words,
+        top,
+        first=rendered("comparison-verdict.html.j2", words, shown.writer, it=verdict),
+        parts=tuple(_parts(shown, words)),
+        sheet_head=f"{origin.scenario} · {summary.runs_sha256[:16]}",
+        made_by=words.say("comparison.made-by", version=origin.ipchain),
+        version=origin.ipchain,
+        styles=("page/assets/comparison.css",),
+        scripts=("page/assets/comparison.js",),
+    )
 
 
 _Shows = Callable[[ComparisonShown, Words], object | None]
 
 
-def _parts(shown: ComparisonShown, head: _Head, words: Words) -> Iterator[Part]:
-    context = _context(shown, head, words)
-    seen: list[str] = []
-    for name, title, shows, folds in _SECTIONS:
+def _parts(shown: ComparisonShown, words: Words) -> Iterator[Part]:
+    for name, title, shows in _SECTIONS:
         it = shows(shown, words)
-        if it is None:
-            continue
-        body = Markup(environment().get_template(f"comparison-{name}.html.j2").render(it=it, **context))  # noqa: S704 - escaped by its template
-        seen.append(body.striptags())
-        yield Part(f"comparison-{name}", words.say(title), body, folds, is_open=True)
-    terms = glossary.terms(" ".join(seen), words.language)
-    body = Markup(environment().get_template("glossary.html.j2").render(it=terms, **context))  # noqa: S704 - the same
-    yield Part("glossary", words.say("glossary.title"), body, folds=True, is_open=False)
-
-
-def _context(shown: ComparisonShown, head: _Head, words: Words) -> dict[str, object]:
-    """The variables of every template."""
-    return {
-        "head": head,
-        "words": words,
-        "say": words.say,
-        "said": lambda sentence: said_in(sentence, shown.writer, words),
-        "own": lambda text: own_in(text, shown.writer, words),
-    }
+        if it is not None:
+            body = rendered(f"comparison-{name}.html.j2", words, shown.writer, it=it)
+            yield Part(f"comparison-{name}", words.say(title), "", body)
+    facts = {"facts": tuple(_facts(shown, words))}
+    body = rendered("setting.html.j2", words, shown.writer, it=facts, head=shown.summary)
+    yield Part("setting", words.say("setting.title"), "", body)
 
 
 def _facts(shown: ComparisonShown, words: Words) -> Iterator[tuple[str, str]]:
@@ -361,13 +332,12 @@ def _reproduce(shown: ComparisonShown, words: Words) -> object:
     return {"command": shown.command, "hashes": hashes, "files": files}
 
 
-_SECTIONS: Final[tuple[tuple[str, str, _Shows, bool], ...]] = (
-    ("verdict", "comparison.title", _verdict, False),
-    ("checks", "comparison.title-checks", _checks, True),
-    ("figures", "comparison.title-figures", comparison_figures.figures, True),
-    ("only", "comparison.title-only", _only, True),
-    ("seeds", "comparison.title-seeds", _seeds, True),
-    ("measured", "comparison.title-measured", _measured, True),
-    ("reproduce", "comparison.title-reproduce", _reproduce, True),
+_SECTIONS: Final[tuple[tuple[str, str, _Shows], ...]] = (
+    ("checks", "comparison.title-checks", _checks),
+    ("figures", "comparison.title-figures", comparison_figures.figures),
+    ("only", "comparison.title-only", _only),
+    ("seeds", "comparison.title-seeds", _seeds),
+    ("measured", "comparison.title-measured", _measured),
+    ("reproduce", "comparison.title-reproduce", _reproduce),
 )
-"""Sections in their order: name, key of the title, what it shows (None: left out), whether it folds."""
+"""Sections in their order: name, key of the title, what it shows (None: left out)."""

@@ -10,6 +10,7 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
+from ipchain.report.answer.model import Answer
 from ipchain.report.data.governance import Governance, gather_governance
 from ipchain.report.data.head import Head, gather_head
 from ipchain.report.data.interop import InteropShown, gather_interop
@@ -64,6 +65,7 @@ class RunData(Struct, frozen=True, kw_only=True):
     note: str
     language: Annotated[Language, Meta(description="of the page that the run wrote; the dossier has them all")]
     head: Head
+    answer: Answer | None = None
     must_hold: MustHold
     story: Story
     rights: Rights
@@ -96,6 +98,7 @@ def collect_run_data(result: Result, summary: Summary | None = None, language: L
         note=summary.note,
         language=language or or_english(result.scenario.language),
         head=gather_head(result, summary),
+        answer=summary.answer,
         must_hold=gather_must_hold(result, summary),
         story=story,
         rights=gather_rights(result, story),

@@ -138,7 +138,7 @@ class Refused:
 class View:
     """The constitution and the motions."""
 
-    model: str
+    finding: str
     columns: tuple[Column, ...]
     voters: tuple[Voter, ...]
     rules: tuple[Rule, ...]
@@ -151,8 +151,12 @@ def shows(dossier: RunData, words: Words) -> View:
     governance, called = dossier.governance, DisplayNames(dossier.head, words)
     columns = tuple(_column(house, words) for house in governance.houses)
     veto = governance.rules[0].veto if governance.rules else ()
+    adopted, total = sum(motion.outcome == "adopted" for motion in governance.motions), len(governance.motions)
+    motions = (
+        words.say("governance.count", adopted=adopted, total=total) if total else words.say("governance.no-motions")
+    )
     return View(
-        model=words.say(MODELS.get(governance.model, "governance.own-model")),
+        finding=words.sentences(words.say(MODELS.get(governance.model, "governance.own-model")), motions),
         columns=columns,
         voters=tuple(_voters(dossier, columns, veto, words, called)),
         rules=tuple(_rule(rule, words, called) for rule in governance.rules),

@@ -5,6 +5,7 @@ The data come from `ipchain.report.data.legal`.
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from fractions import Fraction
 from typing import Final
 
@@ -19,7 +20,7 @@ from ipchain.scenario.yaml.values import legal_term
 
 ANSWERS: Final[Mapping[str, tuple[str, str]]] = {
     "yes": ("legal.has-effect", "good"),
-    "no": ("legal.no-effect", "stop"),
+    "no": ("legal.no-effect", "none"),
     "unknown": ("legal.unknown-effect", "not-tested"),
 }
 """By answer, the key of its word and its tone."""
@@ -190,8 +191,8 @@ def _settled(lives: Sequence[LifeRow], words: Words, called: DisplayNames) -> Gr
             life.right,
             called.office(life.office),
             _opposition(life, words),
-            words.say("legal.no-day") if life.protected_on is None else words.date(life.protected_on),
-            words.say("legal.still-open") if life.settled_on is None else words.date(life.settled_on),
+            words.say("legal.no-day") if life.protected_on is None else _dated(life.protected_on, life, words),
+            words.say("legal.still-open") if life.settled_on is None else _dated(life.settled_on, life, words),
             words.say("legal.no-day") if life.days is None else words.number(life.days),
             words.say(PHASES[life.opposed_while]),
             status(life.state, words),
@@ -199,6 +200,12 @@ def _settled(lives: Sequence[LifeRow], words: Words, called: DisplayNames) -> Gr
         for life in lives
     )
     return Grid("legal-settled", words.say("legal.settled"), finding, head, rows, words.say("legal.settled-note"))
+
+
+def _dated(day: date, life: LifeRow, words: Words) -> str:
+    """A day that follows from the office's rule on opposition, marked if that rule is unverified."""
+    said = words.date(day)
+    return words.say("legal.with-doubt", fact=said) if life.confidence == "unverified" else said
 
 
 def _opposition(life: LifeRow, words: Words) -> str:
@@ -278,11 +285,12 @@ def value_said(value: str, words: Words) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One act at one office."""
+    """One act at one office. `doubt` is the weakest confidence of the answer's grounds; empty if all are verified."""
 
     office: str
     tone: str
     answer: str
+    doubt: str
     since: str
     gap: str
     kind: str
@@ -317,7 +325,6 @@ class LegalView:
     """What the template shows."""
 
     finding: str
-    matrix: Grid | None
     acts: tuple[Act, ...]
     left_out: int
     deals_finding: str
@@ -335,16 +342,16 @@ def shows(dossier: RunData, words: Words) -> LegalView | None:
         return None
     called = DisplayNames(dossier.head, words)
     least, acts = _least(legal), _in_order(legal)
+    tables = tuple(grids(legal, words, called))
     return LegalView(
-        finding=_both_stand(legal, words) if legal.coexisting and least is None else _finding(least, words),
-        matrix=_matrix(acts, words) if acts else None,
+        finding=_table_finding(tables, words) if least is None else _finding(least, words),
         acts=tuple(
             _act(act, f"legal-act-{number}", words, called, is_open=act is least) for number, act in enumerate(acts, 1)
         ),
         left_out=legal.left_out,
         deals_finding=_whole(legal, words),
         deals=tuple(_deal(deal, words) for deal in legal.deals),
-        grids=tuple(grids(legal, words, called)),
+        grids=tables,
     )
 
 
@@ -355,9 +362,15 @@ def _least(legal: LegalShown) -> ActShown | None:
     return min(acts, key=lambda act: (Fraction(len(act.has), len(act.rows)), -len(act.rows)), default=None)
 
 
-def _finding(least: ActShown | None, words: Words) -> str:
-    if least is None:
-        return words.say("legal.nothing-recorded")
+def _table_finding(tables: Sequence[Grid], words: Words) -> str:
+    """Without an act: the finding on identical marks or claims, else on opposition."""
+    found = {table.id: table.finding for table in tables}
+    first = found.get("legal-coexisting") or found.get("legal-claims") or found.get("legal-settled")
+    return first or words.say("legal.nothing-recorded")
+
+
+def _finding(least: ActShown, words: Words) -> str:
+    doubted = sum(doubt_of(row) == CONFIDENCE["unverified"] for row in least.rows)
     said = words.say(
         "legal.least",
         step=least.step,
@@ -365,7 +378,11 @@ def _finding(least: ActShown | None, words: Words) -> str:
         of=len(least.rows),
         share=words.share(Fraction(len(least.has), len(least.rows))),
     )
-    return words.sentences(said, words.say("legal.stolen")) if least.contestable else said
+    return words.sentences(
+        said,
+        words.say("legal.stolen") if least.contestable else "",
+        words.say("legal.doubted", count=doubted) if doubted else "",
+    )
 
 
 def _in_order(legal: LegalShown) -> list[ActShown]:
@@ -373,22 +390,9 @@ def _in_order(legal: LegalShown) -> list[ActShown]:
     return sorted(legal.acts, key=lambda act: act.verb == "extend")
 
 
-def _matrix(acts: Sequence[ActShown], words: Words) -> Grid:
-    """Acts by offices: whether each has effect there; a stroke where the act does not concern the office."""
-    offices = sorted({row.office for act in acts for row in act.rows})
-    answers = {
-        (act.step, row.office): _answer(row, words, contestable=act.contestable)[0] for act in acts for row in act.rows
-    }
-    rows = tuple(
-        (act.step, *(answers.get((act.step, office), words.say("legal.no-day")) for office in offices)) for act in acts
-    )
-    head = (words.say("legal.head-act"), *offices)
-    return Grid("legal-matrix", words.say("legal.matrix"), "", head, rows)
-
-
 def _act(act: ActShown, anchor: str, words: Words, called: DisplayNames, *, is_open: bool) -> Act:
     by_answer = {
-        answer: words.list(row.office for row in act.rows if row.has_effect == answer) or words.say("legal.nowhere")
+        answer: called.offices(row.office for row in act.rows if row.has_effect == answer) or words.say("legal.nowhere")
         for answer in ANSWERS
     }
     finding = words.say(
@@ -424,7 +428,13 @@ def _facts(act: ActShown, words: Words, called: DisplayNames) -> Iterator[str]:
         yield words.say("legal.collides", steps=words.list(act.conflicts))
 
 
-def _answer(row: EffectRow, words: Words, *, contestable: bool) -> tuple[str, str]:
+def doubt_of(row: EffectRow) -> str:
+    """The key of the weakest confidence among the grounds of an answer; empty if all are verified."""
+    given = {ground.confidence for ground in row.grounds}
+    return next((CONFIDENCE[word] for word in ("unverified", "inferred", "secondary") if word in given), "")
+
+
+def answer_of(row: EffectRow, words: Words, *, contestable: bool) -> tuple[str, str]:
     """The act's effect at the office, and its tone. An act signed with a stolen key is never shown as safe."""
     if contestable and row.has_effect == "yes":
         return words.say("legal.contestable-effect"), "wait"
@@ -433,11 +443,12 @@ def _answer(row: EffectRow, words: Words, *, contestable: bool) -> tuple[str, st
 
 
 def _row(row: EffectRow, words: Words, called: DisplayNames, *, contestable: bool = False) -> Row:
-    answer, tone = _answer(row, words, contestable=contestable)
+    answer, tone = answer_of(row, words, contestable=contestable)
     return Row(
         office=words.say("legal.office-code", office=called.office(row.office), code=row.office),
         tone=tone,
         answer=answer,
+        doubt=doubt_of(row),
         since=words.say("legal.no-day") if row.since is None else words.date(row.since),
         gap=_gap(row, words),
         kind=words.say(CLASSES[row.effect]),

@@ -82,6 +82,7 @@ class Row:
 class View:
     """The table, and what one must know to read it."""
 
+    finding: str
     facts: tuple[tuple[str, str], ...]
     paper: str
     promise: LocalizedText
@@ -92,6 +93,7 @@ class View:
 def shows(dossier: RunData, words: Words) -> View:
     """Every metric of the closed list, also those that saw nothing."""
     return View(
+        finding=words.say("measured.lead"),
         facts=tuple(_facts(dossier, words)),
         paper=dossier.measured.assumed.paper,
         promise=dossier.head.promise,

@@ -7,7 +7,7 @@ from typing import Any, Final
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.must_hold import Shown
 from ipchain.report.data.run import RunData
-from ipchain.report.page.verdict import anchor
+from ipchain.report.page.verdict import anchor, counted
 from ipchain.report.page.words import Words
 from ipchain.report.summary import CheckWord
 
@@ -59,6 +59,7 @@ class Row:
 class View:
     """Expectations in the order of the file; guarantees folded below, open when one of them needs to be seen."""
 
+    finding: str
     rows: tuple[Row, ...]
     guarantees: tuple[Row, ...]
     guarantees_said: str
@@ -78,6 +79,7 @@ def shows(dossier: RunData, words: Words) -> View:
     if idle:
         said = words.sentences(said, words.say("must-hold.guarantees-idle", count=idle))
     return View(
+        finding=counted(held, words),
         rows=tuple(_row(check, anchor(held, check), words) for check in held.expectations),
         guarantees=tuple(_row(check, anchor(held, check), words) for check in guarantees),
         guarantees_said=said,

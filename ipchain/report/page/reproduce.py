@@ -10,7 +10,7 @@ from ipchain.report.page.words import Words
 class View:
     """What to know first, the command, the hashes by name, the citation, and the files beside this page."""
 
-    lead: str
+    finding: str
     command: str
     hashes: tuple[tuple[str, str], ...]
     citation: str
@@ -23,7 +23,7 @@ def shows(dossier: RunData, words: Words) -> View:
     origin = {"version": head.ipchain, "scenario": head.scenario, "seed": str(head.seed)}
     is_live = head.live is not None
     return View(
-        lead=words.say("reproduce.lead-live" if is_live else "reproduce.lead"),
+        finding=words.say("reproduce.lead-live" if is_live else "reproduce.lead"),
         command=made.command,
         hashes=(
             *(() if is_live else ((words.say("reproduce.trace"), made.trace_sha256),)),

@@ -1,14 +1,12 @@
-"""The table of the page's sections, in order.
+"""The folds of a run's page, and which reader gets which, in the order in which that reader asks.
 
-A section has a template `templates/<id>.html.j2`, a catalogue section `[<id>]` with at least `title`, and a function
-that builds its view from the run data. If the function returns None, the section is omitted.
-
-The template gets `it` (the view), `words` and `say` (= `words.say`). The page adds the heading and frame.
+A section builds its view from the run data; if it returns None, the fold is omitted. The view's `finding` stands under
+the title, also while the fold is closed. The template gets the view as `it`.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Final, Literal
+from typing import Final, Literal, Protocol, TypeVar
 
 from markupsafe import Markup
 
@@ -16,7 +14,7 @@ from ipchain.report.charts.lag import lag_in_entries, lag_in_time
 from ipchain.report.charts.latency import latency_by_cut, latency_distribution, latency_over_time
 from ipchain.report.charts.leaders import leaders_over_time, leading_shares
 from ipchain.report.charts.plot import Figure
-from ipchain.report.charts.space_time import space_time as diagram
+from ipchain.report.charts.space_time import space_time
 from ipchain.report.charts.space_time_data import space_time_data
 from ipchain.report.charts.throughput import throughput_over_time
 from ipchain.report.data.run import RunData
@@ -30,96 +28,120 @@ from ipchain.report.page import (
     reproduce,
     rights,
     scorecard,
+    setting,
     story,
-    verdict,
 )
 from ipchain.report.page.words import Words
 
 
+class View(Protocol):
+    """What a section shows."""
+
+    @property
+    def finding(self) -> str:
+        """The section's result in a sentence or two."""
+
+
 @dataclass(frozen=True, slots=True)
-class SpaceTime:
-    """The diagram, and the events around it as JSON for the script of the page."""
+class Charts:
+    """A section of charts. `events` is JSON for the script of the space-time diagram."""
 
-    figure: Figure
-    events: Markup
+    figures: tuple[Figure, ...]
+    events: Markup | None = None
 
-
-def lag(dossier: RunData, words: Words) -> tuple[Figure, ...] | None:
-    """How far each office was behind, in entries and in time."""
-    if dossier.lag is None:
-        return None
-    return lag_in_entries(dossier.lag, words), lag_in_time(dossier.lag, words)
+    @property
+    def finding(self) -> str:
+        """That of the first chart."""
+        return self.figures[0].finding
 
 
-def latency(dossier: RunData, words: Words) -> tuple[Figure, ...] | None:
-    """How long requests took: distribution, cuts, one by one."""
-    if dossier.latency is None:
-        return None
-    return (
-        latency_distribution(dossier.latency, words),
-        latency_by_cut(dossier.latency, words),
-        latency_over_time(dossier.latency, words),
-    )
+_Data = TypeVar("_Data")
 
 
-def throughput(dossier: RunData, words: Words) -> tuple[Figure, ...] | None:
-    """Requests per second, and how many waited."""
-    return None if dossier.throughput is None else (throughput_over_time(dossier.throughput, words),)
+def _charts(data: _Data | None, words: Words, *charts: Callable[[_Data, Words], Figure]) -> Charts | None:
+    return None if data is None else Charts(tuple(chart(data, words) for chart in charts))
 
 
-def space_time(dossier: RunData, words: Words) -> SpaceTime | None:
-    """Messages as arrows between the lanes of the offices."""
-    if dossier.messages is None:
-        return None
-    return SpaceTime(diagram(dossier.messages, words), space_time_data(dossier.messages, words))
+def _lag(dossier: RunData, words: Words) -> Charts | None:
+    return _charts(dossier.lag, words, lag_in_entries, lag_in_time)
 
 
-def leaders(dossier: RunData, words: Words) -> tuple[Figure, ...] | None:
-    """Who led when, and how the time was shared."""
-    if dossier.leaders is None:
-        return None
-    return leaders_over_time(dossier.leaders, words), leading_shares(dossier.leaders, words)
+def _latency(dossier: RunData, words: Words) -> Charts | None:
+    return _charts(dossier.latency, words, latency_distribution, latency_by_cut, latency_over_time)
 
 
-Reader = Literal["member", "researcher", "engineer"]
-"""Who reads: a member of a working group, a researcher, an engineer."""
+def _throughput(dossier: RunData, words: Words) -> Charts | None:
+    return _charts(dossier.throughput, words, throughput_over_time)
+
+
+def _leaders(dossier: RunData, words: Words) -> Charts | None:
+    return _charts(dossier.leaders, words, leaders_over_time, leading_shares)
+
+
+def _space_time(dossier: RunData, words: Words) -> Charts | None:
+    messages = dossier.messages
+    return None if messages is None else Charts((space_time(messages, words),), space_time_data(messages, words))
 
 
 @dataclass(frozen=True, slots=True)
 class Section:
-    """One section. `open_for` says for which readers it starts open; one that does not fold is always open."""
+    """The key of a section's title, its view, and its template."""
 
-    id: str
-    shows: Callable[[RunData, Words], object | None]
-    open_for: tuple[Reader, ...] = ("member", "researcher", "engineer")
-    folds: bool = True
-
-    @property
-    def template(self) -> str:
-        """The name of its template."""
-        return f"{self.id}.html.j2"
-
-    @property
-    def title(self) -> str:
-        """The key of its heading."""
-        return f"{self.id}.title"
+    title: str
+    shows: Callable[[RunData, Words], View | None]
+    template: str = "charts.html.j2"
 
 
-SECTIONS: Final = (
-    Section("verdict", verdict.shows, folds=False),
-    Section("must-hold", must_hold.shows, folds=False),
-    Section("story", story.shows, ("member", "researcher")),
-    Section("rights", rights.shows, ("member",)),
-    Section("legal", legal.shows, ("member", "researcher")),
-    Section("governance", governance.shows, ("member", "researcher")),
-    Section("power", power.shows, ("member", "researcher")),
-    Section("scorecard", scorecard.shows, ("member", "researcher")),
-    Section("interop", interop.shows, ("researcher",)),
-    Section("lag", lag, ("member", "researcher", "engineer")),
-    Section("latency", latency, ("researcher", "engineer")),
-    Section("throughput", throughput, ("researcher", "engineer")),
-    Section("space-time", space_time, ("researcher", "engineer")),
-    Section("leaders", leaders, ("researcher", "engineer")),
-    Section("measured", measured.shows, ("researcher",)),
-    Section("reproduce", reproduce.shows, ("researcher", "engineer")),
-)
+SECTIONS: Final[Mapping[str, Section]] = {
+    "story": Section("story.title", story.shows, "story.html.j2"),
+    "legal": Section("legal.title", legal.shows, "legal.html.j2"),
+    "rights": Section("rights.title", rights.shows, "rights.html.j2"),
+    "must-hold": Section("must-hold.title", must_hold.shows, "must-hold.html.j2"),
+    "governance": Section("governance.title", governance.shows, "governance.html.j2"),
+    "power": Section("power.title", power.shows, "power.html.j2"),
+    "scorecard": Section("scorecard.title", scorecard.shows, "scorecard.html.j2"),
+    "interop": Section("interop.title", interop.shows, "interop.html.j2"),
+    "lag": Section("lag.title", _lag),
+    "latency": Section("latency.title", _latency),
+    "throughput": Section("throughput.title", _throughput),
+    "leaders": Section("leaders.title", _leaders),
+    "space-time": Section("space-time.title", _space_time),
+    "measured": Section("measured.title", measured.shows, "measured.html.j2"),
+    "setting": Section("setting.title", setting.shows, "setting.html.j2"),
+    "reproduce": Section("reproduce.title", reproduce.shows, "reproduce.html.j2"),
+}
+
+Reader = Literal["member", "researcher", "engineer"]
+"""Who reads: a member of a working group, a researcher, an engineer."""
+
+Start = Literal["open", "closed", "screen"]
+"""How a fold starts. A closed fold is printed whole; of a `screen` fold, only the finding is, until it is opened."""
+
+FOLDS: Final[Mapping[Reader, Mapping[str, Start]]] = {
+    "member": {
+        "story": "closed",
+        "legal": "closed",
+        "rights": "closed",
+        "must-hold": "closed",
+        "governance": "closed",
+        "power": "screen",
+        "scorecard": "screen",
+        "interop": "screen",
+        "lag": "screen",
+        "setting": "closed",
+        "reproduce": "closed",
+    },
+    "researcher": dict.fromkeys(SECTIONS, "closed"),
+    "engineer": {
+        "must-hold": "open",
+        "space-time": "open",
+        "leaders": "closed",
+        "lag": "closed",
+        "latency": "closed",
+        "throughput": "closed",
+        "story": "closed",
+        "measured": "closed",
+        "setting": "closed",
+        "reproduce": "open",
+    },
+}

@@ -1,6 +1,7 @@
-"""The verdict section answers three questions: did it hold, what went wrong first, and who could block.
+"""The words of the first screen: the answer, what the law makes of it, what went wrong first, who could block.
 
-A run can hold although a liar broke a guarantee that the model does not promise. The first answer then says so.
+A run can hold although a liar broke a guarantee that the model does not promise. The page then shows the alarm.
+A folder without a stored answer gets the verdict in its place.
 
 The first failure is the earliest violation of a required check, or the first in file order if none has a time. Without
 a failure, the section names an untested check, if there is one.
@@ -13,6 +14,7 @@ from typing import Final
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.must_hold import MustHold, Shown
 from ipchain.report.data.run import RunData
+from ipchain.report.page.frame import Top, own_in
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.power import finding
 from ipchain.report.page.words import Words
@@ -50,9 +52,6 @@ class First:
 class View:
     """What the section shows. `first` None: nothing went wrong, and `calm` says so."""
 
-    tone: VerdictWord
-    word: str
-    sentence: str
     remarks: tuple[str, ...]
     first: First | None
     calm: tuple[str, ...]
@@ -60,18 +59,37 @@ class View:
     cautions: tuple[LocalizedText, ...]
 
 
+def top(dossier: RunData, words: Words) -> Top:
+    """The question, its answer, the law's line, and whether the file expected this."""
+    head, held, answer = dossier.head, dossier.must_hold, dossier.answer
+    broken = _broken(held)
+    question, banner = own_in(head.title, head.language, words), words.say("page.live") if head.live else ""
+    notes = [(words.say("verdict.note"), remark) for remark in _remarks(dossier, words)]
+    if answer is None:
+        word = words.say("verdict.holds-but" if broken and held.verdict == "holds" else VERDICT_WORDS[held.verdict])
+        is_alarm = bool(broken) or held.verdict == "does-not-hold"
+        lines = [(words.say("verdict.expected"), counted(held, words)), *notes]
+        return Top(words.say("page.tab", verdict=word, title=head.title), question, (word,), lines, is_alarm, banner)
+    law = words.sentences(*map(words.said, (answer.law, *answer.remarks)))
+    lines = [(words.say("verdict.law"), law), (words.say("verdict.expected"), words.said(answer.expected)), *notes]
+    return Top(
+        tab=f"{answer.tab(words.language)} · {head.scenario}",
+        question=question,
+        answer=tuple(map(words.said, answer.sentences)),
+        lines=[line for line in lines if line[1]],
+        is_alarm=answer.register != "whole",
+        banner=banner,
+    )
+
+
 def shows(dossier: RunData, words: Words) -> View:
-    """The verdict and the answers."""
-    held, called = dossier.must_hold, DisplayNames(dossier.head, words)
-    first, broken = _first(dossier, words, called), _broken(held)
-    holds_but = bool(broken) and held.verdict == "holds"
+    """What went wrong first, and who could have blocked."""
+    called = DisplayNames(dossier.head, words)
+    first = _first(dossier, words, called)
     return View(
-        tone="not-tested" if holds_but else held.verdict,
-        word=words.say("verdict.holds-but" if holds_but else VERDICT_WORDS[held.verdict]),
-        sentence=_sentence(held, words),
-        remarks=(*_breaks(dossier, broken, words, called), *_remarks(dossier, words)),
+        remarks=tuple(_breaks(dossier, _broken(dossier.must_hold), words)),
         first=first,
-        calm=() if first is not None else tuple(_no_failure(dossier, words)),
+        calm=() if first is not None else tuple(_no_failure(dossier, words, called)),
         blocks=tuple(_blocks(dossier, words, called)),
         cautions=dossier.head.cautions,
     )
@@ -82,7 +100,7 @@ def anchor(held: MustHold, check: Shown) -> str:
     return f"check-{held.checks.index(check) + 1}"
 
 
-def _sentence(held: MustHold, words: Words) -> str:
+def counted(held: MustHold, words: Words) -> str:
     """Count the expectations and the built-in guarantees that hold."""
     return words.sentences(_of_expectations(held, words), _of_guarantees(held, words))
 
@@ -137,15 +155,12 @@ def _broken(held: MustHold) -> tuple[Shown, ...]:
     return tuple(sorted(seen, key=lambda one: (one.first_bad_us is None, one.first_bad_us or 0)))
 
 
-def _breaks(dossier: RunData, broken: Sequence[Shown], words: Words, called: DisplayNames) -> Iterator[str]:
-    """The broken guarantees with time and office, and why the model did not promise them."""
-    for check in broken:
-        if check.id == "same-ledger":
-            told = words.say("verdict.split")
-        else:
-            key = "verdict.broke-as-expected" if check.kind == "violates" else "verdict.broke"
-            told = words.say(key, required=words.said(check.required))
-        yield words.sentences(_lead(dossier, check, words, called), told)
+def _breaks(dossier: RunData, broken: Sequence[Shown], words: Words) -> Iterator[str]:
+    """The guarantees that broke, and why the model did not promise them. The first is told in full elsewhere."""
+    if any(check.id == "same-ledger" for check in broken):
+        yield words.say("verdict.split")
+    if broken[1:]:
+        yield words.say("verdict.broke-too", count=len(broken[1:]))
     if broken and any(fault.kind == "byzantine" and fault.began_us is not None for fault in dossier.story.faults):
         bears_some = dossier.measured.assumed.trust == "may lie"
         yield words.say("verdict.too-many-lie" if bears_some else "verdict.unprotected")
@@ -195,14 +210,19 @@ def _describe(dossier: RunData, check: Shown, lead: str) -> First:
     return First(lead, check.required, check.observed, check.why, during, anchor(dossier.must_hold, check))
 
 
-def _no_failure(dossier: RunData, words: Words) -> Iterator[str]:
+def _no_failure(dossier: RunData, words: Words, called: DisplayNames) -> Iterator[str]:
     if dossier.must_hold.verdict == "nothing-to-judge":
         yield words.say("verdict.calm-nothing")
         return
     yield words.say("verdict.calm")
-    struck = sum(fault.began_us is not None for fault in dossier.story.faults)
+    struck = [fault.began_us for fault in dossier.story.faults if fault.began_us is not None]
     if struck:
-        yield words.say("verdict.calm-faults", count=struck)
+        yield words.say("verdict.calm-faults", count=len(struck), time=words.time(min(struck)))
+        worst = None if dossier.lag is None else max(dossier.lag.offices, key=lambda one: one.most)
+        if worst is not None and worst.most:
+            key = "verdict.caught-up" if worst.level_again_us is not None else "verdict.stayed-behind"
+            time = words.time(dossier.head.ended_at_us if worst.level_again_us is None else worst.level_again_us)
+            yield words.say(key, office=called.office(worst.office), count=worst.most, time=time)
     refused = sum(step.outcome == "refused" for step in dossier.story.steps)
     if refused:
         yield words.say("verdict.calm-refused", count=refused)
@@ -217,7 +237,5 @@ def _blocks(dossier: RunData, words: Words, called: DisplayNames) -> Iterator[st
     if power is None:
         return
     yield finding(power, called, words)
-    if power.enough.decide is not None:
-        yield words.say("verdict.decides", count=power.enough.decide, members=power.enough.members)
     key = "verdict.halts-lying" if dossier.measured.assumed.trust == "may lie" else "verdict.halts"
     yield words.say(key, count=power.enough.halt, members=power.enough.members)
