@@ -56,6 +56,11 @@ class EffectRow(Struct, frozen=True, kw_only=True):
     refusal: LocalizedText | None
     grounds: tuple[GroundShown, ...]
 
+    @property
+    def is_unverified(self) -> bool:
+        """True if any ground of the answer is unverified."""
+        return any(ground.confidence == "unverified" for ground in self.grounds)
+
 
 class ActShown(Struct, frozen=True, kw_only=True):
     """One act: a step that assigns, licenses or extends."""

@@ -21,6 +21,7 @@ from ipchain.report.data.legal import LegalShown, gather_legal
 from ipchain.report.data.measured import How, gather_measured
 from ipchain.report.data.messages import Messages, gather_messages
 from ipchain.report.data.must_hold import MustHold, gather_must_hold
+from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.power import PowerShown, gather_power
 from ipchain.report.data.rights import Rights, gather_rights
 from ipchain.report.data.scorecard import Indicator, Seen, gather_scorecard
@@ -66,6 +67,7 @@ class RunData(Struct, frozen=True, kw_only=True):
     language: Annotated[Language, Meta(description="of the page that the run wrote; the dossier has them all")]
     head: Head
     answer: Answer | None = None
+    picture: Picture | None = None
     must_hold: MustHold
     story: Story
     rights: Rights
@@ -91,6 +93,7 @@ def collect_run_data(result: Result, summary: Summary | None = None, language: L
     if summary is None:
         summary = summarise(result, made_from(result, resolved(result.scenario).encode()), None)
     story = gather_story(result, summary)
+    legal = gather_legal(result, story)
     governance, power, interop = gather_governance(result), gather_power(result), gather_interop(result)
     seen = Seen(result, power, governance, interop.round_trip, interop.technical, interop.deadline)
     return RunData(
@@ -99,10 +102,11 @@ def collect_run_data(result: Result, summary: Summary | None = None, language: L
         language=language or or_english(result.scenario.language),
         head=gather_head(result, summary),
         answer=summary.answer,
+        picture=gather_picture(result.scenario, result.trace.compact, story, legal, summary.answer, result.ended_at_us),
         must_hold=gather_must_hold(result, summary),
         story=story,
         rights=gather_rights(result, story),
-        legal=gather_legal(result, story),
+        legal=legal,
         governance=governance,
         power=power,
         scorecard=gather_scorecard(seen),

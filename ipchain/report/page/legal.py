@@ -370,7 +370,7 @@ def _table_finding(tables: Sequence[Grid], words: Words) -> str:
 
 
 def _finding(least: ActShown, words: Words) -> str:
-    doubted = sum(doubt_of(row) == CONFIDENCE["unverified"] for row in least.rows)
+    doubted = sum(row.is_unverified for row in least.rows)
     said = words.say(
         "legal.least",
         step=least.step,

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from markupsafe import Markup
 
 from ipchain.report.data.run import RunData
-from ipchain.report.page import verdict
+from ipchain.report.page import picture, verdict
 from ipchain.report.page.frame import Part, framed, rendered
 from ipchain.report.page.sections import FOLDS, SECTIONS, Reader
 from ipchain.report.page.words import Words
@@ -25,13 +25,18 @@ def page(dossier: RunData, language: Language, reader: Reader = "member") -> byt
         sheet_head=f"{head.scenario} · {head.seed} · {head.trace_sha256[:16]}",
         made_by=words.sentences(made_by, "" if reader == "researcher" else words.say("page.other-readers")),
         version=head.ipchain,
-        scripts=("page/assets/space_time.js",) if any(part.id == "space-time" for part in parts) else (),
+        styles=("page/assets/picture.css",),
+        scripts=(
+            *(() if dossier.picture is None else ("page/assets/picture.js",)),
+            *("page/assets/space_time.js" for part in parts if part.id == "space-time"),
+        ),
         with_glossary=reader != "engineer",
     )
 
 
 def _first_screen(dossier: RunData, words: Words) -> Markup:
-    return rendered("verdict.html.j2", words, dossier.head.language, it=verdict.shows(dossier, words))
+    views = {"picture.html.j2": picture.shows(dossier, words), "verdict.html.j2": verdict.shows(dossier, words)}
+    return Markup().join(rendered(name, words, dossier.head.language, it=it) for name, it in views.items() if it)
 
 
 def _parts(dossier: RunData, words: Words, reader: Reader) -> Iterator[Part]:

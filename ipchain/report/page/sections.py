@@ -127,7 +127,7 @@ FOLDS: Final[Mapping[Reader, Mapping[str, Start]]] = {
         "power": "screen",
         "scorecard": "screen",
         "interop": "screen",
-        "lag": "screen",
+        "latency": "screen",
         "setting": "closed",
         "reproduce": "closed",
     },

@@ -13,6 +13,7 @@ from typing import Final
 
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.must_hold import MustHold, Shown
+from ipchain.report.data.picture import AT_ONCE
 from ipchain.report.data.run import RunData
 from ipchain.report.page.frame import Top, own_in
 from ipchain.report.page.names import DisplayNames
@@ -218,11 +219,10 @@ def _no_failure(dossier: RunData, words: Words, called: DisplayNames) -> Iterato
     struck = [fault.began_us for fault in dossier.story.faults if fault.began_us is not None]
     if struck:
         yield words.say("verdict.calm-faults", count=len(struck), time=words.time(min(struck)))
-        worst = None if dossier.lag is None else max(dossier.lag.offices, key=lambda one: one.most)
-        if worst is not None and worst.most:
-            key = "verdict.caught-up" if worst.level_again_us is not None else "verdict.stayed-behind"
-            time = words.time(dossier.head.ended_at_us if worst.level_again_us is None else worst.level_again_us)
-            yield words.say(key, office=called.office(worst.office), count=worst.most, time=time)
+        worst = None if dossier.lag is None else max(dossier.lag.offices, key=lambda one: one.oldest_us)
+        if worst is not None and worst.oldest_us > AT_ONCE:
+            key = "verdict.stayed-behind" if worst.at_end else "verdict.caught-up"
+            yield words.say(key, office=called.office(worst.office), length=words.length(worst.oldest_us))
     refused = sum(step.outcome == "refused" for step in dossier.story.steps)
     if refused:
         yield words.say("verdict.calm-refused", count=refused)
