@@ -26,9 +26,7 @@ def report(
     /,
     *,
     lang: Lang = "",
-    reader: Annotated[
-        Reader, flag("--for", help="Whose page it is: member, researcher or engineer.")
-    ] = USUAL_READER,
+    reader: Annotated[Reader, flag("--for", help="Whose page it is: member, researcher or engineer.")] = USUAL_READER,
     output: Annotated[Path | None, flag("--output", "-o", help="Write the page here.")] = None,
     open_it: Open = False,
     runs: RunsFolder = _RUNS,

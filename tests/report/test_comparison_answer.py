@@ -1,13 +1,14 @@
 """The answer of a comparison follows from its runs, comes first everywhere, and says what is not known."""
 
 import json
+import re
 from dataclasses import replace
 from fractions import Fraction
 from xml.etree import ElementTree as ET
 
 import msgspec
 import pytest
-from comparison_story import COMPARED, HOLDING, LIED_TO, comparison, shown
+from comparison_story import COMPARED, HOLDING, LIED_TO, comparison, html, shown
 
 from ipchain.api.comparison import Comparison
 from ipchain.api.play import asked_of
@@ -156,6 +157,15 @@ def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path,
     assert json.loads((folder / "summary.json").read_bytes())["answer"]["sentences"][0]["en"] == SPLIT
     assert SPLIT in (folder / "summary.md").read_text().splitlines()[2]
     assert {one.text for one in ET.parse(folder / "junit.xml").iter("system-out")} == {SPLIT}
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_the_tab_and_the_top_of_the_page_have_the_split(language):
+    page, answer = html(language, EXPECTED).decode(), shown(EXPECTED).summary.answer
+    assert re.findall("<title>(.*?)</title>", page)[0].startswith(f"\N{MULTIPLICATION X} {answer.text(language)}")
+    assert answer.text(language) in page[page.index("<h1") : page.index("<main")]
+    assert 'class="alarm"' in page
+    assert all(one.in_language(language) in page for one in (*answer.differences, *answer.unknown))
 
 
 def test_python_shows_the_split_wherever_it_shows_the_verdict(tmp_path):

@@ -1,4 +1,4 @@
-"""The page of a comparison: cells with their verdicts, what broke and how often, figures side by side.
+"""The page of a comparison: its answer, cells with their verdicts, what broke and how often, figures side by side.
 
 Cells stand in the order of the file everywhere; with scripts, the reader sorts tables by any column. Nothing is
 ranked, and no cell is called better.
@@ -12,9 +12,12 @@ from datetime import date
 from fractions import Fraction
 from typing import Final
 
+from ipchain.report.answer.model import RegisterState
 from ipchain.report.comparison import page_figures as comparison_figures
+from ipchain.report.comparison.answer import answer_of, registers_of
 from ipchain.report.comparison.data import BrokenRun, ComparisonShown, Example
 from ipchain.report.comparison.page_figures import bound, count, seeds_named, warm_up
+from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.page.frame import Part, Top, framed, own_in, rendered
 from ipchain.report.page.setting import TRANSPORTS
@@ -27,6 +30,12 @@ CHECK_WORDS: Final[Mapping[CheckWord, str]] = {
     "holds": "comparison.word-holds",
     "does-not-hold": "comparison.word-broken",
     "not-tested": "comparison.word-untested",
+}
+
+_REGISTER_WORDS: Final[Mapping[RegisterState, str]] = {
+    "split": "compared.word-split",
+    "broken": "compared.word-broken",
+    "stalled": "compared.word-stalled",
 }
 
 _ENDED: Final[Mapping[str, str]] = {
@@ -53,8 +62,6 @@ class CellRow:
 class VerdictView:
     """The overall verdict, each cell's verdict, and the failed checks."""
 
-    tone: VerdictWord
-    word: str
     sentence: str
     remarks: tuple[str, ...]
     axes: tuple[str, ...]
@@ -93,21 +100,22 @@ class CheckRow:
 def comparison_page(shown: ComparisonShown, language: Language) -> bytes:
     """The page in UTF-8: the same bytes for the same comparison."""
     words, summary = Words(language), shown.summary
-    origin, verdict = summary.made_from, _verdict(shown, words)
+    answer = answer_of(summary)
+    origin, verdict = summary.made_from, _verdict(shown, answer, words)
     top = Top(
-        tab=words.say("page.tab", verdict=verdict.word, title=summary.title),
+        tab=f"{answer.tab(language)} · {summary.title}",
         question=own_in(summary.title, shown.writer, words),
-        answer=(verdict.sentence,),
+        answer=tuple(map(words.said, answer.sentences)),
         lines=(
-            (words.say("verdict.expected"), verdict.word),
+            (words.say("verdict.expected"), verdict.sentence),
             *((words.say("verdict.note"), remark) for remark in verdict.remarks),
         ),
-        is_alarm=verdict.tone == "does-not-hold",
+        is_alarm=answer.register != "whole",
     )
     return framed(
         words,
         top,
-        first=rendered("comparison-verdict.html.j2", words, shown.writer, it=verdict),
+        first=rendered("comparison-verdict.html.j2", words, shown.writer, it=verdict, answer=answer),
         parts=tuple(_parts(shown, words)),
         sheet_head=f"{origin.scenario} · {summary.runs_sha256[:16]}",
         made_by=words.say("comparison.made-by", version=origin.ipchain),
@@ -149,23 +157,23 @@ def _facts(shown: ComparisonShown, words: Words) -> Iterator[tuple[str, str]]:
 # ---- verdict ------------------------------------------------------------------------------------
 
 
-def _verdict(shown: ComparisonShown, words: Words) -> VerdictView:
-    summary = shown.summary
-    holding = sum(cell.verdict == "holds" for cell in summary.cells)
-    broken = {cell.name for cell in summary.cells if cell.verdict == "holds" and summary.broken_in(cell)}
-    holds_but = bool(broken) and summary.verdict == "holds"
+def _verdict(shown: ComparisonShown, answer: ComparisonAnswer, words: Words) -> VerdictView:
+    summary, registers = shown.summary, registers_of(shown.summary)
+    holding, total = sum(cell.verdict == "holds" for cell in summary.cells), len(summary.cells)
+    broken = {cell.name for cell in summary.cells if cell.verdict == "holds" and registers[cell.name] != "whole"}
+    key = "comparison.cells-hold" if answer.register == "whole" else "compared.met"
     return VerdictView(
-        tone="not-tested" if holds_but else summary.verdict,
-        word=words.say("verdict.holds-but" if holds_but else VERDICT_WORDS[summary.verdict]),
-        sentence=words.say("comparison.cells-hold", count=holding, total=len(summary.cells)),
+        sentence=words.say(key, count=holding, total=total),
         remarks=tuple(_remarks(shown, words)),
         axes=tuple(axis.key for axis in summary.axes),
         cells=tuple(
             CellRow(
                 name=cell.name,
                 variants=tuple(cell.choice.values()),
-                tone="not-tested" if cell.name in broken else cell.verdict,
-                word=words.say("verdict.holds-but" if cell.name in broken else VERDICT_WORDS[cell.verdict]),
+                tone="does-not-hold" if cell.name in broken else cell.verdict,
+                word=words.say(
+                    _REGISTER_WORDS[registers[cell.name]] if cell.name in broken else VERDICT_WORDS[cell.verdict]
+                ),
                 holding=words.say("comparison.of", count=cell.holding, total=cell.runs + cell.left_over),
                 withstands=shown.withstands[cell.name],
                 is_baseline=cell.name == summary.baseline,
