@@ -144,7 +144,7 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "one-owner": lambda _scenario, _verifier: OneOwner(),
     "same-ledger": lambda _scenario, _verifier: SameLedger(),
     "nothing-lost": lambda _scenario, _verifier: NothingLost(),
-    "signed-by-its-office": lambda _scenario, verifier: SignedByItsOffice(verifier),
+    "signed-by-its-office": lambda scenario, verifier: SignedByItsOffice(verifier, scenario.courts),
     "votes-once": lambda _scenario, _verifier: VotesOnce(),
     "no-final-without-quorum": lambda scenario, _verifier: NoFinalWithoutQuorum(
         scenario.consensus.model, voters_of(scenario), votes_under(scenario.consensus), byzantine_offices(scenario)

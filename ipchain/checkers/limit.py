@@ -13,7 +13,7 @@ from ipchain.checkers.verdict import CheckResult, Finding, Verdict, say, unteste
 from ipchain.metrics.metric import MetricFold
 from ipchain.names import Micros
 from ipchain.scenario.expectations import Expectation, Limit
-from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.sentences.amounts import Amount
 from ipchain.trace import Event
 
@@ -102,7 +102,7 @@ class LimitChecker:
         return say("bound:at_most" if check.high_included else "bound:below", high=self._worded(high))
 
     def _worded(self, value: Fraction) -> Amount:
-        return Amount(value, METRICS[self._check.metric].unit)
+        return Amount(value, ANY_METRIC[self._check.metric].unit)
 
 
 def is_within(

@@ -14,12 +14,12 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.binding import OneOf
 from ipchain.scenario.consensus import MODEL_WORDS
-from ipchain.scenario.expectations import BUILT_IN, CHECK, GUARANTEES
+from ipchain.scenario.expectations import ANY_GUARANTEE, BUILT_IN, CHECK
 from ipchain.scenario.faults import FAULT
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.lexicon import reasons
 from ipchain.scenario.loader import examine
-from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.scenario.offices import known_codes
 from ipchain.scenario.top_level import TOP
 
@@ -88,13 +88,13 @@ def _faults() -> Iterable[Row]:
 def _checks() -> Iterable[Row]:
     for word in CHECK.words:
         yield word.key, _meaning(word.meaning, unavailable=word.unavailable)
-    for name, meaning in GUARANTEES.items():
+    for name, meaning in ANY_GUARANTEE.items():
         kind = "built-in guarantee" if name in BUILT_IN else "guarantee"
         yield name, f"{kind}: {meaning}"
 
 
 def _metrics() -> Iterable[Row]:
-    for name, metric in METRICS.items():
+    for name, metric in ANY_METRIC.items():
         yield name, _meaning(f"{metric.meaning} ({metric.unit}, {metric.stat})", unavailable=metric.unavailable)
 
 

@@ -8,32 +8,37 @@ A run that is interrupted, over its budget or too late keeps its findings; check
 """
 
 import time
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from pathlib import Path
 from typing import Literal
 
 from ipchain.checkers.judge import checkers_for, judged_in_time, overall, show_messages, watcher
+from ipchain.checkers.several_ledgers import checkers_over_ledgers, joined_verdicts
 from ipchain.checkers.verdict import Checker, Finding, Verdict
 from ipchain.errors import UsageError
 from ipchain.experiment.spill_file import SpillFile
 from ipchain.experiment.transports import (
     BY_PROCESSES,
     LiveRun,
+    PlayedWorld,
     Speed,
     Transport,
     budget_us,
     check_plays_live,
+    noise_for,
     world_for,
 )
 from ipchain.identity.keys import Verifier
 from ipchain.metrics.metric import Measurement
+from ipchain.metrics.packets import measure_links
 from ipchain.metrics.table import measure
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import refuse_several_ledgers
 from ipchain.scenario_driver.host import StopRun
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.trace import EntryExecuted, Event, FaultBegan, Listeners, RunEnded, Trace
@@ -66,6 +71,9 @@ class Result:
 
     `finding` is the verdict over all checks that must hold (under `strict`, over all). `ledgers` holds each office's
     blocks with their proofs.
+
+    With several ledgers, `parts` has the result of each. `trace` and `measurements` are then about what happens between
+    them, `ledgers` is empty, and `verdicts` and `digest` cover everything.
     """
 
     scenario: Scenario
@@ -80,6 +88,7 @@ class Result:
     ended_at_us: Micros
     ledgers: Mapping[OfficeId, tuple[BlockRecord, ...]]
     live: LiveRun | None = None
+    parts: Mapping[str, "Result"] = field(default_factory=dict)
 
     @property
     def seed(self) -> int:
@@ -129,6 +138,19 @@ def run(
     played = with_chaos(_chosen(scenario, seed))
     if played.compare is not None:
         raise UsageError(f"'{played.name}' compares several cells: play it with 'compare', or choose one of its cells")
+    if played.part_of is not None:
+        raise UsageError(f"'{played.ledger}' is one ledger of '{played.name}' and cannot run alone; run the whole")
+    if played.ledgers:
+        if transport != "simulated":
+            refuse_several_ledgers(played, f"the transport '{transport}'")
+        counter = _Counter(played.duration_us, is_live=False)
+        most_us = budget_us(played, transport, speed) if wall_time_us is None else wall_time_us
+        look = (
+            _looking(counter, progress, most_us, lambda: None, Fraction(1)) if progress or most_us is not None else None
+        )
+        return _run_ledgers(
+            played, signatures, counter, look, strict=strict, keep_messages=keep_messages, measured=measured
+        )
     if transport != "simulated":
         check_plays_live(played, has_bytes=transport in BY_PROCESSES)
     if transport in BY_PROCESSES:
@@ -150,6 +172,21 @@ def run(
     else:
         pace = Fraction(1) if speed == "max" else speed
         world.run(_looking(counter, progress, most_us, lambda: world.lateness, pace))
+    live = None if world.lateness is None else LiveRun(transport, speed, world.lateness)
+    return _judged(played, world, checkers, signatures, live, strict=strict, measured=measured)
+
+
+def _judged(
+    played: Scenario,
+    world: PlayedWorld,
+    checkers: Sequence[Checker],
+    signatures: Signatures,
+    live: LiveRun | None,
+    *,
+    strict: bool,
+    measured: bool,
+) -> Result:
+    """The result of one ledger whose run is over."""
     show_messages(checkers, world.trace.compact)
     ended_at_us, ended = _end_of(world.trace)
     verdicts = tuple(checker.verdict(ended_at_us) for checker in checkers)
@@ -170,7 +207,57 @@ def run(
         ended=ended,
         ended_at_us=ended_at_us,
         ledgers=world.ledgers(),
-        live=None if lateness is None else LiveRun(transport, speed, lateness),
+        live=live,
+    )
+
+
+def _run_ledgers(
+    played: Scenario,
+    signatures: Signatures,
+    counter: "_Counter",
+    look: Callable[[Micros], None] | None,
+    *,
+    strict: bool,
+    keep_messages: bool,
+    measured: bool,
+) -> Result:
+    """Run a scenario with several ledgers. Each is judged as if it stood alone, and then all together."""
+    from ipchain.ecosystem.world import Ecosystem  # noqa: PLC0415 - reading a stored run needs no world
+
+    checkers: dict[str, tuple[Checker, ...]] = {}
+
+    def watchers(part: Scenario, verifier: Verifier) -> tuple[Listeners, ...]:
+        checkers[part.ledger] = checkers_for(part, verifier)
+        return (watcher(checkers[part.ledger]), counter.listeners)
+
+    ecosystem = Ecosystem(
+        played, watchers=watchers, signatures=signatures, keep_messages=keep_messages, noise=noise_for
+    )
+    own = checkers_over_ledgers(played)
+    ecosystem.trace.listen(watcher(own))
+    for world in ecosystem.worlds.values():
+        world.trace.store = SpillFile().store
+    ecosystem.run(look)
+    parts = {
+        name: _judged(ecosystem.parts[name], world, checkers[name], signatures, None, strict=strict, measured=measured)
+        for name, world in ecosystem.worlds.items()
+    }
+    ended_at_us, ended = _end_of(ecosystem.trace)
+    of_ledgers = {name: part.verdicts for name, part in parts.items()}
+    verdicts = joined_verdicts(played, [checker.verdict(ended_at_us) for checker in own], of_ledgers)
+    return Result(
+        scenario=played,
+        signatures=signatures,
+        verdicts=verdicts,
+        strict=strict,
+        finding=overall(verdicts, strict=strict),
+        measurements=measure_links(played, ecosystem.trace.compact) if measured else (),
+        trace=ecosystem.trace,
+        digest=ecosystem.trace.digest(),
+        ended=ended,
+        ended_at_us=ended_at_us,
+        ledgers={},
+        parts=parts,
     )
 
 

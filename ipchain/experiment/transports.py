@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import partial
-from typing import Final, Literal, Protocol, assert_never
+from typing import TYPE_CHECKING, Final, Literal, Protocol, assert_never
 
 from ipchain.errors import UsageError
 from ipchain.identity.keys import Verifier
@@ -22,6 +22,9 @@ from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Sou
 from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.trace import Listeners, Trace
 from ipchain.trace.lateness import Lateness
+
+if TYPE_CHECKING:
+    from ipchain.simulation.world import Noise
 
 Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
 """`mqtts` is `mqtt` with TLS and a certificate for every office."""
@@ -91,11 +94,7 @@ def world_for(
         case "simulated":
             from ipchain.simulation.world import SimulatedWorld  # noqa: PLC0415 - reading a stored run needs no world
 
-            noise = None
-            if any(fault.kind == "garble" for fault in scenario.faults):
-                from ipchain.node.wire.garbling import Garbling  # noqa: PLC0415 - the wire, which few simulations need
-
-                noise = Garbling(scenario)
+            noise = noise_for(scenario)
             return SimulatedWorld(
                 scenario, watchers=watchers, signatures=signatures, keep_messages=keep_messages, noise=noise
             )
@@ -126,6 +125,15 @@ def world_for(
             )
         case _:
             assert_never(transport)
+
+
+def noise_for(scenario: Scenario) -> "Noise | None":
+    """What garbles messages in a simulation; None where no fault does."""
+    if not any(fault.kind == "garble" for fault in scenario.faults):
+        return None
+    from ipchain.node.wire.garbling import Garbling  # noqa: PLC0415 - the wire, which few simulations need
+
+    return Garbling(scenario)
 
 
 def is_simulated_only(what: Mishap) -> bool:

@@ -87,6 +87,8 @@ def advise(
     top: ParsedMapping, scenario: Scenario, models: tuple[tuple[str, Consensus], ...], report: ProblemReport
 ) -> None:
     """Add all warnings. `models` holds the cell's consensus variant with its name, and is empty without variants."""
+    if "ledgers" in top.key_positions:
+        return  # the loader asks for each ledger
     _dishonest(top, scenario, models, report)
     _never_leads(top, scenario, models, report)
     _quota(top, scenario, report)

@@ -33,6 +33,7 @@ from ipchain.scenario.faults import (
     MessageFault,
     Partition,
     Pause,
+    RelayFault,
     Skew,
     Slow,
     Target,
@@ -50,6 +51,7 @@ from ipchain.scenario.steps import (
     NewStore,
     Propose,
     Query,
+    Recognise,
     Register,
     RotateKey,
     Simple,
@@ -72,7 +74,8 @@ def step_caption(verb: str, act: StepAction, names: Names, readers: Sequence[Off
 
 def fault_caption(fault: Fault, names: Names) -> str:
     """One sentence without a full stop, in the language of `names`."""
-    return translate(_fault(fault, names), names.language)
+    caption = _fault(fault, names)
+    return translate(_say("on-ledger", fault=caption, ledger=fault.ledger) if fault.ledger else caption, names.language)
 
 
 def _step(verb: str, act: StepAction, names: Names) -> Sentence:
@@ -83,6 +86,8 @@ def _step(verb: str, act: StepAction, names: Names) -> Sentence:
             return _say("files", party=names.party(act.owner), office=office, kind=act.kind.value, called=called)
         case Extend():
             return _say("extended", right=act.right, offices=names.of_offices(act.to))
+        case Recognise():
+            return _say("recognises", office=office, step=act.entry_of)
         case Assign():
             return _say(
                 "assigns" if act.share == 1 else "assigns-share",
@@ -191,6 +196,9 @@ def _fault(fault: Fault, names: Names) -> Sentence:
         case Byzantine():
             ways = tuple(Sentence(DECEITS[name].meaning, "behaviours", name) for name in what.behaviours)
             return _say("dishonest", office=names.office(what.office), ways=ways)
+        case RelayFault():
+            who = _say("some-relayers" if what.relayers else "all-relayers", count=what.relayers, link=what.link)
+            return _say(f"relay-{what.how}", who=who, number=what.relayers or 2, time=span_text(what.delay_us))
         case KeyFault():
             return _say(f"key-{what.event}", office=names.office(what.office), which=what.role.value)
         case _:

@@ -26,7 +26,7 @@ from ipchain.rights.legal_profile import Term
 from ipchain.scenario.binding import ByForm, Choice, Group, Items, Keyed, OneOf, Pair, Scalar, Shape, Variants
 from ipchain.scenario.expectations import bound_of
 from ipchain.scenario.figures import term_text
-from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.scenario.model import DEFAULT_CALENDAR
 from ipchain.scenario.offices import INVENTED_CODES, known_codes, offices_called
 from ipchain.scenario.parsed import ProblemReport
@@ -96,7 +96,7 @@ class _Corrector:
         taken = set(node.keys())
         entries = []
         if metric := _text(node, "metric"):
-            self._metric = same_word(metric, METRICS)
+            self._metric = same_word(metric, ANY_METRIC)
         for entry, following in zip_longest(node.entries, node.entries[1:]):
             key, value = entry.key, entry.value
             # In braces, the comma of `loss: 0,5 %` ends the value, and the rest looks like a key without one.
@@ -204,7 +204,7 @@ class _Corrector:
         if shape.kind == "nice-class":
             text = re.sub(r"(?i)\A(?:nice )?(?:class(?:es)?|cl\.?) ?", "", text)
         if shape.kind == "bound" and self._metric:
-            read: object = bound_of(text, METRICS[self._metric].unit)
+            read: object = bound_of(text, ANY_METRIC[self._metric].unit)
         else:
             read = SCALARS[shape.kind].read(text)
         if isinstance(read, InvalidValue):

@@ -27,6 +27,7 @@ _FILE = "register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: 
 _SALE = "assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}"
 _INVENTED = "offices:\n  EM: {}\n  RU: {}\n  AU: {}\n  QX: {name: Examplia, near: SG}\n"
 _LIE = "faults:\n  - {{at: 1 min, for: 1 min, byzantine: {{office: {office}, behaviour: censor}}}}"
+_TWO = "ledgers:\n  west: {offices: [EM, RU]}\n  east: {offices: [RU, AU]}\n"
 _EQUIVOCATION = "faults:\n  - {at: 1 min, for: 1 min, byzantine: {office: QX, behaviour: equivocate}}"
 
 
@@ -337,6 +338,20 @@ CODES: Final[Mapping[str, Page]] = {
         "variants:\n  network:\n    near: {profile: lan}\n    far: {profile: geographic}\n"
         "compare:\n  axes: {network: [near, far]}\n  exclude:\n    - {network: near}",
     ),
+    "E412": Page(
+        "a ledger or link that does not exist",
+        "Ledgers get their names under 'ledgers', and links their ids under 'links'. A packet crosses only where a\n"
+        "link joins the two ledgers.",
+        f"{_TWO}links: [{{between: [west, south]}}]",
+        f"{_TWO}links: [{{between: [west, east]}}]",
+    ),
+    "E413": Page(
+        "it is not clear which ledger is meant",
+        "A step, load, fault or expectation belongs to the ledger of the offices that it names. If it names none, or\n"
+        "one that sits on several ledgers, it needs the key 'ledger'. It cannot mix offices of different ledgers.",
+        f"{_TWO}faults: [{{at: 1 min, for: 10 s, crash: RU}}]",
+        f"{_TWO}faults: [{{at: 1 min, for: 10 s, crash: RU, ledger: east}}]",
+    ),
     "E501": Page(
         "something happens after the end",
         "A step or fault lies outside the run. Make 'duration' longer, or the moment earlier.",
@@ -413,6 +428,13 @@ CODES: Final[Mapping[str, Page]] = {
         "Under a hub the offices that begin are members for ever, and each has one key for what it says to them.",
         "consensus: {model: hub, members: [EM, RU]}",
         "consensus: {model: raft, members: [EM, RU]}",
+    ),
+    "E609": Page(
+        "a link over which nothing can cross",
+        "A proof cannot have more signatures than the smaller of the two ledgers has members, and a packet must be\n"
+        "valid for longer than one block takes.",
+        f"{_TWO}links: [{{between: [west, east], signatures: 3}}]",
+        f"{_TWO}links: [{{between: [west, east], signatures: 2}}]",
     ),
     "E690": Page(
         "a word that is not available yet",

@@ -43,9 +43,9 @@ from ipchain.scenario.comparison import where_of
 from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text
 from ipchain.scenario.governance import DECISIONS, OFFICES_OR_NONE, distinct_offices
 from ipchain.scenario.law_expectations import LAW_CHECKS, LawCheck
-from ipchain.scenario.metric_words import METRICS, STATS
+from ipchain.scenario.metric_words import ANY_METRIC, STATS
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport
-from ipchain.scenario.steps import OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, with_ids
+from ipchain.scenario.steps import ON_LEDGER, OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, with_ids
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.values import InvalidValue
@@ -201,6 +201,8 @@ class Expectation:
     runs: Runs = ALL_RUNS
     answers: Literal["", "yes", "no", "neither"] = ""
     """For the check that answers the title: the answer if it holds."""
+    ledger: str = ""
+    """Empty with one ledger, and for a check over all ledgers."""
 
 
 GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(
@@ -229,6 +231,19 @@ GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(
 
 BUILT_IN: Final = tuple(name for name in GUARANTEES if name not in {"steady-leader", "due-dates"})
 """The guarantees that are checked unless the file says `built_in: off`."""
+
+LINK_GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(
+    {
+        "one-title": "exactly one ledger keeps the title to a right",
+        "nothing-lost-between": "every packet arrives as it was sent, and its answer comes back",
+        "taken-once": "no packet is taken or settled twice",
+        "expiry-kept": "nothing takes effect after its expiry, and only the receiver says that it is too late",
+        "members-vouch": "a proof counts only if enough of the sender's members signed it",
+    }
+)
+"""The guarantees over several ledgers. They are built in where a scenario has `ledgers`."""
+
+ANY_GUARANTEE: Final[Mapping[str, str]] = MappingProxyType({**GUARANTEES, **LINK_GUARANTEES})
 
 NEVER: Final[Mapping[str, tuple[str, str]]] = MappingProxyType(
     {
@@ -437,7 +452,7 @@ def _read_limit(details: ParsedMapping, context: Context) -> Limit | None:
         report.add("E203", details.spot, "the limit has no bound", "write 'below: ...' or 'at_least: ...'")
     if name is None or len(written) != 1:
         return None
-    metric = METRICS[name]
+    metric = ANY_METRIC[name]
     for key, narrows in (("of", metric.by_verb), ("at_office", metric.by_office)):
         if key in details.key_positions and not narrows:
             said = f"'{name}' is one figure for the whole run; '{key}' cannot narrow it"
@@ -502,7 +517,7 @@ def _write_limit(limit: Limit) -> str:
 
 
 def _bound_texts(check: Limit) -> Mapping[str, str]:
-    unit = METRICS[check.metric].unit
+    unit = ANY_METRIC[check.metric].unit
     texts = []
     for bound in (check.low, check.high):
         if bound is None:
@@ -536,7 +551,7 @@ def _bound_text(bound: Fraction, unit: Unit) -> str:
 
 # ---- the table ----------------------------------------------------------------------------------
 
-_GUARANTEE: Final = OneOf("guarantee", GUARANTEES)
+_GUARANTEE: Final = OneOf("guarantee", ANY_GUARANTEE)
 CHECK: Final = Choice(
     "expectation",
     "check",
@@ -572,6 +587,7 @@ CHECK: Final = Choice(
             ),
             "the question it belongs to",
         ),
+        ON_LEDGER,
         Key("why", Scalar("text"), "why this must hold", default="none"),
         Key("say", Scalar("text"), "the sentence in reports", default="a generated sentence"),
         Key(
@@ -663,8 +679,8 @@ CHECK: Final = Choice(
                         "metric",
                         OneOf(
                             "metric",
-                            {name: metric.meaning for name, metric in METRICS.items()},
-                            frozenset((name for name, metric in METRICS.items() if metric.unavailable)),
+                            {name: metric.meaning for name, metric in ANY_METRIC.items()},
+                            frozenset((name for name, metric in ANY_METRIC.items() if metric.unavailable)),
                         ),
                         "the figure",
                         required=True,

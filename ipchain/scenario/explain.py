@@ -18,14 +18,15 @@ from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.scenario.comparison import Choice, describe_comparison
 from ipchain.scenario.error_pages import CODES
-from ipchain.scenario.expectations import Always, Expectation
+from ipchain.scenario.expectations import LINK_GUARANTEES, Always, Expectation
 from ipchain.scenario.faults import Fault
-from ipchain.scenario.figures import clock_text, decimal_text, joined, number_word
+from ipchain.scenario.figures import clock_text, decimal_text, joined, number_word, span_text
 from ipchain.scenario.guarantees import built_in_guarantees
 from ipchain.scenario.lexicon import LEXICON, reasons
 from ipchain.scenario.lexicon import Entry as WordEntry
 from ipchain.scenario.loader import cell_of, text_of
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.steps import Load, Step
 from ipchain.scenario.times import earliest_moments
 from ipchain.scenario.vote_forecast import describe_ballots, describe_constitution, is_governed
@@ -59,6 +60,8 @@ def describe_votes(scenario: Scenario) -> tuple[str, ...]:
 
 
 def _told(scenario: Scenario) -> tuple[str, ...]:
+    if scenario.ledgers:
+        return tuple(f"{part.ledger}: {sentence}" for part in ledgers_of(scenario) for sentence in _told(part))
     return (*describe_constitution(scenario), *describe_ballots(scenario)) if is_governed(scenario) else ()
 
 
@@ -154,7 +157,17 @@ def _who(scenario: Scenario) -> Iterator[str]:
     named = ", ".join(f"{office.name} ({office.code})" for office in scenario.offices)
     offices, take = ("office", "takes") if count == 1 else ("offices", "take")
     yield f"{number_word(count).capitalize()} {offices} {take} part: {named}."
-    yield _agreement(scenario)
+    if not scenario.ledgers:
+        yield _agreement(scenario)
+        return
+    for part in ledgers_of(scenario):
+        yield f"The ledger '{part.ledger}' is kept by {joined([one.code for one in part.offices])}. {_agreement(part)}"
+    for link in scenario.links:
+        signers = f"{link.signatures} members" if link.signatures else "a quorum"
+        yield (
+            f"The link '{link.id}' joins {joined(list(link.between))}. A packet needs the signatures of {signers} of "
+            f"its ledger and expires after {span_text(link.expires_us)}. Relayers: {link.relayers}."
+        )
 
 
 def _agreement(scenario: Scenario) -> str:
@@ -242,7 +255,8 @@ def _checks(scenario: Scenario) -> Iterator[str]:
         yield "Built-in guarantees are off."
         return
     written = [number for number, one in enumerate(scenario.expect, 1) if _is_built_in(one)]
-    built_in = len(built_in_guarantees(scenario))
+    built_in = len({name for part in ledgers_of(scenario) for name in built_in_guarantees(part)})
+    built_in += len(LINK_GUARANTEES) if scenario.ledgers else 0
     more = built_in - len({one.check for one in scenario.expect if _is_built_in(one)})
     also = f"Also checked without being asked: {number_word(more)} more built-in guarantees"
     if not written:

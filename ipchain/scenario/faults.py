@@ -13,7 +13,7 @@ from typing import Final, Literal, cast
 from ipchain.adversary.catalogue import DECEITS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import Micros, OfficeId
+from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.binding import (
     Above,
     ByForm,
@@ -37,7 +37,7 @@ from ipchain.scenario.network import link_key
 from ipchain.scenario.offices import INVENTED_CODES
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Random, Slowing
-from ipchain.scenario.steps import KEY_ROLE, with_ids
+from ipchain.scenario.steps import KEY_ROLE, ON_LEDGER, with_ids
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
 
@@ -222,6 +222,19 @@ class Byzantine:
     behaviours: tuple[str, ...]
 
 
+RelayTrouble = Literal["silent", "slow", "repeating", "forging"]
+
+
+@dataclass(frozen=True, slots=True)
+class RelayFault:
+    """The first `relayers` of a link between ledgers misbehave; None means all. A slow one adds `delay_us`."""
+
+    link: str
+    how: RelayTrouble
+    relayers: int | None = None
+    delay_us: Micros = 30 * SECOND
+
+
 FaultKind = Literal[
     "partition",
     "crash",
@@ -239,10 +252,11 @@ FaultKind = Literal[
     "insist",
     "byzantine",
     "key",
+    "relay",
 ]
 _OfOffices = Crash | Pause | Busy | FullDisk | DiskFault | Skew | Byzantine | KeyFault
 _OfLines = Partition | Slow | MessageFault | Clog | Broker
-Mishap = _OfOffices | _OfLines | Insist
+Mishap = _OfOffices | _OfLines | Insist | RelayFault
 
 
 @dataclass(frozen=True, slots=True)
@@ -257,6 +271,7 @@ class Fault:
     for_us: Micros
     say: str
     line: int
+    ledger: str = ""
 
     @property
     def can_miss(self) -> bool:
@@ -275,7 +290,7 @@ class Fault:
         meant: tuple[Target | None, ...]
         if isinstance(what, Partition):
             meant = (what.isolate, what.unheard, what.bridge)
-        elif isinstance(what, Byzantine | Broker | KeyFault):
+        elif isinstance(what, Byzantine | Broker | KeyFault | RelayFault):
             return False
         else:
             meant = (what.target,)
@@ -292,6 +307,7 @@ class Chaos:
     from_us: Micros
     until_us: Micros
     line: int
+    ledger: str = ""
 
 
 ANY_KIND: Final[tuple[FaultKind, ...]] = (
@@ -425,6 +441,12 @@ def _check_byzantine(fields: Fields, block: ParsedMapping, context: Context) -> 
         context.report.add("E605", block.fields["office"].spot, said, "let an invented one lie: QM to QY are free")
 
 
+def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None:
+    if "delay" in block.key_positions and fields.get("how", "slow") != "slow":
+        said = "'delay' is about slow relayers"
+        context.report.add("E209", block.key_positions["delay"], said, "write 'what: slow', or take it away")
+
+
 def _disk_fault(target: Target, how: DiskTrouble | Literal["full"]) -> FullDisk | DiskFault:
     return FullDisk(target) if how == "full" else DiskFault(target, how)
 
@@ -537,6 +559,7 @@ FAULT: Final = Choice(
         Key("after", Scalar("step"), "it begins when this step is decided"),
         Key("for", Scalar("duration"), "how long it lasts"),
         Key("until", Scalar("duration"), "when it ends, counted from the start", attribute=()),
+        ON_LEDGER,
         Key("say", Scalar("text"), "the caption in the report", default="a generated sentence"),
     ),
     words=(
@@ -708,6 +731,41 @@ FAULT: Final = Choice(
             read=lambda leaf, _: Broker(leaf.text),
             write=lambda broker: broker.state,
         ),
+        dataclass_key(
+            "relay",
+            RelayFault,
+            "relayers of a link between ledgers misbehave",
+            Key("link", Scalar("link"), "the link", required=True),
+            Key(
+                "what",
+                OneOf(
+                    "fault of relayers",
+                    {
+                        "silent": "they carry nothing",
+                        "slow": "they hand everything in late",
+                        "repeating": "they hand in again what has arrived",
+                        "forging": "they hand in changed proofs in place of the true ones",
+                    },
+                ),
+                "what they do",
+                required=True,
+                attribute="how",
+            ),
+            Key(
+                "relayers",
+                Scalar("whole"),
+                "how many of them, counted from the first",
+                default="all",
+                above=Above(0, "a fault that touches no relayer is none", "write 1, or take the key away"),
+            ),
+            Key(
+                "delay",
+                Scalar("duration"),
+                "how late slow ones are",
+                above=Above(0, "a fault that delays nothing is none", "write '30 s'"),
+            ),
+            check=_check_relay,
+        ),
         Key("chaos", _CHAOS, "faults drawn from the seed"),
     ),
     exclusive=(("at", "after"), ("for", "until")),
@@ -733,7 +791,8 @@ def parse_faults(top: ParsedMapping, duration_us: Micros, context: Context) -> t
             for_us = _length(block, from_us, duration_us, context.report)
             if what is not None:
                 kind, say = cast("FaultKind", block.word), block.get("say", str) or ""
-                faults.append(Fault(name, kind, what, from_us, after, for_us, say, block.spot.line))
+                ledger = block.get("ledger", str) or ""
+                faults.append(Fault(name, kind, what, from_us, after, for_us, say, block.spot.line, ledger))
     return tuple(faults)
 
 
@@ -746,7 +805,8 @@ def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
                 said = f"'{key}' has no meaning beside 'chaos'"
                 context.report.add("E209", block.key_positions[key], said, "write 'between: [1 min, 8 min]' in it")
         if details := block.block("chaos"):
-            found.append(build(_CHAOS, details, context, id=name, kinds=ANY_KIND, line=block.spot.line))
+            ledger = block.get("ledger", str) or ""
+            found.append(build(_CHAOS, details, context, id=name, kinds=ANY_KIND, line=block.spot.line, ledger=ledger))
     return tuple(filter(None, found))
 
 
@@ -785,4 +845,5 @@ def fault_lines(fault: Fault) -> Iterator[Line]:
 
 def chaos_lines(chaos: Chaos) -> Iterator[Line]:
     """Random faults that are not drawn yet, as lines of a scenario file."""
-    return entry_lines({"id": chaos.id, "chaos": write_value(FAULT.word("chaos"), chaos)}, chaos.line)
+    texts = {"id": chaos.id, **write_fields((ON_LEDGER,), chaos), "chaos": write_value(FAULT.word("chaos"), chaos)}
+    return entry_lines(texts, chaos.line)

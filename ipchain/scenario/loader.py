@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from ipchain.names import OfficeId
+from ipchain.names import Micros, OfficeId
 from ipchain.rights.law import law_in
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.scenario.advice import advise, advise_comparison
@@ -37,12 +37,14 @@ from ipchain.scenario.faults import check_behaviours, parse_chaos, parse_faults
 from ipchain.scenario.files import Found, NotReadable, ScenarioText, find, from_text, no_neighbour, recording
 from ipchain.scenario.governance import parse_governance, with_observers
 from ipchain.scenario.law_editions import FIRST_EDITION, InvalidLaw, UnknownEdition, installed_law, profiles_under
+from ipchain.scenario.ledgers import Ledger, block_time_us, check_links, parse_links, parse_seats
 from ipchain.scenario.limits import check_caps
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import parse_network_settings
-from ipchain.scenario.offices import parse_offices, parties_of
+from ipchain.scenario.offices import check_courts, parse_offices, parties_of
 from ipchain.scenario.overrides import extended, overridden
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
+from ipchain.scenario.placement import ALL_LEDGERS, SECTIONS, Placement, check_one_ledger
 from ipchain.scenario.reader import read
 from ipchain.scenario.references import check_comparison, check_references
 from ipchain.scenario.repair import repaired_tree
@@ -281,11 +283,79 @@ def _fetched(leaf: Leaf, found: Found, report: ProblemReport) -> bytes | None:
 
 def _scenario(top: ParsedMapping, found: Found, report: ProblemReport, *, allow_large: bool) -> Scenario:
     """Build the scenario from the valid parts of the file, and report the rest."""
+    if "ledgers" in top.key_positions:
+        scenario = _of_several_ledgers(top, found, report)
+    else:
+        check_one_ledger(top, report)
+        scenario = _of_one_ledger(top, found, duration_of(top), report)
+        held: Mapping[str, Sequence[str]] = {}
+        if "holdings" in top.key_positions:
+            from ipchain.scenario.holdings.loading import with_holdings  # noqa: PLC0415 - the readers slow every start
+
+            scenario, held = with_holdings(scenario, top, found, report)
+        check_references(top, _codes(top, scenario), report, held)
+    check_times(top, scenario, report)
+    if not allow_large:
+        check_caps(top, scenario, report)
+    return _with_sentences(scenario)
+
+
+def _of_several_ledgers(top: ParsedMapping, found: Found, report: ProblemReport) -> Scenario:
+    """Read each ledger as a scenario of its own, and join them. After an error the result has no ledgers."""
+    duration_us, of_ledgers = duration_of(top), {"consensus", "governance", *SECTIONS}
+    fields = {key: value for key, value in top.fields.items() if key not in of_ledgers}
+    whole = _of_one_ledger(replace(top, fields=fields), found, duration_us, report)
+    offices = _codes(top, whole)
+    for key in {"holdings", "compare"} & set(top.key_positions):
+        said = f"'{key}' is not available yet with several ledgers"
+        report.add("E690", top.key_positions[key], said, f"take '{key}' or 'ledgers' away")
+        return whole
+    check_references(top, offices, report, {})
+    seats = parse_seats(top, offices, report)
+    links = parse_links(top, seats, Context(report, offices))
+    if has_errors(report.problems):
+        return whole
+    placement = Placement(top, seats, links, report)
+    if has_errors(report.problems):
+        return whole
+    parts: dict[str, Scenario] = {}
+    for name in (*seats, ALL_LEDGERS):
+        file, own = placement.file_of(name), ProblemReport()
+        parts[name] = replace(_of_one_ledger(file, found, duration_us, own), network=whole.network)
+        if name != ALL_LEDGERS:
+            advise(file, parts[name], (), own)
+        report.problems.extend([problem for problem in own.problems if problem not in report.problems])
+    ledgers = {name: Ledger(name, seats[name], parts[name].consensus, parts[name].governance) for name in seats}
+    if has_errors(report.problems):
+        return whole
+    block_times_us = {name: block_time_us(ledger, whole.offices, whole.network) for name, ledger in ledgers.items()}
+    check_links(top, links, ledgers, block_times_us, report)
+    first, *_ = every = parts.values()
+    return replace(
+        whole,
+        consensus=first.consensus,
+        governance=first.governance,
+        steps=placement.in_file_order("steps", (one for part in every for one in part.steps)),
+        load=placement.in_file_order("load", (one for part in every for one in part.load)),
+        faults=placement.in_file_order("faults", (one for part in every for one in part.faults)),
+        chaos=placement.in_file_order("faults", (one for part in every for one in part.chaos)),
+        expect=placement.in_file_order("expect", (one for part in every for one in part.expect)),
+        ledgers=tuple(ledgers.values()),
+        links=links,
+    )
+
+
+def _codes(top: ParsedMapping, scenario: Scenario) -> tuple[OfficeId, ...]:
+    """The offices that take part; none if one is invalid, so that checks of who takes part are skipped."""
+    return tuple(office.code for office in scenario.offices) if len(scenario.offices) == _written(top) else ()
+
+
+def _of_one_ledger(top: ParsedMapping, found: Found, duration_us: Micros, report: ProblemReport) -> Scenario:
     profiles = parse_offices(top, report)
     # If one office is invalid, skip all checks of which offices take part.
     offices = tuple(profile.code for profile in profiles) if len(profiles) == _written(top) else ()
+    check_courts(top, profiles if offices else (), report)
     parties = parties_of(top)
-    duration_us = duration_of(top)
     members = members_of(top, offices)
     governance = parse_governance(top, tuple(one for one in profiles if one.code in members), report)
     if len(members) < len(offices):
@@ -318,19 +388,10 @@ def _scenario(top: ParsedMapping, found: Found, report: ProblemReport, *, allow_
             events=budget.get("events", int),
         ),
     )
-    scenario = _with_sentences(_with_law(scenario, top, report))
-    held: Mapping[str, Sequence[str]] = {}
-    if "holdings" in top.key_positions:
-        from ipchain.scenario.holdings.loading import with_holdings  # noqa: PLC0415 - the readers slow every start
-
-        scenario, held = with_holdings(scenario, top, found, report)
-    check_references(top, offices, report, held)
+    scenario = _with_law(scenario, top, report)
     check_keys(top, scenario.consensus.model, report)
     check_queries(top, scenario.consensus.model, report)
     check_behaviours(top, scenario.consensus.model, report)
-    check_times(top, scenario, report)
-    if not allow_large:
-        check_caps(top, scenario, report)
     return scenario
 
 

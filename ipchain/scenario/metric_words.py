@@ -61,6 +61,17 @@ METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
     }
 )  # fmt: skip
 
+LINK_METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
+    {
+        "recognised": Metric("share of the answered packets that took effect", "share", "mean", by_office=True),
+        "crossing_time": Metric("from sending a packet until its answer is back", "time", "median", by_office=True),
+        "legal_gap": Metric("licences on record for an office that refused them", "count", "total", by_office=True),
+    }
+)
+"""The figures about links between ledgers. `at_office` narrows them to the receiving office."""
+
+ANY_METRIC: Final[Mapping[str, Metric]] = MappingProxyType({**METRICS, **LINK_METRICS})
+
 STATS: Final[Mapping[str, str]] = MappingProxyType(
     {
         "mean": "the average",

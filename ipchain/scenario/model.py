@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
 
-from ipchain.names import Micros
+from ipchain.names import Micros, OfficeId
 from ipchain.scenario.comparison import Choice, ComparisonPlan
 from ipchain.scenario.consensus import Consensus
 from ipchain.scenario.expectations import (
@@ -21,6 +21,7 @@ from ipchain.scenario.faults import (
 from ipchain.scenario.governance import Governance
 from ipchain.scenario.holdings.section import Holdings
 from ipchain.scenario.law_editions import NEWEST_EDITION
+from ipchain.scenario.ledgers import Ledger, LedgerLink
 from ipchain.scenario.network import Network
 from ipchain.scenario.offices import OfficeProfile, Party
 from ipchain.scenario.steps import (
@@ -78,6 +79,23 @@ class Scenario:
     """The comparison plan. If it is set, this is the baseline; `loader.cells_of` gives all cells."""
     cell: Choice = ()
     """Which cell of a comparison this is; empty for a scenario that stands by itself."""
+    ledgers: tuple[Ledger, ...] = ()
+    """Empty for one ledger. Otherwise `parts.ledgers_of` gives the scenario of each, and `consensus` and `governance`
+    here are those of the first."""
+    links: tuple[LedgerLink, ...] = ()
+    ledger: str = ""
+    """Which ledger of `part_of` this is; empty for a scenario that stands by itself."""
+    part_of: "Scenario | None" = field(default=None, repr=False)
+
+    @property
+    def whole(self) -> "Scenario":
+        """The scenario of the file: this one, or the one that it is a ledger of."""
+        return self.part_of or self
+
+    @property
+    def courts(self) -> dict[OfficeId, OfficeId]:
+        """The office whose register each court binds."""
+        return {office.code: office.court_of for office in self.offices if office.court_of is not None}
 
     @property
     def powers(self) -> tuple[int, ...]:

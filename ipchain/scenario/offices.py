@@ -50,6 +50,8 @@ class OfficeProfile:
     invented: bool = False
     weight: int = 1
     review_us: Micros = 0
+    court_of: OfficeId | None = None
+    """For a court: the office whose register its orders bind."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -268,6 +270,16 @@ def parse_offices(top: ParsedMapping, report: ProblemReport) -> tuple[OfficeProf
     return tuple(profiles.values())
 
 
+def check_courts(top: ParsedMapping, profiles: Sequence[OfficeProfile], report: ProblemReport) -> None:
+    """A court shares its ledger with the office whose register it binds."""
+    codes, written = {profile.code for profile in profiles}, top.block("offices")
+    for court in profiles:
+        details = written.block(court.code) if written else None
+        if details is not None and court.court_of is not None and court.court_of not in codes:
+            said = f"the court {court.code} binds the register of {court.court_of}, which is not on its ledger"
+            report.add("E401", details.fields["near"].spot, said, f"add {court.court_of} to the same 'offices'")
+
+
 def parties_of(top: ParsedMapping) -> tuple[Party, ...]:
     """The parties in the order of the file."""
     parties = []
@@ -324,7 +336,7 @@ def _detailed(code: str, spot: Position, details: ParsedMapping, report: Problem
     review_us: Micros = details.get("review", int) or 0
     if code not in INVENTED_CODES:
         if profile := _listed(code, spot, report):
-            for key in ("name", "near"):
+            for key in ("name", "near", "role"):
                 if key in details.key_positions:
                     said = f"'{key}' is for invented offices (QM to QY); {code} is {profile.name}"
                     report.add("E209", details.key_positions[key], said, "take it away")
@@ -338,5 +350,6 @@ def _detailed(code: str, spot: Position, details: ParsedMapping, report: Problem
     if near is not None and near.text not in known_codes():
         unknown_office(near.text, near.spot, report)
     elif name is not None and near is not None:
-        return invented_profile(OfficeId(code), name, OfficeId(near.text), weight=weight or 1, review_us=review_us)
+        profile = invented_profile(OfficeId(code), name, OfficeId(near.text), weight=weight or 1, review_us=review_us)
+        return replace(profile, court_of=OfficeId(near.text)) if details.get("role", str) == "court" else profile
     return None

@@ -20,10 +20,10 @@ from ipchain.scenario.binding import (
     Variants,
 )
 from ipchain.scenario.comparison import MOST_CELLS, MOST_COMBINATIONS, MOST_RUNS, MOST_SEEDS
-from ipchain.scenario.expectations import GUARANTEES, NEVER
+from ipchain.scenario.expectations import ANY_GUARANTEE, NEVER
 from ipchain.scenario.lexicon import is_later
 from ipchain.scenario.limits import LONGEST_RUN_US, MOST_FAULTS, MOST_REQUESTS, MOST_STEPS
-from ipchain.scenario.metric_words import METRICS, STATS
+from ipchain.scenario.metric_words import ANY_METRIC, STATS
 from ipchain.scenario.offices import INVENTED_CODES, known_codes
 from ipchain.scenario.scalars import SCALARS
 from ipchain.scenario.top_level import TOP
@@ -118,9 +118,9 @@ def _type(shape: Shape) -> str:
 def _checked_words() -> Iterator[str]:
     events = {guarantee: f"`{event}`" for event, (guarantee, _) in NEVER.items()}
     yield from ("## Guarantees", "", "`always` | `never` | Meaning", "---|---|---")
-    yield from (f"`{name}` | {events.get(name, '')} | {meaning}" for name, meaning in GUARANTEES.items())
+    yield from (f"`{name}` | {events.get(name, '')} | {meaning}" for name, meaning in ANY_GUARANTEE.items())
     yield from ("", "## Metrics", "", "Metric | Unit, statistic, narrowed by | Meaning", "---|---|---")
-    for name, metric in METRICS.items():
+    for name, metric in ANY_METRIC.items():
         narrowed = [key for key, can in (("`of`", metric.by_verb), ("`at_office`", metric.by_office)) if can]
         facts = ", ".join([metric.unit, metric.stat, *narrowed])
         yield f"`{name}`{_LATER if metric.unavailable else ''} | {facts} | {metric.meaning}"

@@ -12,7 +12,7 @@ from typing import Final, assert_never
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import (
     AGREE_AFTER_FAULTS,
-    GUARANTEES,
+    ANY_GUARANTEE,
     NEVER,
     Always,
     AtEnd,
@@ -25,7 +25,7 @@ from ipchain.scenario.expectations import (
 )
 from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text
 from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Settles
-from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.sentences.amounts import Unit
 from ipchain.sentences.catalogue import ENGLISH, section
 from ipchain.sentences.sentence import Sentence, sentence, translate
@@ -35,7 +35,10 @@ _say: Final = partial(sentence, "required")
 
 def requirement(one: Expectation, names: Names) -> str:
     """What must hold, with a full stop, in the language of `names`."""
-    return translate(_say("sentence", what=_clause(one, names)), names.language)
+    what = _clause(one, names)
+    if one.ledger and not isinstance(one.check, Outcome):
+        what = _say("on-ledger", ledger=one.ledger, what=what)
+    return translate(_say("sentence", what=what), names.language)
 
 
 def promise_of(guarantee: str) -> Sentence:
@@ -83,7 +86,7 @@ def _in_window(one: Expectation, what: Sentence) -> Sentence:
 
 
 def _guarantee(name: str) -> Sentence:
-    return Sentence(GUARANTEES[name], "guarantees", name)
+    return Sentence(ANY_GUARANTEE[name], "guarantees", name)
 
 
 def _always(one: Expectation, guarantee: str) -> Sentence:
@@ -165,7 +168,7 @@ def figure_of(check: Limit, names: Names) -> Sentence:
     if check.of:
         what = _say("for-verb", what=what, verb=check.of)
     # A total or a mean is the metric itself; a percentile must be named.
-    if not (check.stat == METRICS[check.metric].stat and check.stat in {"mean", "total"}):
+    if not (check.stat == ANY_METRIC[check.metric].stat and check.stat in {"mean", "total"}):
         what = _say("stat-of", figure=what, stat=_say(f"stat-{check.stat}"))
     if check.at_office is not None:
         what = _say("at-office", what=what, office=names.office(check.at_office))
@@ -176,7 +179,7 @@ def _bounds(check: Limit) -> Sentence:
     if check.of_before:
         key, share = ("at-most-before", check.high) if check.low is None else ("at-least-before", check.low)
         return _say(key, share=share_text(share or Fraction(0)))
-    unit = METRICS[check.metric].unit
+    unit = ANY_METRIC[check.metric].unit
     low, high = ("" if bound is None else figure(bound, unit) for bound in (check.low, check.high))
     if low and high:
         return _say("exactly", low=low) if check.low == check.high else _say("between", low=low, high=high)

@@ -23,7 +23,7 @@ ScalarName = Literal[
     "text", "name", "duration", "legal-term", "rate", "share", "size", "speed", "yes-no", "whole", "date",
     "format-version", "nice-class", "office", "office-or-all", "office-or-any", "home-office",
     "concerned-office",
-    "party", "right", "new-right", "step", "fault", "moment-name",
+    "party", "right", "new-right", "step", "fault", "moment-name", "ledger", "link",
     "spread", "slowing", "bound", "how-often", "axis-cell", "metric-name", "path", "seeds", "selection",
     "drift", "shift", "wanted-offices", "law",
 ]  # fmt: skip
@@ -273,6 +273,8 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "new-right": ScalarKind(values.name, "a new name for the right, such as aurora-mark", _NAME),
         "step": ScalarKind(as_written, "the id of a step", _NAME, write=quoted),
         "fault": ScalarKind(as_written, "the id of a fault", _NAME, write=quoted),
+        "ledger": ScalarKind(as_written, "the name of a ledger of this file", _NAME, write=quoted),
+        "link": ScalarKind(as_written, "the id of a link between ledgers", _NAME, write=quoted),
         "moment-name": ScalarKind(moment_name, "a moment, such as cable-cut ends", r"^\S+ (starts|ends)$"),
         "spread": ScalarKind(spread, "a share or a length of time, such as 10 % or 20 ms"),
         "slowing": ScalarKind(slowing, "how much slower: +200 ms or x 5", write=_slowing_text),

@@ -82,6 +82,18 @@ class Extend:
 
 
 @dataclass(frozen=True, slots=True)
+class Recognise:
+    """An office is shown the entry of a step on another ledger, and enters or refuses it by its own law."""
+
+    entry_of: str
+    at_office: OfficeId
+
+
+RECOGNISABLE: Final = ("license",)
+"""The verbs whose entries another ledger can recognise."""
+
+
+@dataclass(frozen=True, slots=True)
 class Assign:
     """The owner hands over the right, a share of it, or some of its goods (Nice classes).
 
@@ -218,6 +230,7 @@ class NewStore:
 StepAction = (
     Register
     | Extend
+    | Recognise
     | Assign
     | License
     | Decide
@@ -235,6 +248,7 @@ StepAction = (
 Verb = Literal[
     "register", "extend", "assign", "record", "license", "renew", "surrender", "correct", "oppose",
     "freeze", "decide", "certify", "verify", "disclose", "query", "jump", "propose", "vote", "rotate-key", "new-store",
+    "recognise",
 ]  # fmt: skip
 Reaches = Literal["submitted", "accepted", "final"]
 
@@ -266,6 +280,7 @@ class Step:
     line: int
     confidential: Confidential | None = None
     by_thief: bool = False
+    ledger: str = ""
 
     @property
     def readers(self) -> tuple[OfficeId, ...]:
@@ -293,6 +308,7 @@ class Load:
     from_us: Micros
     until_us: Micros
     line: int
+    ledger: str = ""
 
 
 _MOST_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
@@ -520,6 +536,9 @@ KINDS: Final = OneOf(
     value=Kind,
 )
 _KIND: Final = Key("kind", KINDS, "the kind of right", required=True)
+ON_LEDGER: Final = Key(
+    "ledger", Scalar("ledger"), "which of several ledgers is meant", default="that of the offices it names"
+)
 _RIGHT: Final = Key("right", Scalar("right"), "the right this is about", required=True)
 _AT_OFFICE: Final = Key("at_office", Scalar("office"), "the office that is asked", required=True)
 _SIGNING: Final = {
@@ -631,6 +650,16 @@ _TABLE: Final = (
             _DEAL,
         ),
         action=_license,
+    ),
+    _Verb(
+        dataclass_key(
+            "recognise",
+            Recognise,
+            "an office is shown a licence of another ledger, and judges it by its own law",
+            Key("entry_of", Scalar("step"), "the step that entered the licence", required=True),
+            _AT_OFFICE,
+        ),
+        outcomes=("final", "refused"),
     ),
     _Verb(
         dataclass_key(
@@ -799,6 +828,7 @@ STEP: Final = Choice(
             "what the earlier step must have reached",
             default="final",
         ),
+        ON_LEDGER,
         Key("say", Scalar("text"), "the caption in the report", default="a generated sentence"),
         Key(
             "signed_by",
@@ -878,6 +908,7 @@ LOAD: Final = Group(
         ),
         Key("from", Scalar("duration"), "when it begins", default="0 s"),
         Key("until", Scalar("duration"), "when it ends", default="the end"),
+        ON_LEDGER,
     ),
     value=Load,
 )

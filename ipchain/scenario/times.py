@@ -27,7 +27,7 @@ def latest_start(scenario: Scenario) -> date | None:
     """
     if MODELS[scenario.consensus.model].trust != "may lie":
         return None
-    ahead = sum(_most_days(step.act.by) for step in scenario.steps if isinstance(step.act, Jump))
+    ahead = sum(_most_days(step.act.by) for step in scenario.whole.steps if isinstance(step.act, Jump))
     return scenario.calendar + timedelta(days=min(ahead, (LAST_DAY - scenario.calendar).days))
 
 

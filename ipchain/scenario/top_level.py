@@ -23,6 +23,7 @@ from ipchain.scenario.faults import FAULT
 from ipchain.scenario.governance import GOVERNANCE
 from ipchain.scenario.governance import GOVERNANCE_WORDS as GOVERNANCE_MODELS
 from ipchain.scenario.holdings.section import HOLDINGS
+from ipchain.scenario.ledgers import LEDGER, LINK
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import NETWORK
 from ipchain.scenario.parsed import Leaf, ParsedMapping, Row
@@ -34,6 +35,11 @@ OFFICE: Final = Group(
     (
         Key("name", Scalar("text"), "the name of an invented office"),
         Key("near", Scalar("office"), "the real office whose location it shares"),
+        Key(
+            "role",
+            OneOf("role of an office", {"court": "its orders bind the register of the office under 'near'"}),
+            "what an invented office is, if it is no IP office",
+        ),
         Key("weight", Scalar("whole"), "its weight", default="1"),
         Key("keys", OneOf("kind of keys", {"own": "it keeps its own key"}), "who keeps its key", unavailable=True),
         Key("review", Scalar("duration"), "how long a clerk takes for each request", default="0 s"),
@@ -152,6 +158,13 @@ TOP: Final = Group(
             "how the offices decide about themselves",
             default="one-office-one-vote",
         ),
+        Key(
+            "ledgers",
+            Keyed(Scalar("name"), LEDGER),
+            "several ledgers, each with its offices",
+            default="one ledger of all offices",
+        ),
+        Key("links", Items(LINK, least=0), "which ledgers take each other's packets", default="none"),
         Key("network", NETWORK, "how messages travel", default="geographic"),
         HOLDINGS,
         Key("steps", Items(STEP, least=0), "what happens, in order", default="none"),

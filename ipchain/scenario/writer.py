@@ -25,6 +25,7 @@ from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.files import is_data_file
 from ipchain.scenario.governance import governance_lines
 from ipchain.scenario.holdings.section import Holdings, holdings_lines
+from ipchain.scenario.ledgers import ledger_lines
 from ipchain.scenario.loader import cells_of, load_text, text_of
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import network_lines, without_table
@@ -114,6 +115,7 @@ _REMARK_COLUMN: Final = 56
 
 def resolved(scenario: Scenario) -> str:
     """The scenario as YAML, each line with where its value came from; a comparison with all it compares."""
+    scenario = scenario.whole
     origin = _Origin(scenario)
     lines = _lines(scenario, origin) if scenario.compare is None else _compared(scenario, scenario.compare)
     head = (
@@ -243,8 +245,11 @@ def _lines(scenario: Scenario, origin: _Origin) -> Iterator[Line]:
     yield from _head(scenario)
     yield from _offices(scenario)
     yield from _parties(scenario)
-    yield from consensus_lines(scenario.consensus, len(scenario.offices))
-    yield from governance_lines(scenario.governance)
+    if scenario.ledgers:
+        yield from ledger_lines(scenario.ledgers, scenario.links)
+    else:
+        yield from consensus_lines(scenario.consensus, len(scenario.offices))
+        yield from governance_lines(scenario.governance)
     yield from network_lines(scenario.network, origin.of)
     yield from holdings_lines(scenario.holdings)
     yield Line("steps: []" if not scenario.steps else "steps:")
@@ -284,7 +289,7 @@ def _offices(scenario: Scenario) -> Iterator[Line]:
     for office in scenario.offices:
         more = f"weight: {office.weight}, review: {span_text(office.review_us)}"
         if office.invented:
-            near = _near(office)
+            near = f"{office.court_of}, role: court" if office.court_of else _near(office)
             text = f"  {office.code}: {{name: {quoted(office.name, in_flow=True)}, near: {near}, {more}}}"
             yield Line(text, remark="invented; law of nodes/invented.yaml")
         else:

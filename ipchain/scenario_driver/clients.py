@@ -31,6 +31,7 @@ from ipchain.scenario.steps import (
     NewStore,
     Propose,
     Query,
+    Recognise,
     RotateKey,
     Step,
     Verify,
@@ -151,6 +152,7 @@ class Clients:
             if step.after is not None:
                 self._dependents.setdefault((step.after, step.reaches), []).append(step)
         self._milestones: set[tuple[str, str]] = set()
+        self.on_milestone: Callable[[Micros, str, str], None] = lambda *_: None
         self._open: dict[OfficeId, dict[str, Request | ConfidentialRequest]] = {
             office.code: {} for office in scenario.offices
         }
@@ -230,12 +232,13 @@ class Clients:
             self._world.record(now, CalendarJumped(step.id, self.legal_date(now).isoformat()))
             self.decide(now, step, "jumped")
             return
+        assert not isinstance(act, Recognise), step  # the ecosystem plays it
         if isinstance(act, Vote):
             self._vote(now, step, act, due)
             return
         right = self._right_of(step)
         self._world.record(now, Requested(step.id, True, act.at_office, step.verb, right, due))
-        self._start_dependents(now, step.id, "submitted")
+        self.start_dependents(now, step.id, "submitted")
         if isinstance(act, Query) and act.latest:
             self.submit(now, act.at_office, step.id, ReadBarrier())
         elif isinstance(act, Certify | Verify | Query):
@@ -266,7 +269,7 @@ class Clients:
             return step.id
         if isinstance(act, Vote):
             return act.proposal
-        return "" if isinstance(act, Jump | RotateKey | NewStore) else act.right
+        return "" if isinstance(act, Jump | RotateKey | NewStore | Recognise) else act.right
 
     def _query(self, now: Micros, step: Step) -> None:
         """Run a read-only step, which one office answers from its own copy."""
@@ -346,15 +349,20 @@ class Clients:
         """Record the outcome of a step and start the steps that wait for it."""
         self._world.record(now, StepDecided(step.id, outcome, reason, by_office))
         self._imports.step_decided(now, step.id)
-        self._start_dependents(now, step.id, "final")
+        self.start_dependents(now, step.id, "final")
 
-    def _start_dependents(self, now: Micros, step_id: str, milestone: str) -> None:
+    def start_dependents(self, now: Micros, step_id: str, milestone: str) -> None:
         """Start the steps that wait for this milestone, once, even if a lost request is accepted again."""
         if (step_id, milestone) in self._milestones:
             return
         self._milestones.add((step_id, milestone))
         for dependent in self._dependents.get((step_id, milestone), ()):
             self._schedule_step(now, dependent)
+        self.on_milestone(now, step_id, milestone)
+
+    def has_step(self, step_id: str) -> bool:
+        """True for a step that these clients play."""
+        return step_id in self._steps
 
     # ---- ballots ---------------------------------------------------------------------------------
 
@@ -363,7 +371,7 @@ class Clients:
         self._votes[step.id] = VoteStep(step, act)
         for office, _ in act.ballots:
             self._world.record(now, Requested(step.id, True, office, step.verb, act.proposal, due))
-        self._start_dependents(now, step.id, "submitted")
+        self.start_dependents(now, step.id, "submitted")
         for office, choice in act.ballots:
             self.submit(now, office, step.id, Ballot(act.proposal, choice))
 
@@ -403,7 +411,7 @@ class Clients:
     def _accepted(self, now: Micros, office_id: OfficeId, reference: str) -> None:
         ballots = self._votes.get(reference)
         if reference in self._steps and (ballots is None or ballots.accept(office_id)):
-            self._start_dependents(now, reference, "accepted")
+            self.start_dependents(now, reference, "accepted")
 
     def _resubmit(self, now: Micros, office_id: OfficeId, reference: str) -> None:
         request = self._open[office_id].get(reference)

@@ -1,16 +1,17 @@
 """Plays the steps, load and faults of a scenario on any world, and keeps the legal calendar."""
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from typing import Final
 
 from ipchain.names import Micros, OfficeId
+from ipchain.office.state import Request
 from ipchain.scenario_driver.clients import Clients
 from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.faults import Faults
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.scenario_driver.topology import Topology
-from ipchain.trace import Listeners
+from ipchain.trace import Listeners, Requested
 
 
 class ScenarioDriver:
@@ -45,4 +46,22 @@ class ScenarioDriver:
         """Record the ledger and the registers of every office."""
         scenario = self._world.scenario
         held = (right for holdings in scenario.holdings for right in holdings.named)
-        record_end_state(now, self.calendar.legal_date(now), offices, scenario.steps, self._world.record, held)
+        record_end_state(now, self.calendar.legal_date(now), offices, scenario.whole.steps, self._world.record, held)
+
+    # ---- for a ledger among several --------------------------------------------------------------
+
+    def tell_milestones(self, reached: Callable[[Micros, str, str], None]) -> None:
+        """Call `reached` with the id of each step of this ledger and each milestone that it reaches."""
+        self._clients.on_milestone = reached
+
+    def reached_elsewhere(self, now: Micros, step: str, milestone: str) -> None:
+        """Start the steps and faults that wait for a step of another ledger."""
+        if not self._clients.has_step(step):
+            self._clients.start_dependents(now, step, milestone)
+            if milestone == "final":
+                self._faults.begin_after(now, step)
+
+    def submit(self, now: Micros, office: OfficeId, reference: str, request: Request, verb: str, right: str) -> None:
+        """Submit a request that is no step of this ledger. It is resubmitted if it is lost."""
+        self._world.record(now, Requested(reference, False, office, verb, right, now))
+        self._clients.submit(now, office, reference, request)

@@ -23,6 +23,7 @@ from ipchain.scenario.faults import (
     MessageFault,
     Partition,
     Pause,
+    RelayFault,
     Skew,
     Slow,
     Target,
@@ -100,9 +101,13 @@ class Faults:
     def observe(self, now: Micros, event: Event) -> None:
         """Faults that wait for a step begin when it is decided."""
         if type(event) is StepDecided:
-            for fault in self._world.scenario.faults:
-                if fault.after == event.step:
-                    self._world.at(now, partial(self._begin, fault=fault))
+            self.begin_after(now, event.step)
+
+    def begin_after(self, now: Micros, step: str) -> None:
+        """Begin the faults that wait for this step."""
+        for fault in self._world.scenario.faults:
+            if fault.after == step:
+                self._world.at(now, partial(self._begin, fault=fault))
 
     def close(self, now: Micros) -> None:
         """Record the hit counts of the faults that are still active."""
@@ -127,8 +132,8 @@ class Faults:
                 self._link_faults.begin(now, fault, fault.what, targets)
             case Byzantine():
                 self._byzantine.begin(now, fault.id, fault.what)
-            case KeyFault():
-                pass  # `office_keys` reacts to the event
+            case KeyFault() | RelayFault():
+                pass  # `office_keys` reacts to the event; the relayers belong to no ledger
             case _:
                 assert_never(fault.what)
 
@@ -143,8 +148,8 @@ class Faults:
                 self._link_faults.end(now, fault)
             case Byzantine():
                 self._byzantine.end(now, fault.id)
-            case KeyFault():
-                pass  # `office_keys` reacts to the event
+            case KeyFault() | RelayFault():
+                pass  # `office_keys` reacts to the event; the relayers belong to no ledger
             case _:
                 assert_never(fault.what)
 
@@ -172,5 +177,7 @@ class Faults:
                 return self._all_offices
             case KeyFault():
                 return (what.office,)
+            case RelayFault():
+                return ()
             case _:
                 assert_never(what)

@@ -53,14 +53,14 @@ NO_KEY: Final = "no-key"
 
 def simulated_network(scenario: Scenario) -> str:
     """The network name that simulated signatures cover. No real network has a slash in its name."""
-    return f"simulated/{scenario.name}"
+    return f"simulated/{scenario.name}/{scenario.ledger}" if scenario.ledger else f"simulated/{scenario.name}"
 
 
 def secret_of(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> Secret:
     """A secret key of a simulated office. The first event key is the key of its Ed25519 signer."""
     if role is KeyRole.EVENT and not number:
-        return Secret(simulated_seed(scenario.seed, office))
-    return Secret(simulated_seed(scenario.seed, OfficeId(f"{office}/{role.value}/{number}")))
+        return Secret(simulated_seed(scenario.whole.seed, office))
+    return Secret(simulated_seed(scenario.whole.seed, OfficeId(f"{office}/{role.value}/{number}")))
 
 
 def public_half(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> bytes:

@@ -70,7 +70,9 @@ def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[di
     network = simulated_network(scenario)
     offices = sorted(office.code for office in scenario.offices)
     if signatures == "ed25519":
-        signers = {office: Ed25519Signer(office, network, simulated_seed(scenario.seed, office)) for office in offices}
+        signers = {
+            office: Ed25519Signer(office, network, simulated_seed(scenario.whole.seed, office)) for office in offices
+        }
         return dict(signers), Ed25519Verifier(network, {name: hand.public_key for name, hand in signers.items()})
     ideal = IdealSignatures(network)
     return {office: ideal.signer(office) for office in offices}, ideal
@@ -115,6 +117,7 @@ def office_configs(
             trusts_members=model.trust != "may lie",
             shared=shared,
             next_epoch=next_epoch,
+            courts=scenario.courts,
             keys=history,
             ring=None if history is None else KeyRing(signers[office.code]),
             consensus_ring=None if history is None else KeyRing(signers[office.code]),

@@ -1,10 +1,11 @@
 """Reports the progress of a run at regular intervals, and ends a run that exceeds its budget of events."""
 
 from collections.abc import Callable
-from typing import Final
+from typing import Final, Protocol
 
 from ipchain.names import Micros
-from ipchain.scenario_driver.host import DriverHost, StopRun
+from ipchain.scenario.model import Scenario
+from ipchain.scenario_driver.host import Action, StopRun
 
 REPORTS_PER_RUN: Final = 200
 
@@ -12,8 +13,19 @@ ReportProgress = Callable[[Micros], None]
 """Called with the time of the run. It may raise StopRun."""
 
 
+class Clocked(Protocol):
+    """A run with a clock: of one ledger, or of several."""
+
+    @property
+    def scenario(self) -> Scenario:
+        """The scenario of this run."""
+
+    def at(self, moment: Micros, action: Action) -> None:
+        """Schedule an action."""
+
+
 def watch_progress(
-    world: DriverHost, progress: ReportProgress | None, *, events: Callable[[], int], stop: Callable[[str], None]
+    world: Clocked, progress: ReportProgress | None, *, events: Callable[[], int], stop: Callable[[str], None]
 ) -> None:
     """Schedule the reports. `events` counts what was scheduled so far; `stop` gets the reason for `RunEnded`."""
     interval = max(1, world.scenario.duration_us // REPORTS_PER_RUN)

@@ -34,6 +34,7 @@ from ipchain.scenario.faults import (
     TargetRole,
 )
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of
 
 Draw = Callable[[RandomStream, tuple[OfficeId, ...], int], Mishap]
 """Draws one fault from a random stream, the sorted offices, and the number of faults that the model tolerates."""
@@ -43,7 +44,10 @@ def with_chaos(scenario: Scenario) -> Scenario:
     """The scenario with its random faults written out. Those of `storm` are named `storm-1`, `storm-2`, ..."""
     names = Names({office.code: office.name for office in scenario.offices})
     drawn = [
-        replace(fault, say=fault_caption(fault, names)) for chaos in scenario.chaos for fault in _drawn(scenario, chaos)
+        replace(fault, say=fault_caption(fault, names))
+        for part in ledgers_of(scenario)
+        for chaos in part.chaos
+        for fault in _drawn(part, chaos)
     ]
     return replace(scenario, faults=(*scenario.faults, *drawn), chaos=()) if scenario.chaos else scenario
 
@@ -58,7 +62,7 @@ def _drawn(scenario: Scenario, chaos: Chaos) -> list[Fault]:
         begins = chaos.from_us + stream.below(max(1, chaos.until_us - chaos.from_us))
         lasts = 1 + stream.below(chaos.until_us - begins) if begins < chaos.until_us else 1
         what = DRAWN[kind](stream, offices, tolerated)
-        faults.append(Fault(f"{chaos.id}-{number}", kind, what, begins, None, lasts, "", chaos.line))
+        faults.append(Fault(f"{chaos.id}-{number}", kind, what, begins, None, lasts, "", chaos.line, chaos.ledger))
     return faults
 
 

@@ -6,13 +6,15 @@ trace; the checkers judge it.
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from typing import Final
 
 from ipchain.consensus.core import CoreStatus, Effect, Message
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Verifier
+from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
+from ipchain.interop.link import Link
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest, sealed
@@ -61,6 +63,11 @@ Noise = Callable[[Micros, OfficeId, OfficeId, Message], str]
 """Garbles a message and returns why the receiver refuses it. Takes the time, the sender and the receiver."""
 
 
+def scheduler_for(scenario: Scenario) -> Scheduler:
+    """A clock with buckets that suit the number of offices."""
+    return Scheduler(SPARSE_BUCKET_BITS if len(scenario.offices) <= _FEW_OFFICES else BUCKET_BITS)
+
+
 class SimulatedWorld:
     """One run of one scenario. Call `run` once, then read `trace` and `ledgers`.
 
@@ -68,7 +75,8 @@ class SimulatedWorld:
     `share_execution` lets offices with equal states reuse each other's results; neither changes the digest. Only a
     scenario that garbles messages needs `noise`.
 
-    Several worlds can share a `scheduler` and a `calendar`: call `begin` on all, then `play` on all, then `end`.
+    Several worlds can share a `scheduler` and a `calendar`: call `begin` on all, then `play` on all, then `end`. A
+    ledger with `links` is given its `keys`, which its peers need before it exists.
     """
 
     def __init__(
@@ -82,13 +90,13 @@ class SimulatedWorld:
         noise: Noise | None = None,
         scheduler: Scheduler | None = None,
         calendar: RunCalendar | None = None,
+        keys: tuple[Mapping[OfficeId, Signer], Verifier] | None = None,
+        links: tuple[Link, ...] = (),
     ) -> None:
         self.scenario = scenario
-        self.scheduler = scheduler or Scheduler(
-            SPARSE_BUCKET_BITS if len(scenario.offices) <= _FEW_OFFICES else BUCKET_BITS
-        )
+        self.scheduler = scheduler or scheduler_for(scenario)
         topology = topology_of(scenario)
-        signers, self.verifier = signers_and_verifier(scenario, signatures)
+        signers, self.verifier = keys or signers_and_verifier(scenario, signatures)
         self.driver = ScenarioDriver(self, topology, calendar)
         self.trace = Trace(
             watchers(self.verifier) if callable(watchers) else watchers,
@@ -102,7 +110,7 @@ class SimulatedWorld:
         self.hosts = {
             office: OfficeHost(
                 scenario,
-                configs[office],
+                replace(configs[office], links=links),
                 self.scheduler,
                 self.network,
                 self.trace,
@@ -154,9 +162,12 @@ class SimulatedWorld:
             while self._ended is None:
                 self.scheduler.run(OfficeHost.carry_out)
 
-    def end(self) -> None:
-        """Record the final state of every office. A run that was not played to its end counts as interrupted."""
-        now, why = self._ended or (self.scheduler.now, "interrupted")
+    def end(self, ended: tuple[Micros, str] | None = None) -> None:
+        """Record the final state of every office. A run that was not played to its end counts as interrupted.
+
+        `ended` says when and why, if the owner of a shared clock has stopped it.
+        """
+        now, why = self._ended or ended or (self.scheduler.now, "interrupted")
         self.driver.close(now)
         offices = [
             OfficeAtEnd(office, host.office, host.disk.durable, self.ciphers[office])

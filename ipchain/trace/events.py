@@ -739,6 +739,47 @@ class ImportBegan(Event, frozen=True, tag=True):
     entries: tuple[tuple[str, int], ...]
 
 
+# ---- between ledgers: only in the trace of the ecosystem -----------------------------------------
+
+SeenOnLedger = PacketSent | PacketTaken | PacketSettled | ProofRefused | MembersListed | MembersBelieved | EntryExecuted
+
+
+class OnLedger(Event, frozen=True, tag=True):
+    """An event of one of several ledgers, as the first of its offices recorded it."""
+
+    ledger: str
+    seen: SeenOnLedger
+
+
+class ProofCarried(Event, frozen=True, tag=True):
+    """A relayer hands in the proof of the item `number`. `how` is `true`, `repeated`, or the kind of forgery."""
+
+    link: str
+    relayer: int
+    ledger: str
+    office: OfficeId
+    reference: str
+    number: int
+    how: str
+
+
+class TitleShown(Event, frozen=True, tag=True):
+    """Where a ledger says at the end that the title to a right is: `here`, `moving` or `elsewhere`."""
+
+    ledger: str
+    office: OfficeId
+    height: Height
+    right: str
+    title: str
+
+
+class LedgerEnded(Event, frozen=True, tag=True):
+    """The digest of the whole trace of one of several ledgers."""
+
+    ledger: str
+    digest: str
+
+
 TURN_OVER: Final = "turn over"
 """The reason for entering a round or stepping down in a regular rotation of leaders."""
 

@@ -15,6 +15,7 @@ SOLD = "assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}"
 
 FILE_FIRST = f"steps:\n  - {{id: file, at: 1 s, {FILED}}}\n  - "
 RESOLD = SOLD.replace("aurora-mark", "⟦aurora-mark⟧")
+TWO = "ledgers: {west: {offices: [EM, RU]}, east: {offices: [RU, AU]}}\n"
 FOUR = "offices: [EM, RU, AU, KR]"
 P = "faults:\n  - {id: p, at: 1 s, for: 2 s, crash: EM}"
 NEAR = "variants: {network: {near: {}}}\ncompare: {axes: {network: [near]}}"
@@ -141,6 +142,9 @@ CASES = [
     ("E604", "duration: ⟦31 days⟧", "31 days of simulated time are more than 30"),
     ("E604", "⟦load⟧:\n  - {register: {kind: patent}, rate: 1000 / s}", "1,800,000 requests"),
     ("E608", "consensus: {model: hub, ⟦members⟧: [EM, RU]}", "under hub all offices are members"),
+    ("E412", "⟦links⟧: [{between: [west, east]}]", "needs several ledgers"),
+    ("E413", f"{TWO}faults: [{{at: 1 s, crash: ⟦RU⟧}}]", "add 'ledger: west' or 'ledger: east'"),
+    ("E609", f"{TWO}links: [{{between: [west, east], signatures: ⟦3⟧}}]", "'west' has 2 members"),
     ("E690", f"{FILE_FIRST}propose: {{at_office: EM, decision: ⟦revoke-entry⟧, entry: file}}", "not available yet"),
     ("E691", "steps:\n  - at: 30 s\n    ⟦leave⟧: {office: AU}", "not available yet"),
     ("E693", "expect:\n  - eventually: {⟦member⟧: EM}", "not available yet"),

@@ -27,7 +27,7 @@ from ipchain.rights.lifecycle import State
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.captions import fault_caption, step_caption
 from ipchain.scenario.display_names import Names
-from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, BUILT_IN, GUARANTEES, NEVER, Always
+from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, BUILT_IN, NEVER, Always
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.metric_words import METRICS
@@ -93,7 +93,7 @@ def test_every_closed_list_has_its_chinese():
     assert chinese("word-kind") == {kind.value for kind in Kind}
     assert chinese("word-decision") == set(KINDS)
     assert chinese("word-choice") == set(CHOICES)
-    assert chinese("guarantees") == {*GUARANTEES, *BUILT_IN}
+    assert chinese("guarantees") == {*ANY_GUARANTEE, *BUILT_IN}
     assert chinese("breaches") == set(NEVER)
     assert chinese("behaviours") == set(DECEITS)
     for metric in METRICS:

@@ -1,0 +1,272 @@
+"""The five guarantees over several ledgers. They read the trace of the ecosystem, and no state of any border.
+
+Source of the rules for expiry and answers: Cosmos IBC, ICS-004 (a timeout is proven on the receiver).
+"""
+
+from collections.abc import Callable, Mapping
+from typing import Final
+
+from ipchain.checkers.title import TAKES_EFFECT
+from ipchain.checkers.verdict import CheckCount, Guarantee, Record, say
+from ipchain.consensus.catalogue import MODELS
+from ipchain.names import MINUTE, Micros, OfficeId
+from ipchain.scenario.faults import RelayFault
+from ipchain.scenario.ledgers import block_time_us
+from ipchain.scenario.model import Scenario
+from ipchain.trace import (
+    EntryExecuted,
+    Event,
+    FaultBegan,
+    FaultEnded,
+    MembersBelieved,
+    MembersListed,
+    OnLedger,
+    PacketSent,
+    PacketSettled,
+    PacketTaken,
+    ProofCarried,
+    TitleShown,
+)
+
+TOO_LATE: Final = "too-late"
+
+
+class _OverLedgers:
+    """What the five have in common: a count, and a breach that names its ledger."""
+
+    watches: tuple[type[Event], ...] = (OnLedger,)
+
+    def __init__(self, scenario: Scenario) -> None:
+        self.tally = CheckCount()
+        self._links = {link.id: link for link in scenario.links}
+
+    def close(self, end: Micros) -> None:
+        """No final check is needed."""
+
+    def _break(self, now: Micros, key: str, event: OnLedger, *earlier: Record, **facts: object) -> None:
+        evidence = (*earlier, (now, event))
+        self.tally.break_(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, **facts)
+
+
+class OneTitle(_OverLedgers):
+    """The title lies where the right was filed. Only that ledger enters a sale, and only it claims the title."""
+
+    name: Final = "one-title"
+    watches = (OnLedger, TitleShown)
+
+    def __init__(self, scenario: Scenario) -> None:
+        super().__init__(scenario)
+        self._holder: dict[str, str] = {}
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """A filing or a sale, or what a ledger says of a title at the end."""
+        if type(event) is TitleShown:
+            holder = self._holder.get(event.right)
+            self.tally.checks += 1
+            if (event.title == "here") != (event.ledger == holder):
+                key = "one-title.none" if event.ledger == holder else "one-title.two"
+                facts = {"right": event.right, "ledger": event.ledger, "holder": holder or "", "at": now}
+                self.tally.break_(now, key, (event.office,), ((now, event),), **facts)
+            return
+        assert type(event) is OnLedger
+        seen = event.seen
+        if type(seen) is EntryExecuted and seen.verb in {"register", "assign"} and seen.outcome in TAKES_EFFECT:
+            self.tally.checks += 1
+            # A right that was split off another has its title where that one has it.
+            holder = self._holder.setdefault(seen.right.partition("/")[0], event.ledger)
+            if holder != event.ledger:
+                self._break(now, "one-title.two", event, right=seen.right, holder=holder)
+
+
+class NothingLostBetween(_OverLedgers):
+    """What is taken was sent, what is settled was answered so, and no packet waits through a whole quiet span.
+
+    A link is quiet while neither ledger has a fault and one relayer works.
+    """
+
+    name: Final = "nothing-lost-between"
+    watches = (OnLedger, FaultBegan, FaultEnded)
+
+    def __init__(self, scenario: Scenario) -> None:
+        super().__init__(scenario)
+        self._faults = {fault.id: fault for fault in scenario.faults}
+        block_us = {one.name: block_time_us(one, scenario.offices, scenario.network) for one in scenario.ledgers}
+        self._allowed_us = {
+            link.id: MINUTE + 20 * max(block_us[name] for name in link.between) for link in scenario.links
+        }
+        self._quiet_since: dict[str, Micros | None] = dict.fromkeys(self._links, 0)
+        self._in_force: set[str] = set()
+        self._sent: dict[str, PacketSent] = {}
+        self._answers: dict[str, str] = {}
+        self._open: dict[str, tuple[Micros, OnLedger]] = {}
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """A packet got one stage further, or a fault began or ended."""
+        if isinstance(event, FaultBegan | FaultEnded):
+            self._check_open(now)
+            (self._in_force.add if type(event) is FaultBegan else self._in_force.discard)(event.fault)
+            for link, since in self._quiet_since.items():
+                self._quiet_since[link] = (now if since is None else since) if self._is_quiet(link) else None
+            return
+        assert type(event) is OnLedger
+        seen = event.seen
+        if type(seen) is PacketSent:
+            self._sent[seen.packet] = seen
+            self._open[seen.packet] = (now, event)
+        elif type(seen) is PacketTaken:
+            self.tally.checks += 1
+            self._answers.setdefault(seen.packet, seen.reason)
+            sent = self._sent.get(seen.packet)
+            fields = ("link", "number", "kind", "right", "to_office", "expires_at")
+            if sent is None or any(getattr(sent, name) != getattr(seen, name) for name in fields):
+                self._break(now, "nothing-lost-between.not-sent", event, right=seen.right)
+        elif type(seen) is PacketSettled:
+            self.tally.checks += 1
+            if (waiting := self._open.pop(seen.packet, None)) is not None:
+                self._check_wait(now, *waiting)
+            if self._answers.get(seen.packet) != seen.reason:
+                self._break(now, "nothing-lost-between.other-answer", event, right=seen.right)
+
+    def close(self, end: Micros) -> None:
+        """Packets without an answer at the end break it only if they have waited long enough."""
+        self._check_open(end)
+        if self._open:
+            self.tally.held = self.tally.untested = say("nothing-lost-between.on-the-way", count=len(self._open))
+
+    def _is_quiet(self, link: str) -> bool:
+        faults = [self._faults[name] for name in self._in_force]
+        ends, relayers = self._links[link].between, self._links[link].relayers
+        return not any(
+            fault.what.link == link and fault.what.how != "repeating" and fault.what.relayers in {None, relayers}
+            if isinstance(fault.what, RelayFault)
+            else fault.ledger in ends
+            for fault in faults
+        )
+
+    def _check_open(self, now: Micros) -> None:
+        for sent_at, event in self._open.values():
+            self._check_wait(now, sent_at, event)
+
+    def _check_wait(self, now: Micros, sent_at: Micros, event: OnLedger) -> None:
+        sent = event.seen
+        assert type(sent) is PacketSent
+        since, allowed_us = self._quiet_since[sent.link], self._allowed_us[sent.link]
+        if since is not None and (due := max(since, sent_at) + allowed_us) < now:
+            self.tally.checks += 1
+            facts = {"right": sent.right, "ledger": event.ledger, "sent": sent_at, "allowed": allowed_us}
+            self.tally.break_(due, "nothing-lost-between.no-answer", (sent.from_office,), ((sent_at, event),), **facts)
+
+
+class TakenOnce(_OverLedgers):
+    """A packet is taken once and settled once, whatever the ledger and the link."""
+
+    name: Final = "taken-once"
+
+    def __init__(self, scenario: Scenario) -> None:
+        super().__init__(scenario)
+        self._first: dict[tuple[type[Event], str], Record] = {}
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """One event at a border."""
+        assert type(event) is OnLedger
+        seen = event.seen
+        if isinstance(seen, PacketTaken | PacketSettled):
+            self.tally.checks += 1
+            first = self._first.setdefault((type(seen), seen.packet), (now, event))
+            if first[1] is not event:
+                key = "taken-once.taken" if type(seen) is PacketTaken else "taken-once.settled"
+                self._break(now, key, event, first, right=seen.right, first=first[0])
+
+
+class ExpiryKept(_OverLedgers):
+    """A packet is too late exactly from its expiry on, by the receiver's ledger time, and only on its answer."""
+
+    name: Final = "expiry-kept"
+
+    def __init__(self, scenario: Scenario) -> None:
+        super().__init__(scenario)
+        self._expires_at: dict[str, Micros] = {}
+        self._late: set[str] = set()
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """One event at a border."""
+        assert type(event) is OnLedger
+        seen = event.seen
+        if type(seen) is PacketSent:
+            self._expires_at[seen.packet] = seen.ledger_time + self._links[seen.link].expires_us
+        elif type(seen) is PacketTaken and (expires_at := self._expires_at.get(seen.packet)) is not None:
+            self.tally.checks += 1
+            if seen.reason == TOO_LATE:
+                self._late.add(seen.packet)
+            if (seen.reason == TOO_LATE) != (seen.ledger_time >= expires_at):
+                key = "expiry-kept.early" if seen.reason == TOO_LATE else "expiry-kept.late"
+                self._break(now, key, event, right=seen.right, time=seen.ledger_time, expiry=expires_at)
+        elif type(seen) is PacketSettled and seen.reason == TOO_LATE:
+            self.tally.checks += 1
+            if seen.packet not in self._late:
+                self._break(now, "expiry-kept.unanswered", event, right=seen.right)
+
+
+class MembersVouch(_OverLedgers):
+    """A proof that counts has enough signers, all of the newest members that the receiver knows, and is not forged.
+
+    The members of each epoch come from the sender's events, and their number from the scenario.
+    """
+
+    name: Final = "members-vouch"
+    watches = (OnLedger, ProofCarried)
+
+    def __init__(self, scenario: Scenario) -> None:
+        super().__init__(scenario)
+        self._ledgers = {ledger.name: ledger for ledger in scenario.ledgers}
+        self._members: dict[tuple[str, str, int], tuple[OfficeId, ...]] = {
+            (link.id, name, 0): self._ledgers[name].consensus.members
+            for link in scenario.links
+            for name in link.between
+        }
+        """By link, sender and epoch."""
+        self._known: dict[tuple[str, str], int] = {}
+        """By link and sender: the newest epoch that the receiver has entered."""
+        self._forged: dict[tuple[str, str], Record] = {}
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """A proof was handed in or counted, or the members changed."""
+        if type(event) is ProofCarried:
+            if event.how not in {"true", "repeated"}:
+                self._forged[event.ledger, event.reference] = (now, event)
+            return
+        assert type(event) is OnLedger
+        seen = event.seen
+        if type(seen) is MembersListed:
+            self._members[seen.link, event.ledger, seen.epoch] = seen.members
+        elif type(seen) is MembersBelieved:
+            sender = self._links[seen.link].peer_of(event.ledger)
+            if not seen.signers:  # named by the receiver's own motion
+                self._members[seen.link, sender, seen.epoch] = seen.members
+            elif self._check(now, event, seen.link, seen.epoch - 1, seen.signers) and set(seen.members) != set(
+                self._members.get((seen.link, sender, seen.epoch), ())
+            ):
+                self._break(now, "members-vouch.other-members", event, sender=sender)
+            self._known[seen.link, sender] = seen.epoch
+        elif isinstance(seen, PacketTaken | PacketSettled):
+            is_vouched = self._check(now, event, seen.link, seen.epoch, seen.signers)
+            if is_vouched and (forged := self._forged.get((event.ledger, seen.reference))):
+                self._break(now, "members-vouch.forged", event, forged)
+
+    def _check(self, now: Micros, event: OnLedger, link: str, epoch: int, signers: tuple[OfficeId, ...]) -> bool:
+        self.tally.checks += 1
+        sender = self._links[link].peer_of(event.ledger)
+        members = self._members.get((link, sender, epoch), ())
+        quorum = MODELS[self._ledgers[sender].consensus.model].quorum
+        needed, count = self._links[link].signatures or quorum(max(1, len(members))), len(set(signers) & set(members))
+        if epoch < self._known.get((link, sender), 0):
+            self._break(now, "members-vouch.old", event, sender=sender, signers=signers)
+        elif count < needed:
+            self._break(now, "members-vouch.few", event, sender=sender, count=count, needed=needed)
+        return self.tally.breach is None
+
+
+OVER_LEDGERS: Final[Mapping[str, Callable[[Scenario], Guarantee]]] = {
+    guarantee.name: guarantee for guarantee in (OneTitle, NothingLostBetween, TakenOnce, ExpiryKept, MembersVouch)
+}
+"""The guarantees by name, in the order of reports."""

@@ -1,0 +1,71 @@
+"""Selects the checkers over several ledgers, and joins their verdicts with those of each ledger."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Literal
+
+from ipchain.checkers.guarantees import GuaranteeChecker, when_of
+from ipchain.checkers.limit import LimitChecker
+from ipchain.checkers.links import OVER_LEDGERS
+from ipchain.checkers.outcome import OutcomeChecker
+from ipchain.checkers.verdict import Checker, Finding, Verdict, say
+from ipchain.metrics.packets import gauge_of
+from ipchain.scenario.expectations import Always, Expectation, Limit
+from ipchain.scenario.guarantees import promises
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import is_judged_on, ledgers_of
+
+
+def checkers_over_ledgers(scenario: Scenario) -> tuple[Checker, ...]:
+    """A checker for each expectation that no single ledger judges, then the remaining built-in guarantees."""
+    names = [ledger.name for ledger in scenario.ledgers]
+    written = [one for one in scenario.expect if not any(is_judged_on(one, name) for name in names)]
+    named = {one.check.guarantee for one in written if isinstance(one.check, Always) and when_of(one).is_always}
+    # A link is as good as the ledgers at its ends.
+    severity: Literal["must", "should"] = "must" if all(map(promises, ledgers_of(scenario))) else "should"
+    built_in = [make for name, make in OVER_LEDGERS.items() if scenario.built_in and name not in named]
+    return (
+        *(_checker(one, scenario) for one in written),
+        *(GuaranteeChecker(make(scenario), severity=severity) for make in built_in),
+    )
+
+
+def _checker(expectation: Expectation, scenario: Scenario) -> Checker:
+    check = expectation.check
+    if isinstance(check, Always):
+        return GuaranteeChecker(OVER_LEDGERS[check.guarantee](scenario), expectation)
+    if isinstance(check, Limit):
+        return LimitChecker(expectation, gauge_of(check.metric))
+    return OutcomeChecker(expectation)
+
+
+def joined_verdicts(
+    scenario: Scenario, own: Sequence[Verdict], of_ledgers: Mapping[str, Sequence[Verdict]]
+) -> tuple[Verdict, ...]:
+    """One verdict for each check: expectations in file order, then guarantees.
+
+    A check that several ledgers judge gets the worst of their verdicts.
+    """
+    found: dict[tuple[bool, str], list[tuple[str, Verdict]]] = {(one.built_in, one.id): [("", one)] for one in own}
+    for ledger, verdicts in of_ledgers.items():
+        for one in verdicts:
+            found.setdefault((one.built_in, one.id), []).append((ledger, one))
+    places = {(False, one.id): place for place, one in enumerate(scenario.expect)}
+    return tuple(_worst(found[key]) for key in sorted(found, key=lambda key: places.get(key, len(places))))
+
+
+def _worst(verdicts: Sequence[tuple[str, Verdict]]) -> Verdict:
+    ledger, worst = min(verdicts, key=lambda one: _rank(one[1]))
+    if not ledger:
+        return worst
+    if worst.finding is Finding.HOLDS and len(verdicts) > 1:
+        checks = sum(one.checks for _, one in verdicts)
+        return replace(worst, checks=checks, observed=say("held", checks=checks))
+    return replace(worst, observed=say("on-ledger", ledger=ledger, what=worst.observed))
+
+
+def _rank(verdict: Verdict) -> tuple[bool, bool, bool, bool]:
+    """The lowest decides. A built-in guarantee that had nothing to check comes last."""
+    is_idle = verdict.built_in and verdict.finding is Finding.NOT_TESTED and not verdict.checks
+    finding = verdict.finding
+    return is_idle, finding is Finding.HOLDS, verdict.severity != "must", finding is Finding.NOT_TESTED

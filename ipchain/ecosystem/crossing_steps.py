@@ -1,0 +1,152 @@
+"""Plays the steps that cross a link: `recognise`, and `extend` to an office of another ledger.
+
+Such a step is one `send` for each office abroad. A recognition is decided when the office that is shown the licence has
+judged it. An extension is decided when the requesting office has all answers, because only then can it license there.
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+
+from ipchain.interop.packets import Send
+from ipchain.ledger.key_registry import KEY_FAULTS
+from ipchain.names import Micros, OfficeId
+from ipchain.scenario.ledgers import link_between
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import local_part, offices_abroad
+from ipchain.scenario.steps import Extend, License, Recognise, Step
+from ipchain.scenario_driver.driver import ScenarioDriver
+from ipchain.trace import (
+    EntryExecuted,
+    Event,
+    Listeners,
+    PacketSent,
+    PacketSettled,
+    PacketTaken,
+    Requested,
+    StepDecided,
+)
+
+
+@dataclass(slots=True)
+class _Crossing:
+    """A step in progress. `answers` has, by office, `accepted` or `refused`; `reason` is that of the first refusal."""
+
+    step: Step
+    asked: frozenset[OfficeId]
+    answers: dict[OfficeId, str] = field(default_factory=dict)
+    reason: str = ""
+
+
+class CrossingSteps:
+    """All such steps of one run. `reached` tells every ledger that a step has reached a milestone."""
+
+    def __init__(
+        self,
+        scenario: Scenario,
+        drivers: Mapping[str, ScenarioDriver],
+        record: Callable[[Micros, Event], None],
+        reached: Callable[[Micros, str, str], None],
+    ) -> None:
+        self._scenario = scenario
+        self._drivers = drivers
+        self._record = record
+        self._reached = reached
+        self._by_id = {step.id: step for step in scenario.steps}
+        self.steps = tuple(step for step in scenario.steps if offices_abroad(step, scenario))
+        self._crossings = {step.id: _Crossing(step, _asked(step)) for step in self.steps}
+        self._local = {part.id: step.id for step in self.steps if (part := local_part(step, scenario))}
+        self._entries: dict[str, str] = {}
+        """The digest of the entry of each licence step."""
+        self._sends: dict[str, tuple[_Crossing, OfficeId]] = {}
+        """By reference: the step of a `send`, and the office that it goes to."""
+        self._packets: dict[str, tuple[_Crossing, OfficeId]] = {}
+        """The same by the digest of the packet."""
+
+    @property
+    def listeners(self) -> Listeners:
+        """The events to observe in the trace of every ledger."""
+        return dict.fromkeys((EntryExecuted, PacketSent, PacketTaken, PacketSettled, StepDecided), (self._observe,))
+
+    def run(self, step: Step, now: Micros) -> None:
+        """Submit the packets of a step that is due."""
+        act = step.act
+        assert isinstance(act, Extend | Recognise), act
+        source = self._by_id[act.entry_of] if isinstance(act, Recognise) else step
+        assert isinstance(source.act, Extend | License), source
+        right, driver = source.act.right, self._drivers[source.ledger]
+        self._record(now, Requested(step.id, True, act.at_office, step.verb, right, now))
+        self._reached(now, step.id, "submitted")
+        for office in offices_abroad(step, self._scenario):
+            if isinstance(act, Recognise):
+                send = Send(self._link(source.ledger, step.ledger), "licence", right, office, self._entry_of(source))
+            else:
+                send = Send(self._link_to(step.ledger, office), "extension", right, office)
+            reference = f"{step.id}/to/{office}"
+            self._sends[reference] = (self._crossings[step.id], office)
+            driver.submit(now, source.act.at_office, reference, send, "send", right)
+
+    def _entry_of(self, step: Step) -> str:
+        """Empty while the step has made no entry, so that the sending ledger refuses."""
+        return self._entries.get(step.id, "")
+
+    def _link(self, here: str, there: str) -> str:
+        link = link_between(self._scenario.links, here, there)
+        assert link is not None, (here, there)
+        return link.id
+
+    def _link_to(self, here: str, office: OfficeId) -> str:
+        theirs = [ledger.name for ledger in self._scenario.ledgers if office in ledger.offices]
+        return next(link.id for there in theirs if (link := link_between(self._scenario.links, here, there)))
+
+    def _observe(self, now: Micros, event: Event) -> None:
+        if type(event) is EntryExecuted:
+            if event.office == event.signer and event.outcome != "repeated" and event.reason not in KEY_FAULTS:
+                self._executed(now, event)
+        elif type(event) is PacketSent:
+            if sent := self._sends.get(event.reference):
+                self._packets[event.packet] = sent
+                self._reached(now, sent[0].step.id, "accepted")
+        elif isinstance(event, PacketTaken | PacketSettled):
+            if (sent := self._packets.get(event.packet)) is None:
+                return
+            act = sent[0].step.act
+            assert isinstance(act, Extend | Recognise), act
+            if event.office == act.at_office and isinstance(act, Recognise) == isinstance(event, PacketTaken):
+                self._answered(now, *sent, event.reason)
+        elif type(event) is StepDecided and event.step in self._local:
+            crossing = self._crossings[self._local[event.step]]
+            abroad = offices_abroad(crossing.step, self._scenario)
+            for office in sorted(crossing.asked.difference(abroad)):
+                is_refused = dict(event.by_office).get(office) != "accepted"
+                self._answered(now, crossing, office, event.reason, is_refused=is_refused)
+
+    def _executed(self, now: Micros, event: EntryExecuted) -> None:
+        if event.verb == "license":
+            self._entries[event.reference] = event.entry
+        elif event.verb == "send" and event.outcome == "refused" and event.reference in self._sends:
+            self._answered(now, *self._sends[event.reference], event.reason)
+
+    def _answered(
+        self, now: Micros, crossing: _Crossing, office: OfficeId, reason: str, *, is_refused: bool = False
+    ) -> None:
+        if office in crossing.answers:
+            return  # an office that restarts may execute a block again
+        crossing.answers[office] = "refused" if reason or is_refused else "accepted"
+        crossing.reason = crossing.reason or reason
+        if len(crossing.answers) < len(crossing.asked):
+            return
+        step, words = crossing.step, set(crossing.answers.values())
+        outcome = words.pop() if len(words) == 1 else "partly"
+        reason = crossing.reason if outcome == "refused" else ""
+        if isinstance(step.act, Recognise):
+            self._record(now, StepDecided(step.id, "refused" if reason else "final", reason, ()))
+        else:
+            self._record(now, StepDecided(step.id, outcome, reason, tuple(sorted(crossing.answers.items()))))
+        self._reached(now, step.id, "accepted")
+        self._reached(now, step.id, "final")
+
+
+def _asked(step: Step) -> frozenset[OfficeId]:
+    act = step.act
+    assert isinstance(act, Extend | Recognise), act
+    return frozenset(act.to if isinstance(act, Extend) else (act.at_office,))

@@ -1,0 +1,205 @@
+"""A relayer: it reads what left one ledger, gathers the members' signatures, and hands the proof in at the other.
+
+It is a client of both ledgers and nobody trusts it. Its questions take the time of the network; like any client it
+reaches every office that runs, also one that is cut off from its peers. The relayers of a link take turns, so that
+usually one of them carries an item and the others find it entered.
+
+Not here: what a forger makes of a proof (`forgery`).
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Final
+
+from ipchain.ecosystem.ends import End
+from ipchain.ecosystem.forgery import FORGERIES
+from ipchain.interop.link import LinkView
+from ipchain.interop.packets import Handover, Item, Signers
+from ipchain.interop.proofs import Collector, Proof, request_for
+from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.office.queries import Answer, LinkQuery, ProofQuery, Question
+from ipchain.random_streams import RandomStream
+from ipchain.scenario.faults import RelayFault
+from ipchain.scenario_driver.host import Calendar
+from ipchain.trace import Event, ProofCarried
+
+LOOK_EVERY_US: Final[Micros] = SECOND
+TURN_US: Final[Micros] = 3 * SECOND
+"""How long each relayer waits for the one before it."""
+RETRY_AFTER_US: Final[Micros] = 5 * SECOND
+"""A proof that has not arrived by then is handed in at another office. The wait doubles twice."""
+
+
+@dataclass(slots=True)
+class _Waiting:
+    """An item that the other ledger has not entered yet."""
+
+    item: Item
+    next_try_at: Micros
+    tries: int = 0
+    withheld: Proof | None = None
+    """The true proof that a forger kept back."""
+
+
+@dataclass(slots=True)
+class _Side:
+    """What a relayer knows of one ledger. An office may lag, so this only ever moves forward."""
+
+    end: End
+    offices: tuple[OfficeId, ...]
+    believed: Signers
+    """Whom this ledger believes."""
+    is_open: bool = True
+    size: int = 0
+    """How many items of this ledger's list were read."""
+    waiting: dict[int, _Waiting] = field(default_factory=dict)
+    arrived: list[Proof] = field(default_factory=list)
+    """The last proofs that this relayer handed in here."""
+    missing: int = 0
+    entered: set[int] = field(default_factory=set)
+    looks: int = 0
+    handed_in: int = 0
+
+    def has_entered(self, number: int) -> bool:
+        """True if this ledger is known to have entered the other's item."""
+        return number < self.missing or number in self.entered
+
+    def free_office(self, turn: int) -> OfficeId | None:
+        """The offices that can be asked now take turns."""
+        offices = self.offices
+        in_turn = (offices[(turn + step) % len(offices)] for step in range(len(offices)))
+        return next(filter(self.end.world.is_free, in_turn), None)
+
+
+class Relayer:
+    """The relayer `number`, from 1, of one link. `delays_us` is the one-way delay to each office of both ledgers."""
+
+    def __init__(
+        self,
+        number: int,
+        ends: tuple[End, End],
+        delays_us: Mapping[OfficeId, Micros],
+        random: RandomStream,
+        legal_date: Calendar,
+        record: Callable[[Micros, Event], None],
+    ) -> None:
+        self.faults: Final[dict[str, RelayFault]] = {}
+        """The faults in force, by id."""
+        self._number = number
+        self._link = ends[0].link.id
+        self._at = ends[0].world.at
+        self._sides = tuple(
+            _Side(end, tuple(one.code for one in end.world.scenario.offices), Signers(0, end.link.members))
+            for end in ends
+        )
+        self._delays_us = delays_us
+        self._random = random
+        self._legal_date = legal_date
+        self._record = record
+        self._repeats_at: Micros = 0
+
+    def begin(self) -> None:
+        """Schedule the first look."""
+        self._at(self._random.below(LOOK_EVERY_US), self._look)
+
+    def _is(self, how: str) -> bool:
+        return any(fault.how == how for fault in self.faults.values())
+
+    def _ask(
+        self, now: Micros, side: _Side, office: OfficeId, question: Question, answered: Callable[[Micros, Answer], None]
+    ) -> None:
+        """A question to an office that has stopped meanwhile is lost."""
+        world, delay_us = side.end.world, self._delays_us[office]
+
+        def on_answer(then: Micros, answer: Answer | None) -> None:
+            if answer is not None:
+                self._at(then + delay_us, lambda later: answered(later, answer))
+
+        self._at(
+            now + delay_us, lambda then: world.ask(then, office, question, on_answer) if world.is_free(office) else None
+        )
+
+    # ---- reading ---------------------------------------------------------------------------------
+
+    def _look(self, now: Micros) -> None:
+        self._at(now + LOOK_EVERY_US, self._look)
+        if self._is("silent"):
+            return
+        for side, other in (self._sides, self._sides[::-1]):
+            side.looks += 1
+            if office := side.free_office(side.looks + self._number):
+                self._ask(now, side, office, LinkQuery(self._link, side.size), partial(self._read, side, other))
+        if now >= self._repeats_at and self._is("repeating"):
+            self._repeats_at = now + RETRY_AFTER_US
+            for side in self._sides:
+                if side.arrived:
+                    self._hand_in(now, side, self._random.choose(side.arrived), "repeated")
+
+    def _read(self, side: _Side, other: _Side, now: Micros, answer: Answer) -> None:
+        view: LinkView | None = answer.link
+        if view is None:
+            return
+        side.is_open = view.state == "open"
+        side.believed = max(side.believed, view.believed, key=lambda signers: signers.epoch)
+        side.missing = max(side.missing, view.missing)
+        side.entered = {number for number in (*side.entered, *view.entered) if number >= side.missing}
+        for item in view.items:
+            if item.number == side.size:
+                side.size += 1
+                side.waiting[item.number] = _Waiting(item, now + (self._number - 1) * TURN_US)
+        for number, waiting in tuple(side.waiting.items()):
+            if other.has_entered(number):
+                del side.waiting[number]
+            elif now >= waiting.next_try_at and other.is_open:
+                self._gather(now, side, other, waiting)
+
+    # ---- carrying --------------------------------------------------------------------------------
+
+    def _gather(self, now: Micros, sender: _Side, receiver: _Side, waiting: _Waiting) -> None:
+        """Ask every believed member to sign. Where too few do, the next look asks again."""
+        believed = receiver.believed
+        collector = Collector(receiver.end.link, believed)
+
+        def signed(then: Micros, answer: Answer) -> None:
+            if then < waiting.next_try_at or answer.proof is None or (proof := collector.add(answer.proof)) is None:
+                return
+            waiting.next_try_at = then + (RETRY_AFTER_US << min(waiting.tries, 2))
+            waiting.tries += 1
+            if self._is("forging") and not isinstance(waiting.item, Handover):
+                waiting.next_try_at = then + RETRY_AFTER_US
+                self._forge(then, sender, receiver, waiting, proof)
+            else:
+                receiver.arrived[:] = (*receiver.arrived[-15:], proof)
+                self._hand_in(then, receiver, proof, "true")
+
+        question = ProofQuery(self._link, waiting.item.number, believed.epoch)
+        for office in believed.offices:
+            if office in sender.offices:
+                self._ask(now, sender, office, question, signed)
+
+    def _forge(self, now: Micros, sender: _Side, receiver: _Side, waiting: _Waiting, proof: Proof) -> None:
+        """A forger carries changes of members truly, so that the proofs it kept back become those of old members."""
+        withheld, waiting.withheld = waiting.withheld, proof
+        if withheld is not None and withheld.head.epoch < proof.head.epoch:
+            self._hand_in(now, receiver, withheld, "old-members")
+        elif (how := self._random.choose((*FORGERIES, "other-link"))) == "other-link":
+            self._hand_in(now, sender, proof, how)
+        else:
+            self._hand_in(now, receiver, FORGERIES[how](proof, self._random), how)
+
+    def _hand_in(self, now: Micros, side: _Side, proof: Proof, how: str) -> None:
+        side.handed_in += 1
+        office = side.free_office(side.handed_in + self._number)
+        if office is None:
+            return
+        world, reference = side.end.world, f"{self._link}/relayer-{self._number}/{side.handed_in}"
+
+        def arrive(then: Micros) -> None:
+            if world.is_up(office) and not self._is("silent"):
+                ledger, number = side.end.link.here, proof.item.number
+                self._record(then, ProofCarried(self._link, self._number, ledger, office, reference, number, how))
+                world.submit(then, office, reference, request_for(proof), self._legal_date, lambda *_: None)
+
+        late_us = sum(fault.delay_us for fault in self.faults.values() if fault.how == "slow")
+        self._at(now + self._delays_us[office] + late_us, arrive)

@@ -1,0 +1,228 @@
+"""The way of each packet between ledgers, and the measures of the links. They read the trace of the ecosystem."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from fractions import Fraction
+from types import MappingProxyType
+from typing import Final
+
+from ipchain.consensus.catalogue import MODELS
+from ipchain.interop.layers import Family, Handed, Layer, Passed, layer_of, pass_rates
+from ipchain.metrics.metric import Cut, Figure, Measurement, MetricFold, Sample, chosen, of_samples
+from ipchain.metrics.table import Definition
+from ipchain.names import Micros, OfficeId
+from ipchain.scenario.ledgers import Ledger, LedgerLink
+from ipchain.scenario.model import Scenario
+from ipchain.trace import Event, OnLedger, PacketSent, PacketSettled, PacketTaken, ProofCarried, RunEnded
+
+
+@dataclass(slots=True)
+class Journey:
+    """One packet. Each time is that of the first office to execute the entry; None if it never came to that.
+
+    `carried_at` and `carried_back_at` are when the proofs that counted were handed in. `reason` is the receiver's.
+    """
+
+    sender: str
+    sent: PacketSent
+    sent_at: Micros
+    carried_at: Micros | None = None
+    taken_at: Micros | None = None
+    carried_back_at: Micros | None = None
+    settled_at: Micros | None = None
+    reason: str = ""
+    signers: tuple[OfficeId, ...] = ()
+
+    @property
+    def step(self) -> str:
+        """The id of the step that sent it."""
+        return self.sent.reference.partition("/")[0]
+
+    @property
+    def has_effect(self) -> bool:
+        """True if the receiver entered it."""
+        return self.taken_at is not None and not self.reason
+
+    @property
+    def is_legal_gap(self) -> bool:
+        """True for a licence on record at the sender that the office of its territory refused and does not have."""
+        return self.sent.kind == "licence" and self.reason not in {"", "already-recognised"}
+
+    @property
+    def parts_us(self) -> tuple[Micros, ...] | None:
+        """The times of `PARTS`, which sum to its crossing time; None until it is settled."""
+        moments = [self.sent_at, self.carried_at, self.taken_at, self.carried_back_at, self.settled_at]
+        known = [moment for moment in moments if moment is not None]
+        return tuple(known[n + 1] - known[n] for n in range(len(PARTS))) if known == moments else None
+
+
+PARTS: Final = ("carrying", "ordering there", "way back", "ordering here")
+
+
+class Journeys:
+    """The fold of all packets, in the order of sending."""
+
+    __slots__ = ("_carried_at", "by_packet", "end")
+
+    watches: Final[tuple[type[Event], ...]] = (OnLedger, ProofCarried, RunEnded)
+
+    def __init__(self, records: Iterable[tuple[Micros, Event]] = ()) -> None:
+        self.by_packet: dict[str, Journey] = {}
+        self.end: Micros = 0
+        self._carried_at: dict[tuple[str, str], Micros] = {}
+        for now, event in records:
+            self.observe(now, event)
+
+    def __iter__(self) -> Iterator[Journey]:
+        return iter(self.by_packet.values())
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Follow a packet one stage further."""
+        if type(event) is RunEnded:
+            self.end = now
+        elif type(event) is ProofCarried:
+            self._carried_at[event.ledger, event.reference] = now
+        elif type(event) is OnLedger:
+            seen = event.seen
+            if type(seen) is PacketSent and seen.kind != "heartbeat":
+                self.by_packet.setdefault(seen.packet, Journey(event.ledger, seen, now))
+            elif isinstance(seen, PacketTaken | PacketSettled) and (one := self.by_packet.get(seen.packet)):
+                carried_at = self._carried_at.get((event.ledger, seen.reference))
+                if type(seen) is PacketTaken and one.taken_at is None:
+                    one.carried_at, one.taken_at, one.reason, one.signers = carried_at, now, seen.reason, seen.signers
+                elif type(seen) is PacketSettled and one.settled_at is None:
+                    one.carried_back_at, one.settled_at = carried_at, now
+
+
+def _recognised(one: Journey) -> int | None:
+    return None if one.taken_at is None else int(one.has_effect)
+
+
+def _crossing_time(one: Journey) -> int | None:
+    return None if one.settled_at is None else one.settled_at - one.sent_at
+
+
+def _legal_gap(one: Journey) -> int | None:
+    return None if one.taken_at is None or one.sent.kind != "licence" else int(one.is_legal_gap)
+
+
+_VALUES: Final[Mapping[str, Callable[[Journey], int | None]]] = {
+    "recognised": _recognised,
+    "crossing_time": _crossing_time,
+    "legal_gap": _legal_gap,
+}
+"""What one packet adds to each metric; None for no sample."""
+
+_SOURCE: Final = "docs/several-ledgers.md"
+
+LINK_DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
+    {
+        "recognised": Definition(
+            "Of the packets that the other ledger answered, the share that took effect.", "share", ("mean",), _SOURCE
+        ),
+        "crossing_time": Definition(
+            "From a packet's entry on its own ledger until the answer is entered there.",
+            "us",
+            ("median", "p95", "mean", "min", "max"),
+            _SOURCE,
+        ),
+        "legal_gap": Definition(
+            "Licences on record at the sender that the office they were shown to refused, late ones too.",
+            "licences",
+            ("total",),
+            _SOURCE,
+        ),
+    }
+)
+
+
+def figure_of(metric: str, journeys: Iterable[Journey], stat: str, cut: Cut) -> Figure:
+    """A statistic of a metric over these packets. A packet belongs to the window in which it was sent."""
+    samples = [
+        Sample(one.sent_at, one.settled_at or cut.end, value, office=one.sent.to_office)
+        for one in journeys
+        if (value := _VALUES[metric](one)) is not None
+    ]
+    return of_samples(stat, chosen(samples, cut))
+
+
+def gauge_of(metric: str) -> MetricFold:
+    """The metric with its own fold, for the checker of a limit."""
+    journeys = Journeys()
+    return MetricFold(journeys, lambda stat, cut: figure_of(metric, journeys, stat, cut))
+
+
+def measure_links(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
+    """The metrics of all links together. `detail` has each metric's own statistic for each direction."""
+    journeys = Journeys(records)
+    cut = Cut(((scenario.warm_up_us, journeys.end + 1),), journeys.end)
+    measured = []
+    for name, definition in LINK_DEFINITIONS.items():
+        figures = {stat: figure_of(name, journeys, stat, cut) for stat in definition.stats}
+        stats = {stat: value for stat, (value, _) in figures.items() if value is not None}
+        detail = {
+            f"{one.sender.name} to {one.receiver.name}": value
+            for one in directions(scenario, journeys)
+            if (value := figure_of(name, one.journeys, definition.stats[0], cut)[0]) is not None
+        }
+        samples = max(count for _, count in figures.values())
+        measured.append(
+            Measurement(name, definition.unit, definition.sentence, definition.source, samples, stats, detail)
+        )
+    return tuple(measured)
+
+
+@dataclass(frozen=True, slots=True)
+class Direction:
+    """One ordered pair of linked ledgers, with the packets that were sent this way after the warm-up."""
+
+    link: LedgerLink
+    sender: Ledger
+    receiver: Ledger
+    journeys: Sequence[Journey] = ()
+
+    @property
+    def layers(self) -> tuple[Passed, ...]:
+        """How many packets passed each layer. One that never arrived stopped at the technical layer."""
+        return pass_rates([Handed(_stopped_at(one)) for one in self.journeys])
+
+    @property
+    def mean_parts_us(self) -> tuple[Fraction, ...]:
+        """The mean of each of `PARTS` over the settled packets; empty if there is none."""
+        settled = [parts for one in self.journeys if (parts := one.parts_us)]
+        return tuple(Fraction(sum(part), len(settled)) for part in zip(*settled, strict=True))
+
+    @property
+    def fewest_to_lie(self) -> int:
+        """The fewest members of the sender whose common lie the receiver would enter, by the first members."""
+        return self.link.signatures or self.sender.quorum
+
+    @property
+    def fewest_to_stop(self) -> int:
+        """The fewest offices of one ledger whose silence stops the link: it needs blocks and signatures of both."""
+        return min(
+            len(one.consensus.members) + 1 - max(one.quorum, self.link.signatures or 0)
+            if MODELS[one.consensus.model].tolerated(len(one.consensus.members))
+            else 1
+            for one in (self.sender, self.receiver)
+        )
+
+
+def directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Direction, ...]:
+    """Both directions of every link, in file order."""
+    ledgers = {ledger.name: ledger for ledger in scenario.ledgers}
+    sent: dict[tuple[str, str], list[Journey]] = {}
+    for one in journeys:
+        if one.sent_at >= scenario.warm_up_us:
+            sent.setdefault((one.sent.link, one.sender), []).append(one)
+    return tuple(
+        Direction(link, ledgers[name], ledgers[link.peer_of(name)], sent.get((link.id, name), ()))
+        for link in scenario.links
+        for name in link.between
+    )
+
+
+def _stopped_at(one: Journey) -> Layer | None:
+    if one.taken_at is None:
+        return Layer.TECHNICAL
+    return layer_of(one.reason, Family.RIGHTS) if one.reason else None

@@ -1,0 +1,73 @@
+"""The scenario of each ledger of a scenario with several."""
+
+from dataclasses import replace
+
+from ipchain.errors import UsageError
+from ipchain.names import OfficeId
+from ipchain.scenario.expectations import LINK_GUARANTEES, Always, Expectation, Outcome
+from ipchain.scenario.ledgers import Ledger
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.steps import Extend, Recognise, Step
+
+
+def ledgers_of(scenario: Scenario) -> tuple[Scenario, ...]:
+    """The scenario of every ledger, in file order; the scenario alone where it has no `ledgers`."""
+    return tuple(_part(scenario, ledger) for ledger in scenario.ledgers) or (scenario,)
+
+
+def refuse_several_ledgers(scenario: Scenario, what: str) -> None:
+    """Raise UsageError for a scenario with several ledgers. `what` is the tool that can handle only one."""
+    if scenario.whole.ledgers:
+        raise UsageError(
+            f"'{scenario.name}' has {len(scenario.whole.ledgers)} ledgers, and {what} works with one only; "
+            "'ipchain run' simulates it"
+        )
+
+
+def is_judged_on(expectation: Expectation, ledger: str) -> bool:
+    """True if this ledger judges the expectation from its own trace. Outcomes are judged over all ledgers."""
+    check = expectation.check
+    if isinstance(check, Always) and not expectation.ledger:
+        return check.guarantee not in LINK_GUARANTEES
+    return expectation.ledger == ledger and not isinstance(check, Outcome)
+
+
+def offices_abroad(step: Step, whole: Scenario) -> tuple[OfficeId, ...]:
+    """The offices of other ledgers to which a step sends a packet; empty for a step that stays on its ledger."""
+    if isinstance(step.act, Recognise):
+        return (step.act.at_office,)
+    if not isinstance(step.act, Extend):
+        return ()
+    here = next(ledger.offices for ledger in whole.ledgers if ledger.name == step.ledger)
+    return tuple(office for office in dict.fromkeys(step.act.to) if office not in here)
+
+
+def local_part(step: Step, whole: Scenario) -> Step | None:
+    """What the step's own ledger plays of it. An extension to offices here and abroad leaves a step of its own."""
+    abroad = offices_abroad(step, whole)
+    if not abroad:
+        return step
+    if not isinstance(step.act, Extend) or not (here := tuple(one for one in step.act.to if one not in abroad)):
+        return None
+    return replace(step, id=f"{step.id}/{step.ledger}", act=replace(step.act, to=here))
+
+
+def _part(whole: Scenario, ledger: Ledger) -> Scenario:
+    name, network = ledger.name, whole.network
+    lines = tuple(line for line in network.links if {line.first, line.second} <= set(ledger.offices))
+    return replace(
+        whole,
+        offices=tuple(office for office in whole.offices if office.code in ledger.offices),
+        consensus=ledger.consensus,
+        governance=ledger.governance,
+        network=replace(network, links=lines),
+        steps=tuple(filter(None, (local_part(step, whole) for step in whole.steps if step.ledger == name))),
+        load=tuple(load for load in whole.load if load.ledger == name),
+        faults=tuple(fault for fault in whole.faults if fault.ledger == name),
+        chaos=tuple(chaos for chaos in whole.chaos if chaos.ledger == name),
+        expect=tuple(one for one in whole.expect if is_judged_on(one, name)),
+        ledgers=(),
+        links=(),
+        ledger=name,
+        part_of=whole,
+    )
