@@ -4,7 +4,7 @@
     python tests/campaign/answers.py --varied 1-3     shipped scenarios under every model and under random faults
     python tests/campaign/answers.py --drawn 1-50     drawn fault schedules under every model
 
-A comparison is shown by one seed of each of its cells. The exit code is 1 if an answer is false.
+A comparison is played with two seeds. The exit code is 1 if an answer is false.
 """
 
 import argparse
@@ -19,19 +19,28 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
 from answer_oracle import falsehoods
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.experiment.comparison import compare
 from ipchain.experiment.fuzz.overlay import with_random_faults
 from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.experiment.plan import seeds_of
 from ipchain.experiment.runner import run
+from ipchain.experiment.workers import WorkerPool
 from ipchain.report.answer.compose import answer_of
+from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.scenario.files import shipped_scenarios
-from ipchain.scenario.loader import cells_of, examine, load
+from ipchain.scenario.loader import examine, load
 
 
 def shipped():
     for name, _ in shipped_scenarios():
-        for cell in cells_of(load(name)):
-            yield " ".join((cell.name, *(variant for _, variant in cell.cell))), cell
+        scenario = load(name)
+        yield scenario.name, scenario
+
+
+def print_comparison(scenario, language):
+    made = compare(scenario, seeds=(1, 2), where=WorkerPool(1, None))
+    print(f"{scenario.name}: {scenario.title}\n  {comparison_summary(made).answer.text(language)}")
+    print("  from: the checks and figures of every cell, seeds 1 and 2", flush=True)
 
 
 def varied(seeds):
@@ -59,6 +68,9 @@ def main():
         scenarios = varied(asked.varied) if asked.varied else shipped()
     topics, false = Counter(), 0
     for name, scenario in scenarios:
+        if scenario.compare is not None:
+            print_comparison(scenario, asked.lang)
+            continue
         result = run(scenario, measured=False)
         answer = answer_of(result)
         wrong = falsehoods(result, answer)

@@ -1,5 +1,6 @@
 """Tells what the run shows on the subject of one check, whether the check holds or not."""
 
+from dataclasses import replace
 from fractions import Fraction
 
 from ipchain.checkers.verdict import Finding, Verdict
@@ -29,6 +30,8 @@ def _as_observed(run: RunFacts, check: Expectation, verdict: Verdict) -> Told:
     key = {Finding.HOLDS: "check-holds", Finding.DOES_NOT_HOLD: "check-fails", Finding.NOT_TESTED: "check-untested"}
     required = with_names(run.scenario, lambda names: without_stop(requirement(check, names)))
     first = say(key[verdict.finding], required=required, observed=as_clause(verdict.observed))
+    if isinstance(check.check, Always) and verdict.finding is Finding.HOLDS:
+        first = required
     return Told("check", first, None, f"the check {verdict.id}", at_us=verdict.first_bad_at)
 
 
@@ -42,6 +45,12 @@ def _on_subject(run: RunFacts, expectation: Expectation, verdict: Verdict) -> To
             told = faults.of_ledger(run)
         case Outcome():
             told = of_outcome(run, run.steps[check.step])
+            if (
+                not holds
+                and expectation.within_us is not None
+                and run.outcome(check.step) == check.outcome != "refused"
+            ):
+                told = replace(told, first=say("time-allowed", clause=told.first, within=expectation.within_us))
         case Eventually("same_ledger") if holds:
             told = _of_agreement(run, expectation, check, verdict)
         case AtEnd(right=str() as right, owner=str()) if holds or (check.licensees, check.status) == (None, None):

@@ -10,18 +10,18 @@ from dataclasses import replace
 
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.runner import Result
-from ipchain.metrics.coexisting_marks import coexisting_marks
 from ipchain.report.answer import checks, failures, faults, members, rights
 from ipchain.report.answer.expected import expected_of
 from ipchain.report.answer.facts import RunFacts
 from ipchain.report.answer.imports import import_clauses, of_imports
-from ipchain.report.answer.law import identical_marks, law_of
+from ipchain.report.answer.law import law_of
 from ipchain.report.answer.model import Answer, RegisterState
 from ipchain.report.answer.split import split_of
 from ipchain.report.answer.steps import refused_load, step_lines
 from ipchain.report.answer.words import Text, Told, as_sentence, rounded, say
 from ipchain.scenario.expectations import Expectation, is_needed
 from ipchain.scenario.steps import Assign, License
+from ipchain.trace.events import Lied
 
 _STATES: dict[str, RegisterState] = {"split": "split", "break": "broken", "stall": "stalled"}
 _ON_LAW = ("deal", "settles", "confidential", "legal_effect", "decision")
@@ -52,14 +52,13 @@ def answer_from(run: RunFacts) -> Answer:
     if asked and (failure is None or _saw_failure(run, asked[1])):
         first = _with_yes_or_no(first, *asked)
     register = _STATES.get(told.topic, "whole")
-    remarks = (*identical_marks(run, coexisting_marks(run.scenario, run.records)), *refused_load(run))
     said = " ".join(clause.en for clause in (first, told.more) if clause)
-    remarks += tuple(clause for clause in import_clauses(run) if clause.en not in said)
+    remarks = (*rights.identical_marks(run), *refused_load(run), *import_clauses(run))
     return Answer(
         sentences=tuple(map(as_sentence, filter(None, (first, told.more)))),
         register=register,
         law=as_sentence(law_of(run, told, split)),
-        remarks=tuple(map(as_sentence, remarks)),
+        remarks=tuple(as_sentence(clause) for clause in remarks if clause.en not in said),
         expected=expected_of(run, register),
         steps=tuple(step_lines(run, split)),
         topic=told.topic,
@@ -93,6 +92,8 @@ def _topics(run: RunFacts) -> Iterator[Told]:
     claims = rights.claims(run)
     if theft := members.of_theft(run):
         yield theft
+    if run.events(Lied):
+        yield faults.of_ledger(run)
     yield from (rights.of_claim(run, claim) for claim in claims if claim.was_in_time and not claim.taken)
     if rights.conflicts(run)[0] and (conflict := rights.of_conflicts(run)):
         yield conflict
@@ -106,7 +107,7 @@ def _topics(run: RunFacts) -> Iterator[Told]:
     yield from filter(None, (rights.of_owner(run, step.act.right) for step in steps if isinstance(step.act, Assign)))
     yield from filter(None, (rights.of_effect(run, step) for step in steps if isinstance(step.act, License)))
     yield from filter(None, (rights.of_status(run, getattr(s.act, "right", "")) for s in steps if s.verb == "oppose"))
-    yield from filter(None, (rights.of_refusals(run),))
+    yield from filter(None, (rights.of_refusals(run), rights.of_identical_marks(run)))
     yield from (rights.of_claim(run, claim) for claim in claims)
     yield from filter(None, (members.of_new_key(run, step) for step in steps))
     yield from filter(None, (of_imports(run),))

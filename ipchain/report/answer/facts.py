@@ -11,10 +11,12 @@ from typing import Any, TypeVar
 
 from ipchain.checkers.verdict import Finding, Record, Verdict
 from ipchain.experiment.runner import Ended
+from ipchain.metrics.coexisting_marks import CoexistingMarks, coexisting_marks
 from ipchain.metrics.requests import ENTERS_NOTHING, TAKES_EFFECT
 from ipchain.names import Micros, OfficeId
 from ipchain.report.answer.words import Text, listed, plain, say
 from ipchain.report.data.localized import in_every_language, names_of
+from ipchain.rights.earlier_marks import comparable
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.faults import Broker, Fault, FullDisk, Partition
 from ipchain.scenario.guarantees import byzantine_offices
@@ -147,6 +149,11 @@ class RunFacts:
         }
 
     @cached_property
+    def identical_marks(self) -> Sequence[CoexistingMarks]:
+        """Marks of different owners with the same words and a common class in one register, at the end."""
+        return coexisting_marks(self.scenario, self.records)
+
+    @cached_property
     def faults(self) -> Sequence[Struck]:
         """The faults that began, in order."""
         planned = {fault.id: fault for fault in self.scenario.faults}
@@ -189,11 +196,19 @@ class RunFacts:
         held = (right for one in self.scenario.holdings for right in one.rights if right.right in one.named)
         return {right.right: right.words for right in held if right.kind == Kind.TRADE_MARK.value}
 
+    @cached_property
+    def _owners_of_words(self) -> Mapping[str, set[str]]:
+        found: dict[str, set[str]] = defaultdict(set)
+        for filing in self.filings.values():
+            found[comparable(filing.words)].add(filing.owner)
+        return found
+
     def right(self, name: str) -> Text:
         """A mark by its words, any other right by its name in the file."""
         filing = self.filings.get(name)
         if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
-            return plain(filing.words)
+            is_ambiguous = len(self._owners_of_words[comparable(filing.words)]) > 1
+            return say("named-mark", words=plain(filing.words), name=name) if is_ambiguous else plain(filing.words)
         if words := self._held_marks.get(name):
             return plain(words)
         return say("quoted", name=name)

@@ -6,7 +6,9 @@ This comes before every other topic, whatever the file expected.
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from ipchain.checkers.lost_votes import lost_votes
 from ipchain.checkers.verdict import Finding, Verdict
+from ipchain.consensus.catalogue import MODELS
 from ipchain.names import SECOND
 from ipchain.report.answer.facts import Request, RunFacts
 from ipchain.report.answer.split import Split
@@ -89,7 +91,8 @@ def of_stall(run: RunFacts) -> Told | None:
         return None
     last = max((at for at, _ in run.entries.values()), default=None)
     has_stopped = last is None or last <= min(waiting[0].due_us + STALL_US, run.end_us - STALL_US)
-    if not has_stopped and all(guarantee != AGREE_AFTER_FAULTS for guarantee, _ in breaks(run)):
+    is_overdue = any(guarantee == AGREE_AFTER_FAULTS for guarantee, _ in breaks(run))
+    if not is_overdue and (not has_stopped or _only_the_faulty_wait(run, waiting)):
         return None
     if last is None:
         more = say("stall-nothing")
@@ -101,3 +104,12 @@ def of_stall(run: RunFacts) -> Told | None:
     first = say("stall", waiting=left_waiting(run, waiting))
     source = f"Requested {oldest.id} without EntryExecuted"
     return Told("stall", first, more, source, oldest.id if oldest.is_step else "", oldest.due_us)
+
+
+def _only_the_faulty_wait(run: RunFacts, waiting: Sequence[Request]) -> bool:
+    """True if requests wait only at offices that are still under a fault, and the others could do without them."""
+    faulty = {office for one in run.faults if one.until_us >= run.end_us for office in one.offices}
+    faulty |= {lost.office for lost in lost_votes(run.records) if lost.until_us is None}
+    consensus = run.scenario.consensus
+    is_tolerated = len(faulty & set(consensus.members)) <= MODELS[consensus.model].tolerated(len(consensus.members))
+    return is_tolerated and all(one.office in faulty for one in waiting)

@@ -1,14 +1,15 @@
 """The one line on what the law of the offices concerned makes of a run. An unverified fact marks its office."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
+from datetime import date
 from typing import Final
 
-from ipchain.metrics.coexisting_marks import CoexistingMarks
 from ipchain.report.answer import rights
 from ipchain.report.answer.facts import RunFacts
 from ipchain.report.answer.split import Split
-from ipchain.report.answer.unverified import effect_is_unverified
+from ipchain.report.answer.unverified import effect_is_unverified, refusal_is_unverified, rules_behind
 from ipchain.report.answer.words import Text, Told, day, joined, listed, say
+from ipchain.rights.legal_profile import Confidence
 from ipchain.trace import EffectShown, LifeShown, RegisterShown
 
 _WHY: Final = {
@@ -31,7 +32,39 @@ def law_of(run: RunFacts, told: Told, split: Split | None) -> Text:
     """The law on what the answer is about; else on the act with the least effect; else on the rights filed."""
     if split is not None and len(split.sides) > 1:
         return _of_split(run, split)
-    return _on_topic(run, told) or _of_acts(run, told) or _of_filings(run) or _of_nothing(run)
+    rest = _on_topic(run, told) or _of_acts(run, told) or _of_filings(run)
+    refusal = _of_refusal(run, told.step) if told.topic == "right" else None
+    return joined((refusal, rest)) if refusal or rest else _of_nothing(run)
+
+
+def _of_refusal(run: RunFacts, step: str) -> Text | None:
+    """The offices whose own law refused this step; None if no office's law did."""
+    if run.outcome(step) not in ("refused", "partly"):
+        return None
+    offices = [
+        run.marked(office, unverified=refusal_is_unverified(run, run.steps[step], office, code))
+        for office, code in rights.refusers(run, run.steps[step]).items()
+        if rules_behind(run, run.steps[step], office, code)
+    ]
+    return say("law-refusal", offices=listed(offices)) if offices else None
+
+
+def _of_earlier_marks(run: RunFacts) -> Text:
+    """Whether the first office with identical marks examines for earlier ones."""
+    office = next(code for code in run.profiles if any(pair.office == code for pair in run.identical_marks))
+    rule = run.profiles[office].legal.earlier_marks
+    if rule is None:
+        return say("law-examines-unknown", office=run.office(office))
+    name = run.marked(office, unverified=rule.confidence is Confidence.UNVERIFIED)
+    return say("law-examines" if rule.value else "law-examines-not", office=name)
+
+
+def _since(run: RunFacts, rows: Sequence[EffectShown]) -> Text:
+    days: dict[str, list[Text]] = {}
+    for row in rows:
+        days.setdefault(row.since, []).append(run.marked(row.office, unverified=effect_is_unverified(row)))
+    since = (say("since-at", day=day(date.fromisoformat(one)), offices=listed(days[one])) for one in sorted(days))
+    return say("law-since", days=tuple(since))
 
 
 def _on_topic(run: RunFacts, told: Told) -> Text | None:
@@ -49,6 +82,10 @@ def _on_topic(run: RunFacts, told: Told) -> Text | None:
             steps = [step for step in run.effects if run.steps[step].deal == deal]
             rows = [row for step in steps for row in run.effects[step]]
             return _reach(run, say("act-deal", deal=deal), rows) if rows else None
+        case "marks":
+            return _of_earlier_marks(run)
+        case "effect" if all(row.since for row in run.effects[told.step]):
+            return _since(run, run.effects[told.step])
         case "effect":
             return _reach(run, run.act(run.steps[told.step]), run.effects[told.step], is_told=True)
         case "status":
@@ -148,15 +185,3 @@ def _of_split(run: RunFacts, split: Split) -> Text:
     if not signers:
         return say("law-split-order")
     return say("law-split", count=len(disputed), offices=run.offices(one for one in run.profiles if one in signers))
-
-
-def identical_marks(run: RunFacts, pairs: Sequence[CoexistingMarks]) -> Iterator[Text]:
-    """Marks of two owners with the same words and a common class at one office: a clause for each office."""
-    for office in run.profiles:
-        here = [pair for pair in pairs if pair.office == office]
-        if not here:
-            continue
-        pair = here[0]
-        facts = {"words": " ".join(pair.words.split()), "later": pair.later, "earlier": pair.earlier}
-        said = say("identical", office=run.office(office), classes=pair.classes, count=len(pair.classes), **facts)
-        yield joined((said, say("identical-more", count=len(here) - 1) if here[1:] else None))

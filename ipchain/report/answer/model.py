@@ -9,8 +9,8 @@ from ipchain.sentences.catalogue import ENGLISH, Language, template
 
 RegisterState = Literal["whole", "split", "broken", "stalled"]
 Topic = Literal[
-    "split", "break", "stall", "check", "figure", "effect", "deal", "conflict", "priority", "status", "secret", "key",
-    "motion", "right", "fault", "requests",
+    "split", "break", "stall", "check", "figure", "effect", "deal", "conflict", "marks", "priority", "status",
+    "secret", "key", "motion", "right", "fault", "requests",
 ]  # fmt: skip
 
 

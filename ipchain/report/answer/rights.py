@@ -1,6 +1,7 @@
 """Tells what became of the rights that steps name: owners, refusals, deals, conflicts, priority, secrets."""
 
 from collections import Counter
+from collections.abc import Iterator
 from datetime import date
 
 from ipchain.metrics.deals import Deals, DealSeen
@@ -12,7 +13,7 @@ from ipchain.report.answer.unverified import effect_is_unverified, refusal_is_un
 from ipchain.report.answer.words import MOST_LISTED, Text, Told, joined, listed, reason, rounded, say
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.scenario.steps import Disclose, Step
+from ipchain.scenario.steps import Assign, Disclose, Step
 from ipchain.scenario.times import latest_start
 from ipchain.trace import ContentsTried, LifeShown, RegisterShown
 
@@ -95,6 +96,9 @@ def of_owner(run: RunFacts, right: str) -> Told | None:
         first = joined((first, say("owner-elsewhere", offices=behind, owners=owners_of(run, other))))
     steps = [step for step in run.scenario.steps if getattr(step.act, "right", "") == right]
     sales = [step.id for step in steps if step.verb == "assign" and run.outcome(step.id) == "final"]
+    for act in [act for sale in sales if isinstance(act := run.steps[sale].act, Assign) and act.part_of][:2]:
+        sold = say("classes-sold", classes=act.part_of, count=len(act.part_of), to=run.party(act.assignee))
+        first = joined((first, sold))
     step = sales[-1] if sales else ""
     return Told("right", first, None, f"RegisterShown {right}", step, run.decisions[step][0] if step else None)
 
@@ -115,7 +119,7 @@ def of_effect(run: RunFacts, step: Step) -> Told | None:
     unknown = [row.office for row in rows if row.has_effect == "unknown"]
     facts = {"act": run.act(step), "total": len(rows)}
     if has:
-        first = say("effect", count=len(has), offices=listed(has), **facts)
+        first = say("effect" if len(rows) > 1 else "effect-alone", count=len(has), offices=listed(has), **facts)
     else:
         lacks = (run.marked(row.office, unverified=effect_is_unverified(row)) for row in rows)
         first = say("effect-unknown" if unknown else "effect-nowhere", offices=listed(lacks), **facts)
@@ -255,3 +259,21 @@ def of_secret(run: RunFacts, step: Step) -> Told | None:
     ]
     at = run.decisions[step.id][0] if step.id in run.decisions else None
     return Told("secret", first, joined(shown[:2]) if shown else None, f"ContentsTried {step.id}", step.id, at)
+
+
+def identical_marks(run: RunFacts) -> Iterator[Text]:
+    """Marks of two owners with the same words and a common class at one office: a clause for each office."""
+    for office in run.profiles:
+        here = [pair for pair in run.identical_marks if pair.office == office]
+        if not here:
+            continue
+        pair = here[0]
+        facts = {"words": " ".join(pair.words.split()), "later": pair.later, "earlier": pair.earlier}
+        said = say("identical", office=run.office(office), classes=pair.classes, count=len(pair.classes), **facts)
+        yield joined((said, say("identical-more", count=len(here) - 1) if here[1:] else None))
+
+
+def of_identical_marks(run: RunFacts) -> Told | None:
+    """The first office at which identical marks of different owners stand."""
+    first = next(identical_marks(run), None)
+    return None if first is None else Told("marks", first, None, "EntryExecuted of the filings, replayed")

@@ -13,12 +13,17 @@ def effect_is_unverified(row: EffectShown) -> bool:
 
 
 def refusal_is_unverified(run: RunFacts, step: Step, office: OfficeId, code: str) -> bool:
-    """True if the office's rule behind this reason is unverified. Most reasons rest on no office's law."""
-    filing = run.filings.get(getattr(step.act, "right", ""))
+    """True if a rule behind this refusal is unverified."""
+    return any(fact.confidence is Confidence.UNVERIFIED for fact in rules_behind(run, step, office, code))
+
+
+def rules_behind(run: RunFacts, step: Step, office: OfficeId, code: str) -> tuple[Fact[object], ...]:
+    """The facts of the office's file that decide this reason. Most reasons rest on no office's law."""
     if office not in run.profiles:
-        return False
-    facts = _rules(run.profiles[office].legal, filing.kind if filing else Kind.TRADE_MARK, step.verb).get(code, ())
-    return any(fact is not None and fact.confidence is Confidence.UNVERIFIED for fact in facts)
+        return ()
+    filing = run.filings.get(getattr(step.act, "right", ""))
+    rules = _rules(run.profiles[office].legal, filing.kind if filing else Kind.TRADE_MARK, step.verb)
+    return tuple(fact for fact in rules.get(code, ()) if fact is not None)
 
 
 def _rules(law: LegalProfile, kind: Kind, verb: str) -> dict[str, tuple[Fact[object] | None, ...]]:

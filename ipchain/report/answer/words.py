@@ -23,7 +23,7 @@ MOST_LISTED: Final = 8
 """A longer list ends with "and 5 more"."""
 
 _COMMON_WORDS: Final = frozenset(
-    "A After An Another At Both By Dealings In No Nobody Nothing Only The This While Within".split()  # noqa: SIM905
+    "A After An Another At Both By Dealings Every For In It No Nobody Nothing Only Sooner The This While Within".split()  # noqa: SIM905
 )
 
 
