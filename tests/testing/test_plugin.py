@@ -233,7 +233,7 @@ def test_the_commands_of_the_examples_work(tmp_path):
     # The same two in both files; what the first installs is checked above.
     assert github == gitlab
     install, folder, test = github
-    assert install == "pip install 'ipchain[test]' pytest-xdist"
+    assert install == "pip install vendor/ipchain-*.whl pytest pytest-xdist"
     assert test.startswith("pytest ")
     subprocess.run(folder.split(), cwd=tmp_path, check=True)
     ran = subprocess.run(
