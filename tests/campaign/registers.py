@@ -1,6 +1,6 @@
 """Hold `ipchain import` against the right readings of registers, and play each at an office that joins a consortium.
 
-    python tests/campaign/registers.py FOLDER [--play]
+    python tests/campaign/registers.py FOLDER [--play [PATTERN]]
 
 FOLDER holds registers, each with `NAME.reading.json` beside `NAME.*` or the folder `NAME`. A reading has `office`,
 `as_of` and the lists `taken`, `refused` and `repeated`, whose records have their `row`; a field that is null is not
@@ -12,9 +12,12 @@ Exit code 1: a record was misread, or a command took more than 20 s of processor
 import argparse
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ProcessPoolExecutor
+from fnmatch import fnmatch
 from pathlib import Path
 
 MOST_SECONDS = 20
@@ -41,14 +44,22 @@ expect:
 """
 
 
-def measured(*arguments):
-    """The exit code and output of a command, its processor seconds and its peak megabytes."""
-    with tempfile.TemporaryFile() as output:
-        child = subprocess.Popen([sys.executable, "-m", "ipchain", *map(str, arguments)], stdout=output)
+def measured(output, *arguments):
+    """The exit code of a command that prints to the file `output`, its processor seconds and its peak megabytes."""
+    with output.open("wb") as file:
+        child = subprocess.Popen([sys.executable, "-m", "ipchain", *map(str, arguments)], stdout=file)
         _, status, used = os.wait4(child.pid, 0)
-        child.returncode = os.waitstatus_to_exitcode(status)
-        output.seek(0)
-        return child.returncode, output.read(), used.ru_utime + used.ru_stime, used.ru_maxrss / 1000
+    child.returncode = os.waitstatus_to_exitcode(status)
+    return child.returncode, used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6
+
+
+def compared(reading, output):
+    """The counts as text, and what was misread."""
+    read = json.loads(output.read_bytes() or b"null")
+    if read is None:
+        return "", ["the files were not read"]
+    wrong, careful = differences(json.loads(reading.read_bytes()), read)
+    return f"{read['taken_count']:>5} taken {read['refused_count']:>4} refused ({careful} of them sound)", wrong
 
 
 def differences(right, read):
@@ -82,51 +93,55 @@ def comparable(record):
     return {**record, "number": record.get("number", "").lstrip("0"), "licences": licences}
 
 
-def played(register, office, calendar, model):
-    """The exit code, catch-up seconds, share of refused records, processor seconds and megabytes."""
-    with (
-        tempfile.TemporaryDirectory(dir=register.parent) as runs,
-        tempfile.NamedTemporaryFile("w", dir=register.parent, suffix=".ipchain.yaml") as scenario,
-    ):
-        scenario.write(JOINING.format(calendar=calendar, office=office, file=register.name, model=model))
-        scenario.flush()
-        code, _, seconds, megabytes = measured("run", scenario.name, "--runs", runs)
-        summary = next(Path(runs).glob("*/summary.json"), None)
-        return code, figures(json.loads(summary.read_bytes())) if summary else "no run", seconds, megabytes
+def played(register, about, model, scratch):
+    """The exit code, processor seconds and megabytes of a run, and its figures as text."""
+    copy = shutil.copytree if register.is_dir() else shutil.copyfile
+    copy(register, scratch / register.name)
+    scenario = scratch / "joining.ipchain.yaml"
+    scenario.write_text(
+        JOINING.format(calendar=about["as_of"], office=about["office"], file=register.name, model=model)
+    )
+    used = measured(scratch / "output", "run", scenario, "--runs", scratch)
+    summary = scratch / "joining-1/summary.json"
+    metrics = json.loads(summary.read_bytes())["metrics"] if summary.exists() else ()
+    stats = {one["name"]: one["stats"].get("mean") for one in metrics}
+    took, share = stats.get("catch_up_time"), stats.get("refused_records")
+    return *used, "no figures" if None in (took, share) else f"caught up in {took / 1e6:.1f} s, {share:.2%} refused"
 
 
-def figures(summary):
-    by_name = {one["name"]: one for one in summary["measurements"]}
-    return by_name["catch_up_time"], by_name["refused_records"]
+def checked(path, asked, scratch):
+    """Print the line of one register. True if all is well."""
+    name = path.name.removesuffix(".reading.json")
+    register = next(one for one in sorted(path.parent.glob(f"{name}*")) if name in {one.name, one.stem})
+    with path.open(encoding="utf-8") as head:
+        about = json.loads(head.read(2000).partition('"refused":')[0].rstrip().rstrip(",") + "}")
+    flags = ("--office", about["office"], "--calendar", about["as_of"], "--json")
+    _, seconds, megabytes = measured(scratch / "output", "import", register, *flags)
+    # The peak memory of a child starts at that of its parent, so the readings are loaded elsewhere.
+    with ProcessPoolExecutor(1) as pool:
+        counts, wrong = pool.submit(compared, path, scratch / "output").result()
+    line = f"{name:<23} {counts}, {len(wrong)} misread; import {seconds:4.1f} s {megabytes:3.0f} MB"
+    is_well = not wrong and seconds < MOST_SECONDS and megabytes < MOST_MEGABYTES
+    if asked.play and fnmatch(name, asked.play):
+        code, seconds, megabytes, shown = played(register, about, asked.model, scratch)
+        line += f"; run {seconds:4.1f} s {megabytes:3.0f} MB, exit {code}, {shown}"
+        is_well = is_well and code == 0 and seconds < MOST_SECONDS and megabytes < MOST_MEGABYTES
+    print(line, *wrong[:5], sep="\n    ", flush=True)
+    return is_well
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("folder", type=Path)
-    parser.add_argument("--play", action="store_true", help="also run each register at an office that joins")
+    parser.add_argument("--play", nargs="?", const="*", help="also run these registers at an office that joins")
     parser.add_argument("--model", default="raft")
     parser.add_argument("--only", default="*", help="a pattern for the names of the registers")
     asked = parser.parse_args()
     readings = sorted(asked.folder.glob(f"{asked.only}.reading.json"))
     failed = not readings
     for path in readings:
-        name = path.name.removesuffix(".reading.json")
-        register = next(one for one in sorted(path.parent.glob(f"{name}*")) if name in {one.name, one.stem})
-        with path.open(encoding="utf-8") as head:
-            about = json.loads(head.read(2000).partition('"refused"')[0].rstrip().rstrip(",") + "}")
-        flags = ("--office", about["office"], "--calendar", about["as_of"], "--json")
-        code, output, seconds, megabytes = measured("import", register, *flags)
-        right, read = json.loads(path.read_bytes()), json.loads(output) if code < 2 else None
-        wrong, careful = differences(right, read) if read else (["the files were not read"], 0)
-        counts = f"{read['taken_count']:>6} taken {read['refused_count']:>5} refused ({careful} sound)" if read else ""
-        line = f"{name:<24} {counts} {len(wrong)} misread  import {seconds:4.1f} s {megabytes:4.0f} MB"
-        del right, read, output
-        failed |= bool(wrong) or seconds > MOST_SECONDS or megabytes > MOST_MEGABYTES
-        if asked.play:
-            code, shown, seconds, megabytes = played(register, about["office"], about["as_of"], asked.model)
-            line += f"  run {seconds:4.1f} s {megabytes:4.0f} MB, exit {code}, {shown}"
-            failed |= code != 0 or seconds > MOST_SECONDS or megabytes > MOST_MEGABYTES
-        print(line, *wrong[:5], sep="\n    ", flush=True)
+        with tempfile.TemporaryDirectory() as scratch:
+            failed |= not checked(path, asked, Path(scratch))
     print(f"{len(readings)} registers: {'FAILED' if failed else 'all as they should be read'}")
     return int(failed)
 

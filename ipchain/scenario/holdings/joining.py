@@ -64,6 +64,7 @@ class Joiner:
             _CHECK_DIGIT.fullmatch(row.fields.get("number", "")) for sheet in self.main for row in sheet.rows[:200]
         )
         self._kinds: dict[str, str] = {}
+        self._numbers: dict[str, str] = {}
 
     def records(self) -> Iterator[Gathered]:
         """Each record in the order of the main table, but for the repeated ones."""
@@ -136,11 +137,13 @@ class Joiner:
             )
 
     def _key(self, row: Row, name: str, *, by_kind: bool) -> Key | None:
-        try:
-            number = number_in(row.fields.get(name, ""), has_check_digits=self._has_check_digits)
-        except InvalidField:
-            return None
-        return self._kind(row) if by_kind else "", number_key(number)
+        text = row.fields.get(name, "")
+        if text not in self._numbers:
+            try:
+                self._numbers[text] = number_key(number_in(text, has_check_digits=self._has_check_digits))
+            except InvalidField:
+                self._numbers[text] = ""
+        return (self._kind(row) if by_kind else "", number) if (number := self._numbers[text]) else None
 
     def _merge(self, same: list[Gathered], *, adds_up: bool) -> None:
         """Leave the first record of a number, with what later rows add; mark the others as repeated or refused."""

@@ -1,0 +1,38 @@
+"""Invented registers for tests, and a short way to read them."""
+
+import io
+import zipfile
+from datetime import date
+
+from ipchain.rights.law import office_law
+from ipchain.scenario.holdings.reading import read_register
+from ipchain.scenario.holdings.records import Hints
+from ipchain.scenario.offices import load_profile
+
+TODAY = date(2026, 12, 1)
+HEADER = "Number,Mark,Status,Filed,Expires,Owner,Classes"
+
+
+def read(files, office="", **hints):
+    """Read one text, or several by name."""
+    named = files if isinstance(files, dict) else {"marks.csv": files}
+    raw = tuple((name, text if isinstance(text, bytes) else text.encode()) for name, text in named.items())
+    return read_register(raw, Hints(**hints), office_law(load_profile(office or "DE").legal), TODAY, office=office)
+
+
+def table(*rows):
+    """A table with a row for each dictionary of changes to a sound record."""
+    lines = [HEADER]
+    for at, changes in enumerate(rows):
+        sound = ("AURORA", "Registered", "2016-03-24", "2036-03-24", "Aurora Ltd", "30")
+        cells = dict(zip(HEADER.lower().split(","), (str(100 + at), *sound), strict=True)) | changes
+        lines.append(",".join('"' + cell.replace('"', '""') + '"' for cell in cells.values()))
+    return "\n".join(lines) + "\n"
+
+
+def zipped(files, method=zipfile.ZIP_DEFLATED):
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w", method) as archive:
+        for name, content in files.items():
+            archive.writestr(name, content)
+    return packed.getvalue()

@@ -1,0 +1,258 @@
+"""Tables of a register are read by what their columns mean, and nothing ambiguous is guessed."""
+
+# ruff: noqa: E501, RUF001 - rows of tables, some in Russian
+
+import random
+from datetime import date
+
+import pytest
+from register_files import HEADER, read, table, zipped
+
+from ipchain.scenario.holdings.records import UnreadableRegister
+
+LAYOUTS = {
+    "French": "Numéro;Marque;Statut;Date de dépôt;Date d'expiration;Déposant;Classes\n4711;AURORA;Marque enregistrée;24/03/2016;24/03/2036;Aurora;09, 30",
+    "Spanish": "Acta\tDenominación\tEstado\tFecha de presentación\tVencimiento\tTitular\tClase\n4711\tAURORA\tConcedida\t24-03-2016\t24-03-2036\tAurora\t9\n4711\tAURORA\tConcedida\t24-03-2016\t24-03-2036\tAurora\t30",
+    "German": "Trefferliste\n\nAktenzeichen;Wiedergabe der Marke;Aktenzustand;Anmeldetag;Schutzendedatum;Inhaber;Klasse(n) (Nizza)\n4711;AURORA;Marke eingetragen;24.03.2016;24.03.2036;Aurora;9 30",
+    "Italian": "Numero domanda;Titolo;Stato;Data deposito;Scadenza;Titolare;Classi\n4711;AURORA;Registrata;24/03/2016;24/03/2036;Aurora;9/30",
+    "Russian": 'Номер государственной регистрации;Товарный знак;Дата подачи заявки;Дата истечения срока действия;Правообладатель;Классы МКТУ\n4711;AURORA;24.03.2016;24.03.2036;Aurora;"09 - программы; 30 - кофе"',
+    "Chinese": "注册号,商标名称,商标状态,申请日期,有效期,申请人,国际分类\n4711,AURORA,已注册,2016年3月24日,2026-03-25至2036-03-24,Aurora,第9类、第30类",
+    "INID codes": "(210) Szám,(541) Szó,(220) Nap,(181) Lejárat,(732) Jogosult,(511) Osztály\n4711,AURORA,2016.03.24.,2036.03.24.,Aurora,9;30",
+    "a lawyer's list": 'App. No.,Trade mark,Stage,Date of filing,Next renewal,Applicant,Current owner,Class 1,Class 2\n4711,AURORA,Registered,24 March 2016,"Mar 24, 2036",Former Ltd,Aurora,9,30',
+    "flags": "Trade Mark|Mark Text|Name|Status|Filed|Renewal Due Date|Class9|Class10|Class30\n4711   |AURORA|Aurora|Registered|2016-03-24 00:00:00|2036-03-24|1,0|0|1",
+}  # fmt: skip
+LEGACY = {"French": "cp1252", "Spanish": "cp1252", "Russian": "cp1251", "Chinese": "gb18030"}
+AURORA = ("4711", "AURORA", "registered", date(2016, 3, 24), date(2036, 3, 24), ("Aurora",), (9, 30))
+
+
+def facts(one):
+    return one.number, one.words, one.state, one.filed, one.expires, one.owners, one.classes
+
+
+def only(reading):
+    assert (reading.refused, len(reading.taken)) == ((), 1)
+    return reading.taken[0]
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_every_layout_gives_the_same_right_in_every_encoding(layout):
+    for encoding in ("utf-8", "utf-16", "utf-8-sig", LEGACY.get(layout, "utf-32")):
+        assert facts(only(read(LAYOUTS[layout].encode(encoding)))) == AURORA, encoding
+
+
+def test_an_encoding_that_the_header_does_not_show_must_be_named():
+    raw = table({"owner": "Аврора"}).encode("cp1251")
+    with pytest.raises(UnreadableRegister, match="does not show its encoding"):
+        read(raw)
+    assert only(read(raw, encoding="windows-1251")).owners == ("Аврора",)
+
+
+def test_one_damaged_byte_does_not_turn_utf_8_into_another_encoding():
+    with pytest.raises(UnreadableRegister, match="not UTF-8"):
+        read(table({"owner": "Müller"}, {"owner": "Köln"}).encode().replace(b"30", b"\xff", 1))
+
+
+@pytest.mark.parametrize(
+    ("column", "text", "name", "value"),
+    [
+        ("number", "7000001,0", "number", "7000001"),
+        ("number", "7,000,001", "number", "7000001"),
+        ("number", '="007"', "number", "007"),
+        ("number", "12345/2026", "number", "12345/2026"),
+        ("classes", "09,35", "classes", (9, 35)),
+        ("classes", "28,0", "classes", (28,)),
+        ("classes", "9; 9", "classes", (9,)),
+        ("classes", "Class 9 and 35", "classes", (9, 35)),
+        ("filed", "42453", "filed", date(2016, 3, 24)),
+        ("filed", "20160324", "filed", date(2016, 3, 24)),
+        ("filed", "24-Mar-16", "filed", date(2016, 3, 24)),
+        ("filed", "03.04.2016", "filed", date(2016, 4, 3)),
+        ("filed", "1970-01-01", "filed", None),
+        ("owner", "A Ltd; B Ltd", "owners", ("A Ltd", "B Ltd")),
+        ("owner", "Smith, Jones & Co.", "owners", ("Smith, Jones & Co.",)),
+        *(
+            ("mark", words, "words", words)
+            for words in ("NULL", "N/A", "TRUE", "1E5", "MARCH 7", "+A", 'A "B";C\nD', "")
+        ),
+    ],
+)
+def test_what_has_one_meaning_is_read(column, text, name, value):
+    assert getattr(only(read(table({column: text}))), name) == value
+
+
+@pytest.mark.parametrize(
+    ("column", "text", "field"),
+    [
+        *(("number", text, "number") for text in ("", "#REF!", "1,23457E+09", "1E+09", "Dec-19", "see file")),
+        *(("status", text, "status") for text in ("", "??", "Dead", "Merged", "lapsed", "700")),
+        *(("filed", text, "filed") for text in ("03/04/2016", "24/03/16", "2016-02-30", "2016", "2027-01-01")),
+        *(("classes", text, "classes") for text in ("46", "0", "9,3", "1-5", "coffee")),
+        ("expires", "2015-01-01", "expires"),
+        ("owner", "NULL", "owner"),
+        ("owner", "M\ufffdller", "owner"),
+        ("mark", "#NAME?", "words"),
+        ("mark", "07-Mar", "words"),
+    ],
+)
+def test_what_has_two_meanings_or_none_is_refused_with_its_row(column, text, field):
+    reading = read(table({}, {column: text}))
+    assert [(one.row, one.field) for one in reading.refused] == [(3, field)]
+    assert reading.refused[0].why
+    assert reading.refused[0].remedy
+    assert [one.row for one in reading.taken] == [2]
+
+
+@pytest.mark.parametrize(("other", "month"), [("13/02/2016", 4), ("02/13/2016", 3)])
+def test_one_date_settles_the_order_for_the_whole_file(other, month):
+    assert read(table({"filed": "03/04/2016"}, {"filed": other})).taken[0].filed.month == month
+
+
+def test_a_file_with_both_orders_settles_nothing_until_the_user_does():
+    text = table({"filed": "03/04/2016"}, {"filed": "13/02/2016"}, {"filed": "02/13/2016"})
+    assert [one.row for one in read(text).refused] == [2]
+    assert [one.row for one in read(text, dates="day-first").refused] == [4]
+
+
+def test_a_check_digit_is_not_taken_for_a_decimal():
+    assert [one.number for one in read(table({"number": "39512345.0"}, {"number": "39512346.8"})).taken] == [
+        "39512345.0",
+        "39512346.8",
+    ]
+
+
+def test_rows_count_as_in_a_spreadsheet_and_titles_and_totals_are_no_records():
+    first, second = table({"mark": "TWO\nLINES"}, {"status": "?"}).removeprefix(HEADER + "\n").split('"30"\n', 1)
+    reading = read(f'Register of marks\n\n{HEADER}\n{first}"30"\n,,,\n{second}{HEADER}\nTotal,2\n')
+    assert ([one.row for one in reading.taken], [one.row for one in reading.refused]) == ([4], [6])
+
+
+def test_a_further_row_of_a_number_repeats_it_or_adds_an_owner_or_is_refused():
+    reading = read(
+        table({"number": "07"}, {"number": "7"}, {"number": "7", "owner": "B"}, {"number": "7", "mark": "X"})
+    )
+    assert [one.owners for one in reading.taken] == [("Aurora Ltd", "B")]
+    assert [(one.row, one.repeats_row) for one in reading.repeated] == [(3, 2)]
+    assert [(one.row, one.why) for one in reading.refused] == [(5, "number taken in row 2")]
+
+
+BARS = "Trade Mark|Mark Text|Name|Status\n"
+
+
+def test_a_stray_quote_swallows_no_rows():
+    reading = read(
+        BARS + 'UK001|"OPEN|A|Registered\nUK002|"BIG" APPLE|B|Expired\nUK003|"TALL|C|Expired\nUK004|12"|D|Expired\n'
+    )
+    assert [one.words for one in reading.taken] == ['"OPEN', '"BIG" APPLE', '"TALL', '12"']
+
+
+def test_a_row_with_a_bare_separator_refuses_its_right_even_if_a_co_owners_row_is_sound():
+    reading = read(BARS + "UK001|X|A|Registered\nUK001|X|B|C|Registered\nUK002|Y|A|Registered\n")
+    assert ([one.number for one in reading.taken], [one.number for one in reading.refused]) == (["UK002"], ["UK001"])
+
+
+def test_a_row_that_is_cut_off_is_refused():
+    assert [one.row for one in read(table({}, {}).removesuffix(',"30"\n')).refused] == [3]
+
+
+def test_unknown_columns_and_words_can_be_mapped():
+    text = "Ügy,Szó,Állapot,Gazda,Country\n1,AURORA,él,Aurora,DE\n"
+    with pytest.raises(UnreadableRegister, match="no row names the columns"):
+        read(text)
+    columns = (("number", "ügy"), ("words", "Szó"), ("status", "Állapot"), ("owner", "Gazda"))
+    taken = only(read(text, columns=columns, statuses=(("Él", "registered"),), ignore=("Country",)))
+    assert (taken.words, taken.state, taken.owners, taken.country) == ("AURORA", "registered", ("Aurora",), "")
+
+
+@pytest.mark.parametrize(
+    ("text", "hints", "cause"),
+    [
+        ("Number,Name,Status\n1,X,Registered", {}, "the owner or the mark"),
+        ("Number,Mark,Status\n1,X,Registered", {}, "no column holds the owner"),
+        ("Number,Owner,Filed\n1,X,2016-01-01", {}, "no column holds the status"),
+        ("Mark,Owner,Status\nX,Y,Registered", {}, "no column holds the number"),
+        (table({}), {"columns": (("words", "Marks"),)}, "has no column 'Marks'"),
+        (HEADER, {}, "has no record"),
+        ("", {}, "it is empty"),
+    ],
+)
+def test_files_that_lack_what_every_right_needs_are_refused_whole(text, hints, cause):
+    with pytest.raises(UnreadableRegister, match=cause):
+        read(text, **hints)
+
+
+def test_a_list_for_several_offices_gives_each_only_its_own():
+    reading = read("Office,Number,Owner,Status\nDE,1,A,Registered\nFR,1,A,Registered\n", "DE")
+    assert ([one.row for one in reading.taken], [(one.row, one.field) for one in reading.refused]) == (
+        [2],
+        [(3, "office")],
+    )
+
+
+def test_licences_and_territories_are_read_from_columns():
+    text = "No,Holder,Status,Designations,Licensee,Licence type,Licence start\n1,A,Protected,JP; US,B,Exclusive licence,2020-01-01\n1,A,Protected,JP; US,C,non-exclusive,\n"
+    taken = only(read(text))
+    assert taken.territory == ("JP", "US")
+    assert [(one.licensee, one.exclusive, one.start) for one in taken.licences] == [
+        ("B", True, date(2020, 1, 1)),
+        ("C", False, None),
+    ]
+
+
+# ---- tables that are joined by number -----------------------------------------------------------
+
+AUSTRALIAN = {
+    "application.csv": "ip_right_type,application_number,status,application_date\ntrade_mark,1,published,2026-01-05\npatent,1,protected,2016-01-05\ntrade_mark,2,lapsed,2016-01-05\n",
+    "party_activity.csv": "ip_right_type,application_number,party_role_category,party_name,is_current\ntrade_mark,1,applicant,Old,false\ntrade_mark,1,applicant,New; Co,true\ntrade_mark,1,applicant_agent,Agent,true\npatent,1,applicant,Inventor,true\ntrade_mark,2,owner,B,true\n",
+    "application_classification.csv": "ip_right_type,application_number,classification_system,classification,is_current\ntrade_mark,1,nice,09,true\ntrade_mark,1,nice,3,false\ntrade_mark,1,vienna,27,true\npatent,1,ipc,A01B,true\n",
+    "application_description.csv": "ip_right_type,application_number,description_type,description_value\ntrade_mark,1,trade_mark_image_words,SUN\ntrade_mark,1,trade_mark_word_mark_phrase,AURORA\ntrade_mark,2,trade_mark_image_words,MOON\n",
+    "application_events.csv": "ip_right_type,application_number,event_type\ntrade_mark,1,lodged\n",
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("files", [AUSTRALIAN, {"all.zip": zipped(AUSTRALIAN)}], ids=["files", "archive"])
+def test_tables_are_joined_by_kind_and_number_and_only_current_rows_count(files):
+    assert [(one.kind, one.state, one.words, one.owners, one.classes) for one in read(files).taken] == [
+        ("trade-mark", "filed", "AURORA", ("New", "Co"), (9,)),
+        ("patent", "in-force", "", ("Inventor",), ()),
+        ("trade-mark", "withdrawn", "MOON", ("B",), ()),
+    ]
+
+
+@pytest.mark.parametrize("name", AUSTRALIAN)
+def test_one_table_of_several_is_refused_with_that_cause(name):
+    with pytest.raises(UnreadableRegister, match="add the table that has it"):
+        read(AUSTRALIAN[name])
+
+
+def test_the_latest_owner_of_an_american_case_file_counts_and_its_attorney_does_not():
+    taken = only(read({
+        "case_file.csv": "serial_no,registration_no,filing_dt,mark_id_char,cfh_status_cd\n4711,99,24mar2016,AURORA,800\n",
+        "owner.csv": "serial_no,own_name,own_type_cd\n4711,First,10\n4711,Aurora,41\n4711,Second,30\n",
+        "intl_class.csv": "serial_no,intl_class_cd\n4711,009\n4711,030\n",
+        "attorney.csv": "serial_no,name\n4711,Counsel\n",
+    }))  # fmt: skip
+    assert facts(taken) == (*AURORA[:4], None, *AURORA[5:])
+
+
+def test_a_number_that_stands_twice_is_refused_where_the_tables_do_not_show_which_rows_are_whose():
+    main = "number,status\n1,Registered\n2,Registered\n1,Registered\n"
+    in_step = read({"a.csv": main, "b.csv": "number,mark,owner\n1,X,A\n2,Y,B\n1,Z,C\n"})
+    assert ([one.words for one in in_step.taken], [one.row for one in in_step.refused]) == (["X", "Y"], [4])
+    in_order = read({"a.csv": main, "b.csv": "number,mark,owner\n1,X,A\n1,Z,C\n2,Y,B\n"})
+    assert [one.words for one in in_order.taken] == ["Y"]
+
+
+def test_damaged_tables_give_a_reading_or_a_cause_and_never_an_error_of_ours():
+    chance = random.Random(1)
+    pieces = [*(bytes([byte]) for byte in b'",;|\t\r\n\0 0-/\xff'), "²٣".encode(), b"9" * 5000]
+    read_some = 0
+    for _ in range(400):
+        raw = bytearray(chance.choice([*LAYOUTS.values(), table({}, {})]).encode())
+        for _ in range(chance.randint(1, 4)):
+            at = chance.randrange(len(raw) + 1)
+            raw[at : at + chance.choice((0, 1, 9))] = chance.choice(pieces)
+        try:
+            read_some += len(read(bytes(raw)).taken)
+        except UnreadableRegister:
+            continue
+    assert read_some > 50

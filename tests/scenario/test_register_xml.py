@@ -1,0 +1,151 @@
+"""XML registers, workbooks and archives: what counts in them, and that those of strangers do no harm."""
+
+# ruff: noqa: E501 - documents
+
+import gzip
+import random
+import zipfile
+from datetime import date
+
+import pytest
+from register_files import read, table, zipped
+
+from ipchain.scenario.holdings import archives
+from ipchain.scenario.holdings.records import Licence, UnreadableRegister
+
+ST96 = """<?xml version="1.0" encoding="UTF-8"?>
+<t:TrademarkApplication xmlns:c="urn:common" xmlns:t="urn:marks"><t:TrademarkBag><t:Trademark>
+<t:PriorityBag><t:Priority><c:ApplicationNumber><c:ApplicationNumberText>999</c:ApplicationNumberText></c:ApplicationNumber>
+  <c:ApplicationDate>2015-12-01</c:ApplicationDate></t:Priority></t:PriorityBag>
+<c:ApplicationNumber><c:ApplicationNumberText>4711/2016</c:ApplicationNumberText></c:ApplicationNumber>
+<c:RegistrationNumber>88</c:RegistrationNumber><c:ApplicationDate>2016-03-24+01:00</c:ApplicationDate>
+<t:MarkCurrentStatusCode>Registration published</t:MarkCurrentStatusCode>
+<t:MarkRepresentation><t:MarkReproduction><t:WordMarkSpecification>
+  <t:MarkSignificantVerbalElementText>AURORA</t:MarkSignificantVerbalElementText>
+  <t:MarkVerbalElementText>AURORA &amp; CO</t:MarkVerbalElementText></t:WordMarkSpecification></t:MarkReproduction></t:MarkRepresentation>
+<t:GoodsServicesBag><t:GoodsServices><t:GoodsServicesClassificationBag>
+  <t:GoodsServicesClassification><t:ClassificationKindCode>Nice</t:ClassificationKindCode><t:ClassNumber>9</t:ClassNumber></t:GoodsServicesClassification>
+  <t:GoodsServicesClassification><t:ClassificationKindCode>Domestic</t:ClassificationKindCode><t:ClassNumber>21</t:ClassNumber></t:GoodsServicesClassification>
+  </t:GoodsServicesClassificationBag><t:ClassDescriptionBag><t:ClassDescription><t:ClassNumber>9</t:ClassNumber></t:ClassDescription></t:ClassDescriptionBag>
+</t:GoodsServices></t:GoodsServicesBag>
+<t:ApplicantBag><t:Applicant><c:LegalEntityName>Aurora; AG</c:LegalEntityName><c:Contact><c:Name><c:EntityName>Legal department</c:EntityName></c:Name></c:Contact></t:Applicant>
+  <t:Applicant><c:Contact><c:Name><c:PersonName><c:PersonFullName>Ann Kelvor</c:PersonFullName></c:PersonName></c:Name></c:Contact></t:Applicant></t:ApplicantBag>
+<c:RepresentativeBag><c:Representative><c:LegalEntityName>Counsel</c:LegalEntityName></c:Representative></c:RepresentativeBag>
+<t:MarkRecordBag><t:MarkRecord><t:RecordLicence><t:RecordEffectiveDate>2020-01-01</t:RecordEffectiveDate><t:LicenceBag><t:Licence>
+  <t:LicenceCategory>Exclusive</t:LicenceCategory><t:LicenseeBag><t:Licensee><c:Contact><c:Name><c:EntityName>Cirrus</c:EntityName></c:Name></c:Contact></t:Licensee></t:LicenseeBag>
+</t:Licence></t:LicenceBag></t:RecordLicence></t:MarkRecord></t:MarkRecordBag>
+</t:Trademark></t:TrademarkBag></t:TrademarkApplication>"""
+
+CASE_FILE = """<!DOCTYPE trademark-applications-daily [<!ELEMENT case-file ANY>]>
+<trademark-applications-daily><action-keys><case-file><serial-number>4711</serial-number><registration-number>0000000</registration-number>
+<case-file-header><filing-date>20160324</filing-date><status-code>602</status-code><mark-identification>AURORA</mark-identification>
+<attorney-name>Counsel</attorney-name></case-file-header>
+<classifications><classification><international-code>009</international-code><us-code>021</us-code><status-code>6</status-code></classification></classifications>
+<case-file-owners><case-file-owner><party-type>10</party-type><party-name>First</party-name></case-file-owner>
+<case-file-owner><party-type>20</party-type><party-name>Aurora</party-name></case-file-owner></case-file-owners>
+</case-file></action-keys></trademark-applications-daily>"""
+
+
+@pytest.mark.parametrize("encoding", ["UTF-8", "UTF-16", "GB18030"])
+def test_an_element_counts_by_its_place_in_the_record(encoding):
+    (one,) = read(ST96.replace("UTF-8", encoding).encode(encoding)).taken
+    assert (one.number, one.words, one.filed, one.classes) == ("4711/2016", "AURORA & CO", date(2016, 3, 24), (9,))
+    assert one.owners == ("Aurora; AG", "Ann Kelvor")
+    assert one.licences == (Licence("Cirrus", True, date(2020, 1, 1), None),)
+
+
+def test_an_american_case_file_is_read_in_spite_of_its_document_type():
+    (one,) = read(CASE_FILE).taken
+    assert (one.number, one.words, one.state, one.owners, one.classes) == (
+        "4711",
+        "AURORA",
+        "withdrawn",
+        ("Aurora",),
+        (9,),
+    )
+
+
+def test_archives_may_hold_one_file_for_each_mark():
+    marks = {f"{number}.xml": ST96.replace("4711", number) for number in "12"} | {"1.png": "", "__MACOSX/._1.xml": ""}
+    reading = read({"week.zip": zipped(marks), "3.xml.gz": gzip.compress(ST96.encode())})
+    assert [one.file for one in reading.taken] == ["week.zip/1.xml", "week.zip/2.xml", "3.xml.gz"]
+
+
+def workbook(rows, book=""):
+    return zipped({
+        "xl/workbook.xml": f'<workbook>{book}<sheets><sheet name="A" r:id="a"/><sheet name="Old" state="hidden" r:id="b"/></sheets></workbook>',
+        "xl/_rels/workbook.xml.rels": '<Relationships><Relationship Id="a" Target="worksheets/a.xml"/></Relationships>',
+        "xl/sharedStrings.xml": "<sst><si><t>Number</t></si><si><r><t>Own</t></r><r><t>er</t></r><rPh><t>x</t></rPh></si></sst>",
+        "xl/worksheets/a.xml": f"<worksheet><sheetData>{rows}</sheetData></worksheet>",
+    })  # fmt: skip
+
+
+SHEET = (
+    '<row r="2"><c r="B2" t="s"><v>0</v></c><c r="C2" t="s"><v>1</v></c><c r="E2" t="inlineStr"><is><t>Expires</t></is></c></row>'
+    '<row r="5"><c r="B5"><f>1+1</f><v>4711</v></c><c r="C5" t="str"><v>Aurora</v></c><c r="E5"><v>49758</v></c></row>'
+)
+
+
+def test_a_workbook_is_read_with_the_values_that_it_shows():
+    (one,) = read(workbook(SHEET)).taken
+    assert (one.row, one.number, one.owners, one.expires) == (5, "4711", ("Aurora",), date(2036, 3, 24))
+
+
+HARMFUL = {
+    "entities that multiply": ('<!DOCTYPE a [<!ENTITY b "xx"><!ENTITY c "&b;&b;">]><a>&c;</a>', "entity of its own"),
+    "an entity of another file": ('<!DOCTYPE a [<!ENTITY b SYSTEM "other.txt">]><a>&b;</a>', "entity of its own"),
+    "an entity of another document type": ('<!DOCTYPE a SYSTEM "other.dtd"><a>&b;</a>', "entity of its own"),
+    "entities in UTF-16": ('<!DOCTYPE a [<!ENTITY b "x">]><a/>'.encode("utf-16"), "entity of its own"),
+    "entities in a workbook": (zipped({"xl/workbook.xml": '<!DOCTYPE a [<!ENTITY b "x">]><a/>'}), "entity of its own"),
+    "deep elements": ("<a>" * 10_000, "more than 64 deep"),
+    "endless names": ("<a>" + "".join(f"<b{at}/>" for at in range(30_000)), "too many kinds"),
+    "an endless tag": ('<a b="' + "x" * (7 << 20), "more than 4 MiB"),
+    "an endless record": ("<a><Trademark>" + "<Applicant/>" * 3_000, "more than 2,000"),
+    "a file that is cut off": (ST96[:-30], "is damaged"),
+    "an unknown encoding": ('<?xml version="1.0" encoding="punycode"?><a/>', "not the punycode text"),
+    "a page of a browser": ("<html><table/></html>", "no element for a right"),
+    "archives in archives": (gzip.compress(gzip.compress(gzip.compress(gzip.compress(b"a")))), "inside archives"),
+    "a method without a limit": (zipped({"a.csv": "a"}, zipfile.ZIP_BZIP2), "unusual method"),
+    "half an archive": (zipped({"a.csv": table({})})[:-30], "is damaged"),
+    "dates from 1904": (workbook(SHEET, '<workbookPr date1904="1"/>'), "from 1904"),
+    "a text that is missing": (workbook('<row><c t="s"><v>7</v></c></row>'), "is missing"),
+    "cells far apart": (workbook('<row><c r="XFD1"/></row>' * 1_000), "cells"),
+    "too many rows": ("Number,Owner\n" + "\n" * 1_000_001, "1,000,000 rows"),
+}
+
+
+@pytest.mark.parametrize("name", HARMFUL)
+def test_a_harmful_or_damaged_file_is_refused_with_its_cause(name):
+    content, cause = HARMFUL[name]
+    with pytest.raises(UnreadableRegister, match=cause):
+        read(content)
+
+
+@pytest.mark.parametrize("pack", [gzip.compress, lambda raw: zipped({"a.csv": raw[::2], "b.csv": raw[::2]})])
+def test_unpacking_stops_at_the_limit(pack, monkeypatch):
+    monkeypatch.setattr(archives, "MOST_BYTES", 3 << 20)
+    with pytest.raises(UnreadableRegister, match="more than 3 MiB"):
+        read(pack(b"0" * (4 << 20)))
+
+
+def test_the_names_in_an_archive_lead_nowhere(tmp_path, monkeypatch):
+    (tmp_path / "inner").mkdir()
+    monkeypatch.chdir(tmp_path / "inner")
+    assert len(read(zipped({"../marks.csv": table({})})).taken) == 1
+    assert [path.name for path in tmp_path.rglob("*")] == ["inner"]
+
+
+def test_damaged_documents_and_archives_never_give_an_error_of_ours():
+    chance = random.Random(1)
+    refused = 0
+    for _ in range(600):
+        raw = bytearray(
+            chance.choice([ST96.encode(), CASE_FILE.encode(), workbook(SHEET), zipped({"a.csv": table({})})])
+        )
+        for _ in range(chance.randint(1, 3)):
+            raw[chance.randrange(len(raw))] = chance.choice(b"\0\xff<>/a1 ")
+        try:
+            read(bytes(raw))
+        except UnreadableRegister:
+            refused += 1
+    assert 100 < refused < 600
