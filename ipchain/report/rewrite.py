@@ -9,6 +9,7 @@ from typing import Final
 import msgspec
 
 from ipchain.errors import ComputerError, InvariantViolation, UsageError
+from ipchain.report.answer.stored import stored_answer
 from ipchain.report.checksums import Damaged, matches_checksum
 from ipchain.report.comparison.data import ComparisonShown
 from ipchain.report.comparison.page import comparison_page
@@ -40,6 +41,8 @@ def write_page_again(run: Path, language: Language | None, reader: Reader, into:
 
 def _page(dossier: RunData, language: Language, reader: Reader, run: Path, *, is_vouched: bool) -> bytes:
     try:
+        if dossier.answer is None:
+            dossier = msgspec.structs.replace(dossier, answer=stored_answer(run))
         return page(dossier, language, reader)
     except (LookupError, ArithmeticError, ValueError, TypeError, InvariantViolation) as error:
         # Failing on data that this code wrote is a bug. Other data may be invalid.

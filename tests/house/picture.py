@@ -5,6 +5,7 @@ import re
 import subprocess
 import sys
 import tempfile
+import textwrap
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -27,7 +28,9 @@ def in_reality(folder):
         [IPCHAIN, "run", "cable-cut"], cwd=folder, env=ours, capture_output=True, text=True, check=True, timeout=120
     )
     # How often a slow computer says how far it is differs from run to run.
-    return re.sub(r"^  running .*\n", "", run.stdout, flags=re.MULTILINE)
+    lines = re.sub(r"^  running .*\n", "", run.stdout, flags=re.MULTILINE).splitlines()
+    # A terminal wraps long lines, and a block of code does not.
+    return "".join(textwrap.fill(line, 110, subsequent_indent=" " * 8 * line.startswith(" ")) + "\n" for line in lines)
 
 
 def chart_of(folder):
