@@ -182,6 +182,7 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
             "it changes one number or signer in the proofs that it passes on",
             _proves,
             says=false_proofs.nudge_certificates,
+            answers=false_proofs.reflect_certificates,
         ),
         "thin-proof": Behaviour(
             "as a new leader it shows one voice less than it needs",

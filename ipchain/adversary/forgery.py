@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any, Final
 
 from msgspec import Struct
-from msgspec.structs import replace
+from msgspec.structs import astuple, replace
 
 from ipchain.adversary.attack_context import AttackContext, OnSend, OutgoingMessage, garbled
 from ipchain.adversary.timing import victim
@@ -21,7 +21,7 @@ from ipchain.consensus.message_table import MessageKind, Path, Role, field_of, w
 from ipchain.encoding import digest, encode
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction, Transaction
-from ipchain.names import MINUTE, Micros, Signature
+from ipchain.names import MINUTE, Micros, OfficeId, Signature
 from ipchain.office.messages import Relay
 
 # False accusations. The accused office never signed both statements, so none may count.
@@ -248,21 +248,42 @@ def nudged(context: AttackContext, kind: MessageKind, message: Message) -> Messa
 def nudge_certificates(
     context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
 ) -> Sequence[OutgoingMessage]:
-    """Before a message that passes on what others signed, send a copy in which one number or signer of that differs.
+    """Before a message that passes on what others signed, send copies in each of which one number or signer differs.
 
-    An office that refuses the copy goes on with the original, so the liar stays in the protocol and can try again.
+    An office that refuses them goes on with the original, so the liar stays in the protocol and can try again.
     """
     told: list[OutgoingMessage] = []
     kinds = context.message_table.kinds
     for outgoing in outbox:
         message = outgoing.message
-        copies = list(_one_step_away(context, message, inside=False)) if type(message) in kinds else []
-        if copies:
-            other = context.random.choose(copies)()
+        is_bare = context.is_for(message, "certificate")
+        copies = list(_one_step_away(context, message, inside=is_bare)) if type(message) in kinds else []
+        # Proposals are frequent, and the other messages with proofs are rare.
+        for make in context.random.sample(copies, min(len(copies), 2 if context.is_for(message, "proposal") else 6)):
+            other = make()
             other = context.signed(other) if context.is_own(message) else other
             told.append(OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True))
         told.append(outgoing)
     return outbox if len(told) == len(outbox) else told
+
+
+def reflect_certificates(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
+    """Pass on a certificate that has just arrived, with one number or signer changed, if it may travel alone."""
+    held = list(_bare_certificates(context, message)) if sender not in context.liars else []
+    if not held:
+        return ()
+    copies = list(_one_step_away(context, context.random.choose(held), inside=True))
+    return [OutgoingMessage(other, context.random.choose(copies)(), is_false=True) for other in context.others]
+
+
+def _bare_certificates(context: AttackContext, value: Any) -> Iterator[Message]:
+    if isinstance(value, Struct) and not isinstance(value, Batch):
+        if context.is_for(value, "certificate") and getattr(value, "signers", ()):
+            yield value
+        value = astuple(value)
+    if isinstance(value, tuple):
+        for item in value:
+            yield from _bare_certificates(context, item)
 
 
 def _one_step_away(context: AttackContext, value: Any, *, inside: bool) -> Iterator[Callable[[], Any]]:

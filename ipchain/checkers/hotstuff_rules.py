@@ -29,14 +29,18 @@ class HotStuffOrder:
     """For runs with liars: an honest office votes in increasing views, never after a timeout (H-I1, H-I8).
 
     The trace lacks a lying leader's proposals, so the tree cannot be rebuilt. `ledgers` still checks agreement.
+    If the liars are `tolerated`, every certificate has an honest signer, so no honest office votes in a view unless
+    one voted or timed out in the view before (H-I9).
     """
 
-    __slots__ = ("_liars", "_timed_out", "_voted", "tally")
+    __slots__ = ("_liars", "_timed_out", "_tolerated", "_views", "_voted", "tally")
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (VoteCast,)
 
-    def __init__(self, liars: frozenset[OfficeId]) -> None:
+    def __init__(self, liars: frozenset[OfficeId], *, tolerated: bool = False) -> None:
         self.tally = CheckCount()
+        self._tolerated = tolerated
+        self._views = {0}
         self._liars = liars
         self._voted: dict[OfficeId, tuple[int, str]] = {}
         self._timed_out: dict[OfficeId, int] = {}
@@ -47,10 +51,15 @@ class HotStuffOrder:
         office, view = event.office, event.round
         if office in self._liars:
             return
+        self._views.add(view)
         if event.phase == "timeout":
             self._timed_out[office] = max(view, self._timed_out.get(office, 0))
             return
         self.tally.checks += 1
+        if self._tolerated and self._views.isdisjoint((view - 1, view - 1 - EPOCH_STRIDE)):
+            self.tally.break_(
+                now, "hotstuff.view-skipped", (office,), ((now, event),), office=office, view=view, at=now
+            )
         before = self._voted.get(office, (0, ""))
         latest = max(before[0], self._timed_out.get(office, 0))
         if view <= latest and (view, event.choice) != before:  # resent after a crash

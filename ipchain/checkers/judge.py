@@ -129,7 +129,7 @@ def rules_of(scenario: Scenario) -> Guarantee:
         return NotJudged(consensus.model)
     if isinstance(consensus.settings, HotStuffSettings):
         if liars:
-            return HotStuffOrder(liars)
+            return HotStuffOrder(liars, tolerated=promises(scenario))
         return HotStuffRules(RULES[consensus.settings.variant].chain, voters_of(scenario))
     if isinstance(consensus.settings, TendermintSettings):
         return TendermintRules(voters_of(scenario), liars)

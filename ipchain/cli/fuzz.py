@@ -50,8 +50,8 @@ _SHRUNK_WITHIN_US: Final = MINUTE
 _TOLD_EVERY_NS: Final = 10_000_000_000
 _GENERATION: Final = 100
 """A guided search chooses this many schedules at a time, so its choices do not depend on the number of processes."""
-_REPEATED_PER_HUNDRED: Final = 3
-"""So many schedules of each full hundred are played again under other hash seeds, at most `_MOST_REPEATED`."""
+_REPEATED_ONE_IN: Final = 100
+"""The share of schedules that are played again under other hash seeds, at most `_MOST_REPEATED`."""
 _MOST_REPEATED: Final = 50
 
 
@@ -262,7 +262,7 @@ def _one(target: str, cells: tuple[Choice, ...], search: Search, lineage: Lineag
 
 def _repeat(campaign: Campaign, novel: list[Lineage], search: Search) -> None:
     """Play some of the schedules that reached a new pair again, under other hash seeds."""
-    count = min(len(campaign.seeds) // 100 * _REPEATED_PER_HUNDRED, _MOST_REPEATED, len(novel))
+    count = min(len(campaign.seeds) // _REPEATED_ONE_IN, _MOST_REPEATED, len(novel))
     chosen = [novel[number * len(novel) // count] for number in range(count)]
     if not chosen:
         return

@@ -2,13 +2,17 @@
 
 import pytest
 
+from ipchain.consensus.core import Observe
 from ipchain.consensus.pbft import committee
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.consensus.raft import rules
+from ipchain.consensus.raft.core import RaftCore
+from ipchain.errors import UsageError
 from ipchain.exploration.diagram import diagram
 from ipchain.exploration.explore import exploration
 from ipchain.exploration.global_state import CRASH, Allowed, Step
 from ipchain.exploration.search import NoLongerApplies
+from ipchain.trace import CopyConfirmed
 
 
 @pytest.mark.parametrize(
@@ -36,6 +40,25 @@ def test_a_search_ends_by_itself_when_no_world_is_left():
     found = exploration("hub", allowed=Allowed(rings=2, entries=1)).run(1, 100_000)
     assert found.whole
     assert found.progress.surprises == 1
+
+
+def test_an_answer_from_an_old_copy_is_found_with_reads(monkeypatch):
+    def at_once(self, _now, reference):
+        return (Observe(CopyConfirmed("AA", reference, self._replica.commit)),)
+
+    for model in ("raft", "pbft"):
+        assert not exploration(model, allowed=Allowed(rings=2, reads=1)).run(1, 1_500).broken
+    monkeypatch.setattr(RaftCore, "confirm", at_once)
+    explored = exploration("raft", allowed=Allowed(rings=2, reads=1))
+    found = explored.run(1, 5_000)
+
+    assert found.broken.startswith("old-answer")
+    assert "is asked for the latest" in list(diagram(explored.next_steps, explored.offices, found.story))[-1]
+
+
+def test_a_model_without_reads_refuses_them():
+    with pytest.raises(UsageError, match="hub has no linearizable reads"):
+        exploration("hub", allowed=Allowed(reads=1))
 
 
 def test_the_same_search_sees_the_same_worlds():

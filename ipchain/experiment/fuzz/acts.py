@@ -25,6 +25,7 @@ from ipchain.scenario.steps import (
     Jump,
     License,
     Register,
+    RotateKey,
     Simple,
     Step,
     StepAction,
@@ -93,7 +94,7 @@ class _History:
                 self._any_act()
             self._ends.sort()
             end, period = self._ends.pop(0)
-            for day in chance.choose(((end - _DAY,), (end,), (end - _DAY, end), ())):
+            for day in chance.choose(((end - _DAY,), (end,), (end,), (end - _DAY, end), ())):
                 if day > self.today:
                     self._add("jump", Jump(Term(days=(day - self.today).days)))
                     self.today = day
@@ -127,7 +128,7 @@ class _History:
             self._add("correct", Simple(RIGHT, home, "a remark"))
 
     def _any_act(self) -> None:
-        chance, roll = self._chance, self._chance.below(20)
+        chance, roll = self._chance, self._chance.below(21)
         office = self._abroad if chance.happens(1, 8) else self._home
         signed = chance.choose((None, None, None, self.today, self.today + _DAY))
         goods = tuple(sorted(chance.sample(self._goods, 2))) if self._goods and chance.happens(1, 4) else ()
@@ -147,6 +148,8 @@ class _History:
             self._add("certify", Certify(RIGHT, self._home))
             self._add("verify", Verify(self.steps[-1].id, self._abroad))
         elif roll < 15:
+            self._add("rotate-key", RotateKey(self._home))
+        elif roll < 16:
             self._add("record", Simple(RIGHT, self._abroad))
         else:
             verbs: tuple[Verb, ...] = ("renew", "renew", "correct", "correct", "freeze", "surrender")

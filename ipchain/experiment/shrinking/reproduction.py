@@ -14,7 +14,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.names import Micros
-from ipchain.scenario.expectations import Eventually, Expectation, is_needed
+from ipchain.scenario.expectations import Always, Eventually, Expectation, is_needed
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.guarantees import promises
 from ipchain.scenario.loader import load_text
@@ -108,6 +108,8 @@ def expectation(scenario: Scenario, check: str) -> Expectation | None:
 def is_timed(scenario: Scenario, check: str) -> bool:
     """True for a liveness check or a limit, False for a safety check."""
     asked = expectation(scenario, check)
+    if asked is not None and asked.check == Always("steady-leader"):
+        return True
     return asked is not None and (asked.within_us is not None or asked.kind in {"eventually", "limit", "settles"})
 
 

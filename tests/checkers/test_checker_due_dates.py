@@ -1,0 +1,70 @@
+"""Each period is judged on its last day and on the day after, for a register that is right and for one that is not."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from ipchain.checkers.due_dates import later
+from ipchain.checkers.verdict import Finding
+from ipchain.experiment.runner import run
+from ipchain.rights import register
+from ipchain.rights.legal_profile import Term
+from ipchain.scenario.loader import parse
+
+STORY = """\
+ipchain: 1
+title: A boundary day
+calendar: 2026-01-01
+duration: 5 s
+offices: {{QM: {{name: M, near: EM}}, QN: {{name: N, near: RU}}}}
+consensus: hub
+parties: {{ann: {{name: Ann, home: QM}}, bob: {{name: Bob, home: QM}}, cat: {{name: Cat, home: QM}}}}
+steps:
+  - register: {{right: mark, kind: trade-mark, at_office: QM, owner: ann}}
+  - license: {{right: mark, at_office: QM, from: ann, to: bob, territory: [QM], exclusive: yes, term: 1 month}}
+  - jump: {days} days
+  - {{id: asked, {act}}}
+expect:
+  - {{id: dates, always: due-dates}}
+"""
+
+LAST_DAYS = {
+    "oppose: {right: mark, at_office: QM, by: cat}": date(2026, 3, 31),
+    "register: {right: later, kind: trade-mark, at_office: QM, owner: ann, priority_of: mark}": date(2026, 7, 1),
+    "license: {right: mark, at_office: QM, from: ann, to: cat, territory: [QM]}": date(2026, 1, 31),
+    "renew: {right: mark, at_office: QM}": date(2036, 6, 30),
+    "correct: {right: mark, at_office: QM}": date(2035, 12, 31),
+}
+
+
+def finding(act, day):
+    scenario, problems = parse(STORY.format(days=(day - date(2026, 1, 1)).days, act=act), "boundary")
+    assert scenario is not None, problems
+    return next(one.finding for one in run(scenario, measured=False).verdicts if one.id == "dates")
+
+
+@pytest.mark.parametrize("after", [0, 1])
+@pytest.mark.parametrize("act", LAST_DAYS, ids=lambda act: act.partition(":")[0])
+def test_a_register_that_is_one_day_off_is_caught(act, after, monkeypatch):
+    day = LAST_DAYS[act] + timedelta(days=after)
+    assert finding(act, day) is Finding.HOLDS
+    honest, wrong = register.Registers._capped_date, timedelta(days=-1 if after else 1)
+    monkeypatch.setattr(
+        register.Registers,
+        "_capped_date",
+        lambda self, parsed: honest(self, parsed) + wrong * (parsed.reference == "asked"),
+    )
+    assert finding(act, day) is Finding.DOES_NOT_HOLD
+
+
+@pytest.mark.parametrize(
+    ("start", "term", "end"),
+    [
+        (date(2026, 8, 31), Term(months=6), date(2027, 2, 28)),
+        (date(2027, 11, 30), Term(months=3), date(2028, 2, 29)),
+        (date(2028, 2, 29), Term(years=10, days=1), date(2038, 3, 1)),
+        (date(9990, 1, 1), Term(years=20), date.max),
+    ],
+)
+def test_a_day_that_the_month_lacks_becomes_its_last(start, term, end):
+    assert later(start.toordinal(), term) == end.toordinal()

@@ -1,0 +1,68 @@
+"""A leader may be given up after a fault or in its turn, and at no other time."""
+
+from dataclasses import replace
+
+import pytest
+from made_events import block, watch
+
+from ipchain.checkers.hotstuff_rules import HotStuffOrder
+from ipchain.checkers.steady_leader import QUIET, SteadyLeader
+from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
+from ipchain.experiment.generated_scenarios import generated_scenario, uniform_network
+from ipchain.names import HOUR
+from ipchain.scenario.faults import Crash, Fault
+from ipchain.trace import DecisionEnacted, FaultBegan, FaultEnded, RoundEntered, SteppedDown, VoteCast
+
+OFFICES = ("QM", "QN", "QO", "QP")
+GIVES_UP = {
+    "raft": SteppedDown("QM", 1, "newer-term-seen"),
+    "pbft": VoteCast("QM", "view-change", 1, 0, ""),
+    "hotstuff": VoteCast("QM", "timeout", 1, 0, "0"),
+    "tendermint": RoundEntered("QM", 1, "QN", "no decision"),
+    "authority": VoteCast("QM", "give-up", 1, 0, ""),
+}
+
+
+def breaks(model, *records, **changes):
+    crash = Fault("crash", "crash", Crash(("QN",)), 0, None, 1, "", 0)
+    settings = replace(MODELS[model].settings(), **changes)
+    checker = SteadyLeader(
+        generated_scenario(settings, OFFICES, uniform_network(1), seed=1, duration_us=1, faults=(crash,))
+    )
+    watch(checker, records)
+    return checker.tally.breach is not None
+
+
+@pytest.mark.parametrize("model", GIVES_UP)
+def test_a_fault_or_a_change_of_members_excuses_for_a_while(model):
+    quiet_us = QUIET * MODELS[model].message_table.leader_timeout_us(MODELS[model].settings())
+    fault = ((0, FaultBegan("loss", "lose", ("QN",))), (HOUR, FaultEnded("loss")))
+    members = (HOUR, DecisionEnacted("QN", 2, "out", "expel-office", "QM"))
+
+    assert breaks(model, (HOUR, GIVES_UP[model]))
+    assert not breaks(model, fault[0], (HOUR, GIVES_UP[model]))
+    assert not breaks(model, *fault, (HOUR + quiet_us - 1, GIVES_UP[model]))
+    assert not breaks(model, members, (HOUR + quiet_us - 1, GIVES_UP[model]))
+    assert breaks(model, *fault, (HOUR + quiet_us, GIVES_UP[model]))
+
+
+def test_under_raft_a_stopped_follower_is_no_excuse_unless_the_guards_are_off():
+    follower, leader = ((0, FaultBegan("crash", "crash", (office,))) for office in ("QN", "QM"))
+    assert breaks("raft", follower, (HOUR, GIVES_UP["raft"]))
+    assert not breaks("raft", follower, (HOUR, GIVES_UP["raft"]), pre_vote=False)
+    assert not breaks("raft", leader, (HOUR, GIVES_UP["raft"]))
+
+
+def test_a_primary_that_has_added_a_block_may_hand_over():
+    turn = ((1, block("QM", 1)), (2, GIVES_UP["pbft"]))
+    assert not breaks("pbft", *turn, rotate_after=1)
+    assert breaks("pbft", *turn, (3, VoteCast("QM", "view-change", 2, 0, "")), rotate_after=1)
+
+
+@pytest.mark.parametrize(("view", "is_wrong"), [(2, False), (3, True), (EPOCH_STRIDE + 2, False)])
+def test_liars_alone_take_no_honest_office_into_a_later_view_of_hotstuff(view, is_wrong):
+    checker = HotStuffOrder(frozenset({"QP"}), tolerated=True)
+    votes = (("QM", 1), ("QP", view - 1), ("QN", view))
+    watch(checker, [(0, VoteCast(office, "vote", round_, 0, "node")) for office, round_ in votes])
+    assert (checker.tally.breach is not None) == is_wrong

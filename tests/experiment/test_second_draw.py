@@ -1,0 +1,145 @@
+"""The second draw, guidance by coverage, and the comparison under other hash seeds."""
+
+import json
+import sys
+from collections import Counter
+from dataclasses import replace
+from typing import get_args
+
+import pytest
+
+from ipchain.cli import fuzz as command
+from ipchain.cli.app import main
+from ipchain.experiment.fuzz.campaign import play, variant_of
+from ipchain.experiment.fuzz.coverage import never_refused, pairs_reached
+from ipchain.experiment.fuzz.guidance import Corpus
+from ipchain.experiment.fuzz.hash_seeds import differing
+from ipchain.experiment.fuzz.schedule import drawn
+from ipchain.scenario.loader import parse
+from ipchain.scenario.steps import Verb
+from ipchain.scenario.writer import resolved
+from ipchain.trace import LeaderChosen, Rejected, SteppedDown
+
+RELEASED = {
+    ("raft", 1): "2c4f75c79132d2e2",
+    ("pbft", 2): "d03b6aa63f79b665",
+    ("hotstuff", 3): "91e122853cd0caf4",
+    ("tendermint", 4): "167dd9c876a07af5",
+    ("authority", 5): "8fc7a788a4cca672",
+    ("hub", 6): "192605381a6898ac",
+}
+"""`ipchain fuzz MODEL --seeds SEED --digests FILE` of the release."""
+
+
+@pytest.mark.parametrize(("model", "seed"), RELEASED)
+def test_a_seed_of_the_first_draw_keeps_its_trace(model, seed):
+    schedule = drawn(model, seed, draw=1)
+    if model == "raft":
+        settings = replace(schedule.consensus.settings, commit_notice=False)  # as in the release
+        schedule = replace(schedule, consensus=replace(schedule.consensus, settings=settings))
+    assert play(schedule).digest.startswith(RELEASED[model, seed])
+
+
+def test_every_act_and_every_occasion_is_drawn():
+    schedules = [drawn(model, seed) for model in ("raft", "hotstuff") for seed in range(100)]
+    verbs = {step.verb for one in schedules for step in one.steps}
+    faults = Counter(fault.id for one in schedules for fault in one.faults)
+    checks = Counter(check.id for one in schedules for check in one.expect)
+
+    # A file cannot hold a confidential text, a new store needs a lost disk, and `recognise` a second ledger.
+    assert set(get_args(Verb)) - verbs == {"disclose", "new-store", "recognise"}
+    assert min(faults["deaf"], faults["late-reorder"], faults["deposed-0"], checks["steady-leader"]) >= 8
+    assert checks["due-dates"] >= 50
+    assert any(not office.invented for one in schedules for office in one.offices)
+
+
+@pytest.mark.parametrize(("model", "seed"), [(model, seed) for model in ("raft", "hotstuff") for seed in range(8)])
+def test_a_variant_is_a_valid_scenario_whose_storm_ends_in_time(model, seed):
+    parent, variant = drawn(model, seed), variant_of(model, (seed, 101, 102))
+    healed_us = next(step.at_us for step in parent.steps if step.id == "core-settles")
+
+    assert (variant.seed, variant.steps, variant.consensus) == (parent.seed, parent.steps, parent.consensus)
+    assert variant.faults != parent.faults
+    assert all(one.from_us + one.for_us < healed_us for one in variant.faults if one not in parent.faults)
+    assert parse(resolved(variant), variant.name)[0] is not None
+
+
+def test_a_variant_of_a_scenario_keeps_the_faults_of_its_file():
+    own = [one for one in variant_of("cable-cut", (1,)).faults if not one.id.startswith("drawn-")]
+    assert own
+    assert all(one in variant_of("cable-cut", (1, 2, 3, 4)).faults for one in own)
+
+
+def test_variants_are_drawn_of_the_schedules_that_reached_something_first():
+    corpus = Corpus()
+    assert corpus.planned(range(3)) == [(0,), (1,), (2,)]
+    for seed, pairs in enumerate(([("a", "b")], [("a", "b")], [("a", "b"), ("a", "c")])):
+        corpus.add((seed,), pairs)
+    plan = corpus.planned(range(10, 110))
+
+    assert [lineage[-1] for lineage in plan] == list(range(10, 110))
+    assert {lineage[:-1] for lineage in plan} == {(), (0,), (2,)}
+
+
+def test_the_same_event_in_another_state_is_another_pair():
+    refusal = Rejected("QM", "QN", "PreVote", "leader-alive")
+    events = (LeaderChosen("QM", 1), refusal, SteppedDown("QM", 1, "no-quorum"), refusal)
+    pairs = pairs_reached(enumerate(events))
+
+    assert {state for state, event in pairs if event == "refuses PreVote (leader-alive)"} == {
+        "leader, last: leads",
+        "follower, last: steps down (no-quorum)",
+    }
+    assert set(never_refused("raft", ())) - set(never_refused("raft", pairs)) == {"leader-alive"}
+
+
+def test_a_guided_search_plays_the_same_with_any_number_of_processes(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(command, "_GENERATION", 3)
+    words = ["fuzz", "hub", "--seeds", "0-9", "--record", "record", "--coverage", "pairs", "--digests"]
+    for name, more in (("plain", ()), ("one", ("--guided", "--jobs", "1")), ("two", ("--guided", "--jobs", "2"))):
+        assert main([*words, name, *more]) == 0
+    plain, one, two = ((tmp_path / name).read_text(encoding="utf-8") for name in ("plain", "one", "two"))
+    record = json.loads((tmp_path / "record").read_bytes())
+
+    assert plain != one == two
+    assert len((tmp_path / "pairs").read_text(encoding="utf-8").splitlines()) == record["pairs"] + 1
+    assert "stranger" in record["never_refused"]
+    assert "never refused as" in capsys.readouterr().out
+
+
+ORDER_OF_A_SET = """\
+from ipchain.office.mempool import Mempool
+honest = Mempool.next_batch
+Mempool.next_batch = lambda self, now, size: honest(self, now + list(set("abcdefgh")).index("a"), size)
+"""
+
+
+def test_a_clean_schedule_has_one_trace_under_both_hash_seeds():
+    assert differing([drawn("hub", 0)]) == []
+
+
+def test_a_decision_that_depends_on_the_order_of_a_set_is_found(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(command, "_REPEATED_ONE_IN", 2)
+    words = ["fuzz", "hub", "--seeds", "0-1", "--jobs", "1"]
+    (tmp_path / "sitecustomize.py").write_text(ORDER_OF_A_SET, encoding="utf-8")
+    monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
+
+    assert main(words) == 1
+    assert "seed 0: same-trace" in capsys.readouterr().out
+    assert (tmp_path / "found" / "drawn-hub-0.ipchain.yaml").exists()
+
+
+def test_a_slow_network_is_not_calm_enough_to_keep_a_leader():
+    calm = next(
+        one
+        for seed in range(100)
+        if not (one := drawn("pbft", seed)).faults and any(check.id == "steady-leader" for check in one.expect)
+    )
+    timeout_us = calm.consensus.settings.view_change_timeout_us
+    slow = replace(calm, network=replace(calm.network, delay_us=timeout_us))
+
+    assert "steady-leader" in play(calm).tested
+    assert play(calm).broken == ()
+    assert "steady-leader" in play(slow).broken
