@@ -1,6 +1,7 @@
 """What the tests of the page share: runs worth showing, their pages as files, and the browser of the system."""
 
 import os
+import re
 import shutil
 from contextlib import contextmanager
 from functools import cache
@@ -130,3 +131,44 @@ class Reading:
 
     def __exit__(self, *_):
         self.context.close()
+
+
+def everything_open(page):
+    page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
+
+
+def without_scripts(content):
+    """The page as a browser without scripts shows it. An audit needs a browser that can run the audit's own."""
+    return re.sub(rb"<script>.*?</script>", b"", content, flags=re.DOTALL)
+
+
+def serious_findings(page):
+    """What axe finds against WCAG 2.2 AA and calls serious or critical."""
+    from axe_playwright_python.sync_playwright import Axe
+
+    found = Axe().run(page).response["violations"]
+    return [
+        (one["id"], len(one["nodes"]), one["nodes"][0]["html"][:200], one["nodes"][0]["failureSummary"][:300])
+        for one in found
+        if one["impact"] in {"serious", "critical"}
+    ]
+
+
+BROKEN_WORDS = """() => {
+  const broken = [];
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    if (!node.parentElement.closest('td, th') || node.parentElement.closest('.hash, .hidden-words')) continue;
+    for (const word of node.textContent.matchAll(/[A-Za-z0-9]{2,}/g)) {
+      const range = document.createRange();
+      range.setStart(node, word.index);
+      range.setEnd(node, word.index + word[0].length);
+      if (new Set([...range.getClientRects()].map((box) => box.top)).size > 1) broken.push(word[0]);
+    }
+  }
+  return broken;
+}"""
+"""The words in tables that stand on two lines. Hashes may."""
+
+PHONE, PAPER = {"width": 390, "height": 844}, {"width": 688, "height": 1009}
+"""A phone, and A4 within the margins, in pixels."""

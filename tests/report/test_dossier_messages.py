@@ -161,7 +161,7 @@ def test_a_long_run_keeps_25000_events_from_the_first_fault_on_and_its_page_is_s
     assert sum(run.since_us < at < run.until_us for at in sent) == sum(
         run.since_us < at < run.until_us for at in run.messages.at_us
     )
-    assert len(page(collect_run_data(played), "en")) < 3_000_000
+    assert len(page(collect_run_data(played), "en", "researcher")) < 3_000_000
 
 
 def test_the_data_in_the_page_are_the_events():

@@ -27,4 +27,4 @@ def test_a_drawn_schedule_has_its_page_in_both_languages(model, seed, processing
     schedule = drawn(model, seed, draw=1)
     dossier = collect_run_data(run(replace(schedule, network=replace(schedule.network, processing_us=processing_us))))
     for language in ("en", "zh"):
-        assert page(dossier, language).startswith(b"<!doctype html>")
+        assert page(dossier, language, "researcher").startswith(b"<!doctype html>")

@@ -3,11 +3,19 @@
 import re
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
-from page_reader import Reading, html, opened_browser
+from page_reader import (
+    BROKEN_WORDS,
+    PAPER,
+    PHONE,
+    Reading,
+    everything_open,
+    html,
+    opened_browser,
+    serious_findings,
+    without_scripts,
+)
 
 PAGES = [(name, language) for name in ("holding", "failing", "untested") for language in ("en", "zh")]
-SERIOUS = {"serious", "critical"}
 
 
 @pytest.fixture(scope="module")
@@ -22,12 +30,8 @@ def files(tmp_path_factory):
     made = {}
     for name, language in PAGES:
         made[name, language] = folder / f"{name}.{language}.html"
-        made[name, language].write_bytes(html(name, language))
+        made[name, language].write_bytes(html(name, language, "researcher"))
     return made
-
-
-def everything_open(page):
-    page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
 
 
 @pytest.mark.parametrize("case", PAGES, ids="-".join)
@@ -43,13 +47,16 @@ def test_a_page_opens_without_a_word_on_the_console_and_without_a_request(browse
 def test_without_scripts_every_word_and_every_drawing_is_there(browser, files, case):
     with Reading(browser, files[case]) as reading:
         # The script of the messages draws its own part again, with controls; its first drawing stands without.
-        static = "main > section:not(#space-time)"
+        static = "#verdict, #details > section:not(#space-time)"
         words = reading.page.locator(static).all_text_contents()
-        drawings = reading.page.locator(f"{static} svg").count()
+        scenes = reading.page.locator(".scenes li").all_text_contents()
+        drawings = reading.page.locator(f":is({static}) svg").count()
     with Reading(browser, files[case], java_script_enabled=False) as bare:
         page = bare.page
         assert page.locator(static).all_text_contents() == words
-        assert page.locator(f"{static} svg").count() == drawings
+        assert page.locator(".scenes li").all_text_contents() == scenes
+        assert page.locator(".scenes .state").first.is_visible()
+        assert page.locator(f":is({static}) svg").count() == drawings
         assert page.locator("#space-time svg").count() > 0
         assert page.locator("button:visible").count() == 0
         # Without scripts, the reader opens a section by hand.
@@ -73,19 +80,33 @@ def test_an_automatic_audit_finds_nothing_serious(browser, files, case, scheme):
     """WCAG 2.2 AA, as far as a program can tell; contrast in both schemes."""
     with Reading(browser, files[case], color_scheme=scheme) as reading:
         everything_open(reading.page)
-        found = Axe().run(reading.page).response["violations"]
-        told = [
-            (one["id"], one["impact"], one["nodes"][0]["html"][:200], one["nodes"][0]["failureSummary"][:300])
-            for one in found
-            if one["impact"] in SERIOUS
-        ]
-        assert told == []
+        assert serious_findings(reading.page) == []
+
+
+def test_the_audit_finds_nothing_serious_without_scripts(browser, tmp_path):
+    (tmp_path / "bare.html").write_bytes(without_scripts(html("holding")))
+    with Reading(browser, tmp_path / "bare.html") as reading:
+        assert reading.page.locator("button:visible").count() == 0
+        assert serious_findings(reading.page) == []
+
+
+@pytest.mark.parametrize(("media", "size"), [("screen", PHONE), ("print", PAPER)])
+def test_no_table_breaks_inside_a_word_on_a_phone_or_on_paper(browser, files, media, size):
+    with Reading(browser, files["failing", "en"], viewport=size) as reading:
+        page = reading.page
+        page.emulate_media(media=media)
+        everything_open(page)
+        assert page.evaluate(BROKEN_WORDS) == []
+        assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
+        page.evaluate("document.querySelector('#story table').style.cssText = 'word-break: break-all; width: 3em'")
+        assert page.evaluate(BROKEN_WORDS) != []
 
 
 def test_on_a_phone_no_column_of_chinese_is_a_tower_of_single_signs(browser, files):
     """Chinese may break after every sign, so a column takes as little room as one of them, unless it is told not to."""
     towers = """() => [...document.querySelectorAll('.scroll :is(td, th)')]
         .map((one) => [one.innerText.trim(), one.getBoundingClientRect().width])
+        .filter(([, width]) => width > 0)
         .filter(([text, width]) => (text.length > 6 && width < 60) || (text.search(/.{60}/) >= 0 && width < 150))"""
     with Reading(browser, files["holding", "zh"], viewport={"width": 400, "height": 900}) as reading:
         everything_open(reading.page)
@@ -101,8 +122,7 @@ def test_the_audit_finds_what_is_planted(browser, tmp_path):
         re.sub(r'<meta http-equiv="Content[^>]*>', "", planted.read_text(encoding="utf-8")), encoding="utf-8"
     )
     with Reading(browser, planted) as reading:
-        found = Axe().run(reading.page).response["violations"]
-        assert "color-contrast" in {one["id"] for one in found if one["impact"] in SERIOUS}
+        assert "color-contrast" in {one[0] for one in serious_findings(reading.page)}
 
 
 @pytest.mark.parametrize("case", PAGES, ids="-".join)
@@ -144,12 +164,12 @@ def test_the_chinese_page_has_no_untranslated_sentence(browser, files, name):
 
 def test_an_untranslated_sentence_would_be_found(browser, tmp_path):
     planted = tmp_path / "planted.html"
-    planted.write_bytes(html("holding", "zh").replace(b'<p class="lead">', b'<p class="lead">This was forgotten '))
+    planted.write_bytes(html("holding", "zh").replace(b'<p class="note">', b'<p class="note">This was forgotten '))
     with Reading(browser, planted) as reading:
         assert any("This was forgotten" in text for text in reading.page.evaluate(UNTRANSLATED))
 
 
-def test_the_first_key_leads_past_the_contents_and_every_control_shows_that_it_has_the_focus(browser, files):
+def test_the_first_key_leads_to_the_folds_and_every_control_shows_that_it_has_the_focus(browser, files):
     with Reading(browser, files["holding", "en"]) as reading:
         page = reading.page
         page.keyboard.press("Tab")
@@ -161,39 +181,64 @@ def test_the_first_key_leads_past_the_contents_and_every_control_shows_that_it_h
         assert outline == "solid"
 
 
-def test_the_story_plays_step_by_step_and_goes_back(browser, files):
+def shown(page):
+    """The time of the scene, what each office shows, and how many lines are cut."""
+    return (
+        page.inner_text(".now .time"),
+        page.locator(".office .word").all_text_contents(),
+        page.locator(".cut").count(),
+    )
+
+
+CUT_OFF = ("2:40", ["Borealis Trading", "Borealis Trading", "Aurora Foods, cut off"], 2)
+
+
+def test_a_click_on_a_step_or_on_the_time_line_shows_the_state_then(browser, files):
     with Reading(browser, files["holding", "en"]) as reading:
         page = reading.page
-        now, current = page.locator("#story .now"), page.locator("#story .beat[aria-current]")
-        assert current.count() == 0
-        page.get_by_role("button", name="Next step").click()
-        page.get_by_role("button", name="Next step").click()
-        assert now.inner_text() == "0:30 The mark is extended to Rospatent and IP Australia"
-        assert current.get_attribute("data-number") == "2"
-        page.get_by_role("button", name="Previous step").click()
-        assert now.inner_text() == "0:30 Aurora registers the word mark AURORA at EUIPO"
-        page.keyboard.press("ArrowRight")
-        assert current.get_attribute("data-number") == "2"
-        page.get_by_role("button", name="Back to the start").click()
-        assert current.count() == 0
-        assert now.inner_text() == ""
+        assert shown(page) == CUT_OFF
+        page.locator(".scenes button").first.click()
+        assert shown(page) == ("0:30", ["Aurora Foods"] * 3, 0)
+        track = page.locator(".track").last
+        track.click(position={"x": track.bounding_box()["width"] - 5, "y": 10})
+        assert shown(page) == ("10:00", ["Borealis Trading"] * 3, 0)
+        last, within = page.locator(".scenes li").last.bounding_box(), page.locator(".scenes").bounding_box()
+        assert last["y"] + last["height"] <= within["y"] + within["height"] + 1
+        assert page.get_attribute(".now", "aria-live") == "polite"
 
 
-def test_the_story_plays_by_itself_and_stops_when_asked(browser, files):
+def test_the_keys_step_through_the_scenes_and_the_focus_follows(browser, files):
+    with Reading(browser, files["holding", "en"]) as reading:
+        page = reading.page
+        page.locator(".scenes button[aria-current]").focus()
+        for key, time in (("Home", "0:30"), ("ArrowLeft", "0:30"), ("End", "10:00"), ("Home", "0:30")):
+            page.keyboard.press(key)
+            assert shown(page)[0] == time
+        for _ in range(4):
+            page.keyboard.press("ArrowRight")
+        assert shown(page) == CUT_OFF
+        assert page.evaluate("document.activeElement.getAttribute('aria-current')") == "step"
+
+
+def test_the_picture_plays_from_the_start_and_stops_when_asked(browser, files):
     with Reading(browser, files["holding", "en"]) as reading:
         page = reading.page
         page.clock.install()
         page.get_by_role("button", name="Play", exact=True).click()
-        page.clock.run_for(2_600)
-        assert page.locator("#story .beat[aria-current]").get_attribute("data-number") == "2"
+        page.clock.run_for(4_500)
+        assert shown(page)[0] == "2:00"
         page.get_by_role("button", name="Pause").click()
         page.clock.run_for(10_000)
-        assert page.locator("#story .beat[aria-current]").get_attribute("data-number") == "2"
+        assert shown(page)[0] == "2:00"
+        page.get_by_role("button", name="Play", exact=True).click()
+        page.clock.run_for(60_000)
+        assert (shown(page)[0], page.inner_text(".play")) == ("10:00", "Play")
 
 
 def test_the_checks_can_be_narrowed_to_what_needs_attention(browser, files):
     with Reading(browser, files["failing", "en"]) as reading:
-        page, rows = reading.page, reading.page.locator("#must-hold .checks").first.locator("tbody tr:visible")
+        page, rows = reading.page, reading.page.locator("#must-hold table").first.locator("tbody tr:visible")
+        everything_open(page)
         before = rows.count()
         page.get_by_role("button", name="Show only what does not hold").click()
         assert {row.get_attribute("data-tone") for row in rows.all()} == {"does-not-hold"}
@@ -206,8 +251,9 @@ def test_all_sections_close_and_open_and_a_link_opens_the_one_it_leads_to(browse
         page = reading.page
         page.get_by_role("button", name="Close all sections").click()
         assert page.locator("details.fold[open]").count() == 0
-        page.locator(".contents a[href='#rights']").click()
-        page.wait_for_selector("#rights > details[open]")
+        page.locator("#scorecard summary").click()
+        page.locator("#scorecard a[href='#power']").first.click()
+        page.wait_for_selector("#power > details[open]")
         page.get_by_role("button", name="Open all sections").click()
         assert page.locator("details.fold:not([open])").count() == 0
 
@@ -222,7 +268,7 @@ def test_the_command_can_be_copied(browser, files):
 
 
 @pytest.mark.parametrize("scripts", [True, False], ids=["scripts", "no-scripts"])
-def test_on_paper_every_section_is_open_and_the_verdict_stands_on_the_first_sheet(browser, files, scripts):
+def test_on_paper_the_folds_are_open_and_the_answer_stands_on_the_first_sheet(browser, files, scripts):
     with Reading(browser, files["holding", "en"], java_script_enabled=scripts, color_scheme="dark") as reading:
         page = reading.page
         page.set_viewport_size({"width": 720, "height": 1000})
@@ -230,10 +276,10 @@ def test_on_paper_every_section_is_open_and_the_verdict_stands_on_the_first_shee
         if scripts:
             page.evaluate("dispatchEvent(new Event('beforeprint'))")
         assert page.locator("#reproduce .citation").bounding_box()["height"] > 10
-        assert page.locator("#glossary dd").first.bounding_box()["height"] > 10
-        verdict = page.locator(".verdict").bounding_box()
+        assert page.locator("#legal td").last.bounding_box()["height"] > 10
+        verdict = page.locator("#verdict").bounding_box()
         assert verdict["y"] + verdict["height"] < 1000
-        assert page.locator(".contents").is_hidden()
+        assert page.locator(".play").is_hidden()
         assert page.evaluate("getComputedStyle(document.body).backgroundColor") == "rgb(255, 255, 255)"
 
 
@@ -245,6 +291,9 @@ def test_the_page_prints_on_both_sizes_of_paper(browser, files, size):
 
 
 def test_motion_is_only_for_those_who_want_it(browser, files):
-    for wish, behaviour in (("reduce", "auto"), ("no-preference", "smooth")):
+    for wish, duration in (("reduce", "0s"), ("no-preference", "0.25s")):
         with Reading(browser, files["holding", "en"], reduced_motion=wish) as reading:
-            assert reading.page.evaluate("getComputedStyle(document.documentElement).scrollBehavior") == behaviour
+            assert (
+                reading.page.evaluate("getComputedStyle(document.querySelector('.playhead')).transitionDuration")
+                == duration
+            )

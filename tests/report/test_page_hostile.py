@@ -164,7 +164,7 @@ COUNT = """() => {
 
 
 WIDER = """() => {
-  const inside = (one) => one.closest('.scroll, .contents, .hidden-words, svg, .skip');
+  const inside = (one) => one.closest('.scroll, .hidden-words, svg, .skip');
   const wide = [...document.querySelectorAll('body *')].filter((one) => !inside(one));
   const named = (one) => `${one.localName}.${one.className} in ${one.closest('section')?.id}`;
   return wide.filter((one) => one.getBoundingClientRect().right > innerWidth + 1).map(named).slice(0, 20);
@@ -193,7 +193,7 @@ def attacked(written, *attacks):
 
 
 def test_every_field_that_a_writer_controls_reaches_the_page(written):
-    text = page(msgspec.json.decode(written, type=RunData), "en").decode()
+    text = page(msgspec.json.decode(written, type=RunData), "en", "researcher").decode()
     assert [field for field in FIELDS if field not in text] == []
 
 
@@ -205,7 +205,7 @@ def test_sixty_attacks_are_tried():
 def test_no_name_is_too_long_for_a_phone(browser, tmp_path, written, language):
     """Sixty signs without a place to break: the page does not scroll sideways, whatever stands in its fields."""
     path = tmp_path / f"long.{language}.html"
-    path.write_bytes(page(attacked(written, "W" * 60), language))
+    path.write_bytes(page(attacked(written, "W" * 60), language, "researcher"))
     with Reading(browser, path, viewport={"width": 400, "height": 900}) as reading:
         reading.page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
         assert reading.page.evaluate(WIDER) == []
@@ -227,11 +227,11 @@ def test_no_attack_in_any_field_creates_an_element_runs_or_asks_for_anything(bro
 
 def look_at(browser, tmp_path, written, language, turns):
     file = tmp_path / "page.html"
-    file.write_bytes(page(attacked(written, "harmless words"), language))
+    file.write_bytes(page(attacked(written, "harmless words"), language, "researcher"))
     with Reading(browser, file) as reading:
         expected = reading.page.evaluate(COUNT)
         for attacks in turns:
-            file.write_bytes(page(attacked(written, *attacks), language))
+            file.write_bytes(page(attacked(written, *attacks), language, "researcher"))
             reading.page.goto(reading.address)
             found = reading.page.evaluate(COUNT)
             assert found == expected, (attacks[0], dict(found.items() ^ expected.items()))
@@ -254,5 +254,5 @@ def test_an_attack_that_got_through_would_be_counted(browser, tmp_path, written)
 
 def test_no_invisible_character_is_left_on_the_page(written):
     for attack in ATTACKS[-8:]:
-        text = page(attacked(written, attack), "zh").decode().replace("\n", "")
+        text = page(attacked(written, attack), "zh", "researcher").decode().replace("\n", "")
         assert visible_text(text) == text, attack

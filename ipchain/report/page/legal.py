@@ -451,7 +451,7 @@ def _row(row: EffectRow, words: Words, called: DisplayNames, *, contestable: boo
         doubt=doubt_of(row),
         since=words.say("legal.no-day") if row.since is None else words.date(row.since),
         gap=_gap(row, words),
-        kind=words.say(CLASSES[row.effect]),
+        kind=words.say("legal.class-is", kind=words.say(CLASSES[row.effect])) if row.effect else "",
         reason=_reason(row, words),
         grounds=tuple(_ground(ground, words) for ground in row.grounds) or (words.say("legal.no-leaf"),),
     )
