@@ -2,7 +2,7 @@
 
     python tests/campaign/answers.py                  each shipped scenario: title, answer, and where it comes from
     python tests/campaign/answers.py --varied 1-3     shipped scenarios under every model and under random faults
-    python tests/campaign/answers.py --drawn 1-50     drawn fault schedules under every model
+    python tests/campaign/answers.py --drawn 1-50     drawn fault schedules under every model, also with too many liars
 
 A comparison is played with two seeds. The exit code is 1 if an answer is false.
 """
@@ -18,6 +18,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
 
 from answer_oracle import falsehoods
 
+from ipchain.adversary.catalogue import is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.comparison import compare
 from ipchain.experiment.fuzz.overlay import with_random_faults
@@ -27,6 +28,7 @@ from ipchain.experiment.runner import run
 from ipchain.experiment.workers import WorkerPool
 from ipchain.report.answer.compose import answer_of
 from ipchain.report.comparison.build_summary import comparison_summary
+from ipchain.scenario.faults import Byzantine, Fault
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import examine, load
 
@@ -55,6 +57,18 @@ def varied(seeds):
                 yield f"{scenario.name} {model} {seed} with random faults", stormy
 
 
+def drawn_schedules(seeds):
+    for seed in seeds:
+        for model in MODELS:
+            scenario = drawn(model, seed)
+            yield f"{model} {seed}", scenario
+            if MODELS[model].trust != "may lie" and is_possible_under("equivocate", model):
+                # More liars than the model tolerates, so that some registers split.
+                what = Byzantine(scenario.offices[seed % len(scenario.offices)].code, ("equivocate",))
+                lie = Fault("lie", "byzantine", what, 0, None, scenario.duration_us, "", 0)
+                yield f"{model} {seed} with a liar", replace(scenario, faults=(*scenario.faults, lie))
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--drawn", type=seeds_of, metavar="SEEDS")
@@ -62,10 +76,9 @@ def main():
     parser.add_argument("--lang", default="en")
     parser.add_argument("--print", action="store_true", help="print the true answers of --drawn and --varied too")
     asked = parser.parse_args()
+    scenarios = varied(asked.varied) if asked.varied else shipped()
     if asked.drawn:
-        scenarios = ((f"{model} {seed}", drawn(model, seed)) for seed in asked.drawn for model in MODELS)
-    else:
-        scenarios = varied(asked.varied) if asked.varied else shipped()
+        scenarios = drawn_schedules(asked.drawn)
     topics, false = Counter(), 0
     for name, scenario in scenarios:
         if scenario.compare is not None:

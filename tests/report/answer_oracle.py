@@ -16,7 +16,7 @@ LATIN_SENTENCE = re.compile(r"[a-z]+ [a-z]+ [a-z]+")
 
 def falsehoods(result, answer):
     """Everything in the answer that the run does not bear out; empty for a true answer."""
-    checks = (_form, _register, _counts, _owner, _effect, _steps, _expected, _votes)
+    checks = (_form, _register, _counts, _owner, _effect, _steps, _expected, _votes, _motion)
     return [found for check in checks for found in check(result, answer)]
 
 
@@ -63,10 +63,8 @@ def _register(result, answer):
     ):
         if not differ(office, other):
             yield f"{office} and {other} hold the same ledger"
-        # An office may be a few blocks behind the others that hold its ledger.
-        most = max((entries for name, (_, entries) in copies.items() if not differ(name, other)), key=len)
-        if not 0 < int(count) <= len(most - copies[office][1]):
-            yield f"{office} lacks {len(most - copies[office][1])} entries, not {count}"
+        if int(count) != (lacking := len(copies[other][1] - copies[office][1])):
+            yield f"{office} lacks {lacking} entries, not {count}"
     broke = [one.id for one in result.verdicts if one.built_in and one.finding is Finding.DOES_NOT_HOLD]
     if answer.register == "whole" and set(broke) - {"faults-strike"}:
         yield f"{broke} broke, and the answer does not say so"
@@ -141,3 +139,18 @@ def _votes(result, answer):
         late = [at for at, vote in _events(result, VoteCast) if vote.office == office[1] and at > answer.at_us]
         if late:
             yield f"{office[1]} voted at {late[0]}"
+
+
+def _motion(_result, answer):
+    """The votes that the answer gives must lead to the result that it gives."""
+    first = answer.sentences[0].en
+    chambers = [
+        (int(yes), int(needed)) for yes, needed in re.findall(r"had (\d+) of \d+ votes[a-z ]*, and (\d+)", first)
+    ]
+    if by_head := re.search(r"(\d+) of \d+ offices voted to .*: (\d+) (?:was|were) needed", first):
+        chambers = [(int(by_head[1]), int(by_head[2]))]
+    is_enough = bool(chambers) and all(yes >= needed for yes, needed in chambers)
+    if "that was enough" in first and not is_enough:
+        yield f"adopted with {chambers}"
+    if re.search("the motion (failed|lapsed)", first) and is_enough and "veto" not in answer.text():
+        yield f"not adopted with {chambers}"

@@ -321,6 +321,7 @@ def test_the_events_of_a_folder_give_the_same_answer_again(text, tmp_path):
     [
         ("cable-cut", "All 3", "All 2"),
         ("cable-cut", "show Borealis Trading", "show Aurora Foods"),
+        ("two-votes", "had 80", "had 70"),
         ("leader-crash", "5 of 5", "4 of 5"),
         ("licence-record-matrix", "3 of 11", "4 of 11"),
         ("licence-record-matrix", " (unverified)", ""),

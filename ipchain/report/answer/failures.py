@@ -46,7 +46,7 @@ def of_split(run: RunFacts, split: Split) -> Told:
         groups = tuple(run.offices(side.offices) for side in split.sides)
         first = say("split-several", at=at, count=len(groups), groups=groups)
     lacks = [
-        say("split-lacks", office=run.office(one.offices[0]), count=count, other=run.office(other.offices[0]))
+        say("split-lacks", office=run.office(one.holder), count=count, other=run.office(other.holder))
         for one, other in ((small, large), (large, small))
         if (count := len(other.entries - one.entries))
     ]

@@ -12,9 +12,13 @@ from ipchain.trace import BlockCommitted, LedgerShown, OfficeStarted
 
 @dataclass(frozen=True, slots=True)
 class Side:
-    """One of the ledgers at the end: the offices that hold it or a beginning of it alone, and its entries."""
+    """One of the ledgers at the end: the offices that hold it or a beginning of it alone, and its entries.
+
+    `holder` is an office that has all of it.
+    """
 
     offices: tuple[OfficeId, ...]
+    holder: OfficeId
     entries: frozenset[str]
 
 
@@ -62,6 +66,7 @@ def _sides(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitted]) 
     sides = (
         Side(
             tuple(office for office, found in follows.items() if found == [tip]),
+            next(office for office, head in heads.items() if head == tip),
             frozenset(entry for block in chains[tip] for entry in blocks[block].entries),
         )
         for tip in tips
