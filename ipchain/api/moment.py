@@ -204,7 +204,14 @@ class Moment:
         scenario = self._result.scenario
         laws = {office.code: office.legal for office in scenario.offices}
         start, unique = latest_start(scenario), has_unique_references(scenario.law)
-        state = State(laws, scenario.governance.constitution, self._memory, start=start, unique_references=unique)
+        state = State(
+            laws,
+            scenario.governance.constitution,
+            self._memory,
+            start=start,
+            courts=scenario.courts,
+            unique_references=unique,
+        )
         decisions = DecidedBlocks()
         for block in blocks:
             state.apply(block.header.height, block.batch, decisions)

@@ -22,7 +22,7 @@ from ipchain.api.right import Right, right_of
 from ipchain.api.scenario import Scenario
 from ipchain.api.table import Table
 from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.errors import ComputerError
+from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment import runner
 from ipchain.experiment.runner import Ended, Signatures
 from ipchain.metrics.metric import Measurement
@@ -32,10 +32,12 @@ from ipchain.office.state import SharedExecutions
 from ipchain.report import office_tables, run_tables, tables
 from ipchain.report import run_tables as vote_tables
 from ipchain.report.answer.model import Answer
+from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.folder import point_latest, ready
 from ipchain.report.markdown import ENDED, VERDICTS, answer_lines, expected, headword, how_many_hold
+from ipchain.report.page.ledgers import ledgers_page
 from ipchain.report.page.render import page
 from ipchain.report.page.scorecard import STREAMS, shows
 from ipchain.report.page.sections import Reader
@@ -48,7 +50,7 @@ from ipchain.report.summary import WORDS, CheckWord, Judged, Summary, made_from,
 from ipchain.report.tables import Column, Value
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.writer import resolved
-from ipchain.sentences.catalogue import Language, language_of
+from ipchain.sentences.catalogue import Language, language_of, or_english
 from ipchain.trace import Trace
 
 
@@ -126,12 +128,12 @@ def assert_that(summary: Summary, reproduce: str) -> None:
         raise DoesNotHold("\n".join(_failing(summary, reproduce)))
 
 
-def result_shown(dossier: RunData, summary: Summary) -> Markup:
-    """The verdict, the checks and a small timeline."""
+def result_shown(story: Story | None, summary: Summary) -> Markup:
+    """The verdict, the checks and, of one ledger, a small timeline."""
     told = [check for check in summary.checks if not check.built_in or check.needs_attention]
     end = max(1, summary.ended_at_us)
-    steps = [(step.due_us, step) for step in dossier.story.steps[:MOST_CAPTIONS] if step.due_us is not None]
-    faults = [(fault.began_us, fault) for fault in dossier.story.faults if fault.began_us is not None]
+    steps = [(step.due_us, step) for step in (story.steps if story else ())[:MOST_CAPTIONS] if step.due_us is not None]
+    faults = [(fault.began_us, fault) for fault in (story.faults if story else ()) if fault.began_us is not None]
     return rendered(
         "result.html.j2",
         summary=summary,
@@ -171,7 +173,20 @@ def _check(check: Judged) -> Iterator[str]:
 _NAMES: Final = (
     "answer",
     *("assert_holds", "at", "decisions", "ended", "ended_at_us", "events", "expectations", "finding", "governance"),
-    *("ledger", "metrics", "offices", "ok", "path", "provenance", "report", "requests", "right", "save", "scenario"),
+    *(
+        "ledger",
+        "metrics",
+        "offices",
+        "ok",
+        "parts",
+        "path",
+        "provenance",
+        "report",
+        "requests",
+        "right",
+        "save",
+        "scenario",
+    ),
     *("scenario_hash", "scorecard", "seed", "series", "trace", "trace_hash", "verdict", "verdicts", "votes"),
 )
 
@@ -294,7 +309,21 @@ class Result:
     @property
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Every office's own copy of the ledger."""
-        return self._played.ledgers
+        return self._one.ledgers
+
+    @cached_property
+    def parts(self) -> Mapping[str, "Result"]:
+        """The result of each of several ledgers, by name; empty for one ledger."""
+        parts = self._played.parts
+        return {name: Result(part, self._making, allow_large=self._allow_large) for name, part in parts.items()}
+
+    @property
+    def _one(self) -> runner.Result:
+        """The run, for what only a single ledger has. Raises UsageError for several."""
+        if self._played.parts:
+            names = " or ".join(f"parts[{name!r}]" for name in self._played.parts)
+            raise UsageError(f"this run has several ledgers; ask one of them: {names}")
+        return self._played
 
     @cached_property
     def metrics(self) -> Metrics:
@@ -309,7 +338,7 @@ class Result:
     @cached_property
     def requests(self) -> Table:
         """One row for each request, of steps and of the background load."""
-        return Table(run_tables.requests_table(self.trace.compact))
+        return Table(run_tables.requests_table(self._one.trace.compact))
 
     @cached_property
     def events(self) -> Table:
@@ -319,22 +348,22 @@ class Result:
     @cached_property
     def offices(self) -> Table:
         """One row for each office: its votes and power, what it did, what was done to it."""
-        return Table(office_tables.offices_table(self._told, self.trace.compact))
+        return Table(office_tables.offices_table(self._told, self._one.trace.compact))
 
     @cached_property
     def series(self) -> Table:
         """One row for each office and second: lag, backlog, submitted, final, messages, leader."""
-        return Table(office_tables.series_table(self._told, self.trace.records))
+        return Table(office_tables.series_table(self._told, self._one.trace.records))
 
     @cached_property
     def votes(self) -> Table:
         """One row for each ballot."""
-        return Table(vote_tables.votes_table(self.trace.compact))
+        return Table(vote_tables.votes_table(self._one.trace.compact))
 
     @cached_property
     def decisions(self) -> Table:
         """One row for each motion and what became of it."""
-        return Table(vote_tables.decisions_table(self.trace.compact))
+        return Table(vote_tables.decisions_table(self._one.trace.compact))
 
     @cached_property
     def scorecard(self) -> Table:
@@ -350,11 +379,11 @@ class Result:
 
     def right(self, name: str) -> Right:
         """The history and final state of one right of the scenario. Raises NoSuchName."""
-        return right_of(self._played, self._story, name)
+        return right_of(self._one, self._story, name)
 
     def ledger(self, office: str) -> Ledger:
         """One office's own copy of the ledger at the end. Raises NoSuchName."""
-        if office not in self._played.ledgers:
+        if office not in self._one.ledgers:
             raise NoSuchName("office in this run", office, self._played.ledgers)
         return Ledger(OfficeId(office), self._played.ledgers[OfficeId(office)], self.trace.compact)
 
@@ -363,6 +392,8 @@ class Result:
 
         Raises UsageError for a moment that the run does not have.
         """
+        if self._one.scenario.part_of is not None:
+            raise UsageError("'at' cannot replay one of several ledgers yet; its 'events' and 'ledger' show the run")
         return Moment(self._played, moment, self._executions)
 
     # ---- what people read of it --------------------------------------------------------------------
@@ -373,6 +404,10 @@ class Result:
         `reader` is `member`, `researcher` or `engineer`.
         Nothing is written: `r.report().save("cable-cut.html")` does that.
         """
+        if self._played.parts:
+            language = language_of(lang) if lang else or_english(self._played.scenario.language)
+            data = collect_ledgers_data(self._played, self._summary, language)
+            return Page(ledgers_page(data, language, reader, None), language)
         language = language_of(lang) if lang else self._dossier.language
         return Page(page(self._dossier, language, reader), language)
 
@@ -387,6 +422,8 @@ class Result:
         An identical run is replaced; a different one of the same name is kept. `lang` is the language of the page.
         Raises ComputerError.
         """
+        if self._played.scenario.part_of is not None:
+            raise UsageError("this is one of several ledgers; save the whole run, whose folder has them all")
         below = Path(runs)
         ready(below)
         language = language_of(lang) if lang else None
@@ -411,7 +448,7 @@ class Result:
 
     @cached_property
     def _dossier(self) -> RunData:
-        return collect_run_data(self._played, self._summary)
+        return collect_run_data(self._one, self._summary)
 
     # ---- how it shows itself -----------------------------------------------------------------------
 
@@ -420,7 +457,7 @@ class Result:
         return f"Result({self._played.scenario.name}, seed {self.seed}: {self.finding.value}, {self.ended}{failed})"
 
     def _repr_html_(self) -> Markup:
-        return result_shown(self._dossier, self._summary)
+        return result_shown(None if self._played.parts else self._dossier.story, self._summary)
 
     def __dir__(self) -> list[str]:
         return list(_NAMES)

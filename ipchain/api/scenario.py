@@ -23,6 +23,7 @@ from ipchain.scenario.explain import explain_scenario
 from ipchain.scenario.files import ScenarioText, find
 from ipchain.scenario.loader import cell_of, cells_of, load_text, text_of
 from ipchain.scenario.loader import load as load_value
+from ipchain.scenario.parts import models_of
 from ipchain.scenario.writer import resolved
 from ipchain.scenario.yaml.problems import ScenarioError
 
@@ -174,7 +175,7 @@ class Scenario:
     # ---- how it shows itself -----------------------------------------------------------------------
 
     def __repr__(self) -> str:
-        said = f"{self.name}: {len(self.offices)} offices, {self._value.consensus.model}"
+        said = f"{self.name}: {len(self.offices)} offices, {models_of(self._value)}"
         if not self.compares:
             return f"Scenario({said}, seed {self.seed})"
         assert self._value.compare is not None

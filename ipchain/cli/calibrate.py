@@ -22,6 +22,7 @@ from ipchain.experiment.transports import Speed
 from ipchain.node.measured_costs import ROUNDS, Costs, measure_costs
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.loader import load
+from ipchain.scenario.parts import refuse_several_ledgers
 
 _TOLD: Final = {
     "sign_ns": "sign 300 bytes",
@@ -54,6 +55,8 @@ def calibrate(
     if not disk.is_dir():
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")
     scenarios = [load(name, overrides=overrides) for name in against]
+    for scenario in scenarios:
+        refuse_several_ledgers(scenario, "calibration")
     with _scratch(disk) as folder:
         costs = measure_costs(Path(folder))
     if not output.json:

@@ -11,7 +11,6 @@ from cyclopts import Parameter
 from ipchain.cli.diagnostics import Format, print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import PLAIN, AllowLarge, Output, flag
-from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import NothingToRun
 from ipchain.experiment.plan import found
 from ipchain.report.folder import writable, write_whole
@@ -22,6 +21,7 @@ from ipchain.scenario.explain import describe_votes
 from ipchain.scenario.files import find
 from ipchain.scenario.loader import cells_of, examine
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import promise_of_models
 from ipchain.scenario.repair import rewritten
 from ipchain.scenario.yaml.problems import Problem, has_errors, in_order
 
@@ -87,9 +87,4 @@ def _print_fixes(where: str, problems: Sequence[Problem]) -> None:
 
 def promises(scenario: Scenario) -> str:
     """What the model of a scenario withstands; of a comparison, every model in its cells."""
-    return " ".join(dict.fromkeys(promise(cell) for cell in cells_of(scenario, allow_large=True)))
-
-
-def promise(scenario: Scenario) -> str:
-    """What the scenario's model withstands at its number of offices, in one sentence."""
-    return MODELS[scenario.consensus.model].promise(len(scenario.consensus.members))
+    return " ".join(dict.fromkeys(promise_of_models(cell) for cell in cells_of(scenario, allow_large=True)))

@@ -12,6 +12,7 @@ from ipchain.cli.play import Batch, RunSettings
 from ipchain.experiment.plan import PlannedComparison, PlannedRun, Selection
 from ipchain.report.comparison.folder import is_comparison
 from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.data import ledgers
 from ipchain.report.data.file import FILE
 from ipchain.report.provenance import read_provenance
 from ipchain.report.rewrite import SHOWN
@@ -43,7 +44,7 @@ class StoredRun:
         summary, scenario, files = self._summary, self._scenario(), self._provenance.files_sha256
         origin = summary.made_from
         settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
-        for page_data in {FILE, SHOWN} & files.keys():
+        for page_data in {FILE, SHOWN, ledgers.FILE} & files.keys():
             language = read_file(self._folder, page_data, msgspec.json.decode)["language"]
             settings = replace(settings, language=settings.language or language)
         traces = sum(name.endswith(EVENTS) for name in files)

@@ -20,7 +20,6 @@ from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, AllowLarge, Output, RunsFolder, flag
 from ipchain.cli.play import Batch, ComparisonDone, Done, RunSettings, one_by_one
 from ipchain.cli.printer import Printer
-from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun, Selection, is_stored_run, plan, seeds_of
 from ipchain.experiment.runner import Signatures
@@ -35,6 +34,7 @@ from ipchain.report.visible_text import visible_text
 from ipchain.scenario.comparison import describe_comparison
 from ipchain.scenario.explain import timeline
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import models_of, promise_of_models
 from ipchain.sentences.catalogue import language_of
 
 
@@ -55,7 +55,7 @@ def print_plan(
         if run.scenario not in told:
             told.add(run.scenario)
             print(visible_text(f"{scenario.title} ({run.scenario})"))
-            print(f"  {MODELS[scenario.consensus.model].promise(len(scenario.consensus.members))}")
+            print(f"  {promise_of_models(scenario)}")
             print(f"  {len(scenario.expect)} expectations, {clock(scenario.duration_us)} simulated")
             for line in timeline(scenario):
                 print(visible_text(f"  {line}"))
@@ -96,7 +96,7 @@ def _row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
         "name": scenario.name,
         "seed": run.seed,
         "overrides": list(run.overrides),
-        "model": scenario.consensus.model,
+        "model": models_of(scenario),
         "offices": [office.code for office in scenario.offices],
         "duration_us": scenario.duration_us,
         "steps": [step.id for step in scenario.steps],

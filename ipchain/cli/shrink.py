@@ -26,6 +26,7 @@ from ipchain.report.visible_text import visible_text
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.guarantees import built_in_guarantees
 from ipchain.scenario.loader import cells_of, load
+from ipchain.scenario.parts import refuse_several_ledgers
 from ipchain.scenario.yaml.problems import ScenarioError, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 
@@ -56,6 +57,7 @@ def shrink_scenario(
     if seed is not None and seed < 0:
         raise UsageError(f"a seed is a whole number from 0; {seed} is not")
     scenarios = tuple(cells_of(load(file, seed=seed)))
+    refuse_several_ledgers(scenarios[0], "shrinking")
     known = {CRASH, *(one.id for one in scenarios[0].expect), *built_in_guarantees(scenarios[0])}
     if check and check not in known:
         hint = did_you_mean(check, known) or f"checks: {listed(sorted(known))}"

@@ -23,7 +23,7 @@ from ipchain.scenario.faults import Fault, RelayFault
 from ipchain.scenario.ledgers import LedgerLink
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import delays_between
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import ledgers_of, models_of
 from ipchain.scenario.steps import Register
 from ipchain.scenario_driver.gc_pause import gc_disabled
 from ipchain.scenario_driver.host import Action
@@ -142,8 +142,7 @@ class Ecosystem:
     def _begin(self, progress: ReportProgress | None) -> None:
         scenario = self.scenario
         offices = tuple(sorted(office.code for office in scenario.offices))
-        models = "+".join(ledger.consensus.model for ledger in scenario.ledgers)
-        self.trace.record(0, RunStarted(scenario.name, scenario.seed, models, offices))
+        self.trace.record(0, RunStarted(scenario.name, scenario.seed, models_of(scenario), offices))
         self.at(scenario.duration_us, lambda _now: self._stop("completed"))
         if progress is not None or scenario.budget.events is not None:
             watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop)

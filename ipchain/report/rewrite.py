@@ -13,14 +13,19 @@ from ipchain.report.answer.stored import stored_answer
 from ipchain.report.checksums import Damaged, matches_checksum
 from ipchain.report.comparison.data import ComparisonShown
 from ipchain.report.comparison.page import comparison_page
+from ipchain.report.data import ledgers
 from ipchain.report.data.file import FILE, read_dossier
 from ipchain.report.data.run import RunData
+from ipchain.report.folder import write_whole
+from ipchain.report.page.ledgers import ledgers_page
 from ipchain.report.page.render import page
 from ipchain.report.page.sections import Reader
+from ipchain.report.run_folder import read_file
 from ipchain.report.visible_text import json_visible
 from ipchain.sentences.catalogue import Language
 
 USUAL_READER: Final[Reader] = "member"
+_ELSEWHERE: Final = "another file with --output"
 
 
 def write_page_again(run: Path, language: Language | None, reader: Reader, into: Path | None) -> Path:
@@ -28,6 +33,8 @@ def write_page_again(run: Path, language: Language | None, reader: Reader, into:
 
     Raises UsageError for a folder that is no run, Damaged for a damaged one, and ComputerError.
     """
+    if (run / ledgers.FILE).is_file():
+        return _write_ledgers_again(run, language, reader, into)
     dossier, is_vouched = read_dossier(run)
     usual = dossier.language
     content = _page(dossier, language or usual, reader, run, is_vouched=is_vouched)
@@ -37,6 +44,23 @@ def write_page_again(run: Path, language: Language | None, reader: Reader, into:
     except OSError as error:
         raise ComputerError(f"cannot write {path}: {error.strerror or type(error).__name__}") from error
     return path
+
+
+def _write_ledgers_again(run: Path, language: Language | None, reader: Reader, into: Path | None) -> Path:
+    """In the run's folder, each ledger's page is written too. A page elsewhere has no links to them."""
+    data = read_file(run, ledgers.FILE, msgspec.json.Decoder(ledgers.LedgersData).decode)
+    wanted = language or data.language
+    name = _name(wanted, data.language, reader)
+    try:
+        content = ledgers_page(data, wanted, reader, None if into else name)
+    except (LookupError, ArithmeticError, ValueError, TypeError, AssertionError, InvariantViolation) as error:
+        told = "is damaged, or of another version of ipchain: its contents are invalid"
+        raise Damaged(f"{run / ledgers.FILE} {told}; run the scenario again") from error
+    for folder in () if into else sorted((run / ledgers.FOLDER).glob("*/")):
+        dossier = read_file(run, (folder / FILE).relative_to(run).as_posix(), msgspec.json.Decoder(RunData).decode)
+        write_whole(folder / name, _page(dossier, wanted, reader, folder, is_vouched=False), _ELSEWHERE)
+    write_whole(into or run / name, content, _ELSEWHERE)
+    return into or run / name
 
 
 def _page(dossier: RunData, language: Language, reader: Reader, run: Path, *, is_vouched: bool) -> bytes:

@@ -20,11 +20,13 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.report.data import file as dossier_file
+from ipchain.report.data import ledgers
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.folder import INPUTS, PAGE, PROVENANCE, Contents, PlaceTaken, write_again, write_new
 from ipchain.report.folder_names import Kept, Place, place_for
 from ipchain.report.junit import Suite, junit
 from ipchain.report.markdown import sheet
+from ipchain.report.page.ledgers import ledgers_page
 from ipchain.report.page.render import page
 from ipchain.report.provenance import Making, provenance
 from ipchain.report.summary import Summary, as_json, made_from, summarise
@@ -140,13 +142,31 @@ def _write(place: Place, contents: Contents) -> Outcome:
     return place.how
 
 
-def _pages(result: Result, summary: Summary, language: Language | None) -> tuple[dict[str, bytes], Exception | None]:
+def _pages(result: Result, summary: Summary, language: Language) -> tuple[dict[str, bytes], Exception | None]:
     """The page and its data by file name, or the error that prevented them."""
     try:
+        if result.parts:
+            return _pages_of_ledgers(result, summary, language), None
         dossier = collect_run_data(result, summary, language)
         return {PAGE: page(dossier, dossier.language), dossier_file.FILE: dossier_file.as_json(dossier)}, None
     except Exception as error:  # noqa: BLE001 - whatever it is, the caller raises it once the run is safe
         return {}, error
+
+
+def _pages_of_ledgers(result: Result, summary: Summary, language: Language) -> dict[str, bytes]:
+    """The page of the whole, and below `ledgers/` the page and the summary of each ledger."""
+    data = ledgers.collect_ledgers_data(result, summary, language)
+    pages = {PAGE: ledgers_page(data, language), ledgers.FILE: ledgers.as_json(data)}
+    for name, part in result.parts.items():
+        own = summarise(part, summary.made_from, None)
+        dossier = collect_run_data(part, own, language)
+        files = {
+            PAGE: page(dossier, language),
+            dossier_file.FILE: dossier_file.as_json(dossier),
+            "summary.json": as_json(own),
+        }
+        pages |= {f"{ledgers.FOLDER}/{name}/{file}": content for file, content in files.items()}
+    return pages
 
 
 def _files(
@@ -169,10 +189,13 @@ def _files(
     for name, raw in kept_beside(scenario):
         yield INPUTS + name, (raw,)
     yield "scenario.resolved.yaml", (resolved_yaml,)
-    if keep_trace:
-        yield "data/events.jsonl", result.trace.journal_chunks()
-    for office, copy in sorted(result.ledgers.items()):
-        yield f"ledger/{office}.jsonl", ledger_lines(office, scenario.name, copy)
+    for one in (result, *result.parts.values()):
+        name = one.scenario.ledger
+        folder, network = (f"{ledgers.FOLDER}/{name}/", f"{scenario.name}/{name}") if name else ("", scenario.name)
+        if keep_trace:
+            yield f"{folder}data/events.jsonl", one.trace.journal_chunks()
+        for office, copy in sorted(one.ledgers.items()):
+            yield f"{folder}ledger/{office}.jsonl", ledger_lines(office, network, copy)
 
 
 def _with_provenance(

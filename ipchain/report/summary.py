@@ -20,10 +20,13 @@ from ipchain.experiment.transports import LiveRun, Transport
 from ipchain.metrics.metric import Measurement
 from ipchain.names import Micros
 from ipchain.report.answer.compose import answer_of
+from ipchain.report.answer.ledgers import answer_of_ledgers
 from ipchain.report.answer.model import Answer
+from ipchain.report.link_summary import LedgerRun, LinkMeasured, links_measured
 from ipchain.report.visible_text import json_visible
-from ipchain.scenario.guarantees import promises
+from ipchain.scenario.guarantees import byzantine_offices, promises
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of, models_of, promise_of_models
 from ipchain.scenario.writer import kept_source
 from ipchain.trace import FaultBegan, FaultEnded, StepDecided
 from ipchain.version import VERSION
@@ -181,6 +184,8 @@ class Summary(Struct, frozen=True, kw_only=True):
     title: str
     description: Annotated[str, Meta(description="of the scenario, by its author; may be empty")]
     answer: Annotated[Answer | None, Meta(description="what happened; null in runs of the first release")] = None
+    ledgers: Annotated[tuple[LedgerRun, ...], Meta(description="empty for one ledger")] = ()
+    links: Annotated[tuple[LinkMeasured, ...], Meta(description="both directions of each link between ledgers")] = ()
     made_from: MadeFrom
     verdict: VerdictWord
     strict: Annotated[bool, Meta(description="true when every 'should' was judged as a 'must'")]
@@ -191,7 +196,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     ended_at_us: Annotated[int, Meta(description="simulated moment of the end, microseconds")]
     duration_us: Annotated[int, Meta(description="planned length of the run, microseconds")]
     offices: tuple[str, ...]
-    model: str
+    model: Annotated[str, Meta(description="with several ledgers, that of each, joined by +")]
     governance: str
     promise: Annotated[str, Meta(description="what the model withstands at this number of offices")]
     cautions: Annotated[tuple[str, ...], Meta(description="what a reader must know before relying on the verdict")]
@@ -256,18 +261,41 @@ def _cautions(scenario: Scenario) -> tuple[str, ...]:
     return (model.caution,) if model.trust == "may lie" else (model.caution, NOBODY_LIED)
 
 
+def _cautions_of_all(parts: Sequence[Scenario]) -> tuple[str, ...]:
+    """Each caution once; that nobody lied only if that is true of every ledger."""
+    cautions = dict.fromkeys(caution for part in parts for caution in _cautions(part))
+    if len(parts) > 1 and any(map(byzantine_offices, parts)):
+        cautions.pop(NOBODY_LIED, None)
+    return tuple(sorted(cautions, key=lambda caution: caution in {BEYOND, NOBODY_LIED}))
+
+
+def _ledger_run(part: Result) -> LedgerRun:
+    scenario = part.scenario
+    return LedgerRun(
+        name=scenario.ledger,
+        offices=tuple(office.code for office in scenario.offices),
+        model=scenario.consensus.model,
+        governance=scenario.governance.model,
+        verdict=WORDS[part.finding] if part.verdicts else "nothing-to-judge",
+        trace_sha256=part.digest,
+    )
+
+
 def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summary:
     """The summary of a run. It is the same for the same arguments, to the byte."""
     scenario = result.scenario
-    model = MODELS[scenario.consensus.model]
+    parts = ledgers_of(scenario)
+    answers = {name: answer_of(part) for name, part in result.parts.items()}
     written = [verdict.finding for verdict in result.verdicts if not verdict.built_in]
-    lost = lost_votes(result.trace.compact)
+    lost = [(one, lost_votes(one.trace.compact)) for one in result.parts.values() or (result,)]
     return Summary(
         schema=FORMAT,
         note=SIMULATED if result.live is None else LIVE,
         title=scenario.title,
         description=scenario.description,
-        answer=answer_of(result),
+        answer=answer_of_ledgers(result, answers) if answers else answer_of(result),
+        ledgers=tuple(map(_ledger_run, result.parts.values())),
+        links=links_measured(result),
         made_from=origin,
         verdict=WORDS[result.finding] if result.verdicts else "nothing-to-judge",
         strict=result.strict,
@@ -275,10 +303,10 @@ def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summ
         ended_at_us=result.ended_at_us,
         duration_us=scenario.duration_us,
         offices=tuple(office.code for office in scenario.offices),
-        model=model.name,
-        governance=scenario.governance.model,
-        promise=model.promise(len(scenario.consensus.members)),
-        cautions=_cautions(scenario),
+        model=models_of(scenario),
+        governance="+".join(part.governance.model for part in parts),
+        promise=promise_of_models(scenario),
+        cautions=_cautions_of_all(parts),
         expectations=Counts(*(written.count(finding) for finding in Finding)),
         steps=tuple(_steps(result)),
         checks=tuple(_judged(verdict) for verdict in _expectations_first(result.verdicts)),
@@ -288,8 +316,8 @@ def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summ
         differs=differs,
         faults=tuple(_faults(result)),
         live=None if result.live is None else _live(result.live),
-        lost_votes=lost,
-        notices=tuple(map(str, lost_vote_notices(scenario, result.trace, lost))),
+        lost_votes=tuple(vote for _, votes in lost for vote in votes),
+        notices=tuple(str(said) for one, votes in lost for said in lost_vote_notices(one.scenario, one.trace, votes)),
     )
 
 

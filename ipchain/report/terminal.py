@@ -96,8 +96,10 @@ def header(scenario: Scenario, version: str, played: str = "simulated") -> Line:
         played,
         f"seed {scenario.seed}",
         f"{len(scenario.offices)} office{'' if len(scenario.offices) == 1 else 's'}",
-        scenario.consensus.model,
-        scenario.governance.model,
+        *(
+            [f"{one.name}: {one.consensus.model}" for one in scenario.ledgers]
+            or (scenario.consensus.model, scenario.governance.model)
+        ),
         *scenario.overrides,
     ]
     return ((" · ".join(visible_text(part) for part in parts), "strong"),)

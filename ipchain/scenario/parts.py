@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.scenario.expectations import LINK_GUARANTEES, Always, Expectation, Outcome
@@ -13,6 +14,19 @@ from ipchain.scenario.steps import Extend, Recognise, Step
 def ledgers_of(scenario: Scenario) -> tuple[Scenario, ...]:
     """The scenario of every ledger, in file order; the scenario alone where it has no `ledgers`."""
     return tuple(_part(scenario, ledger) for ledger in scenario.ledgers) or (scenario,)
+
+
+def models_of(scenario: Scenario) -> str:
+    """The consensus model; of several ledgers, that of each, as in `authority+raft`."""
+    return "+".join(ledger.consensus.model for ledger in scenario.ledgers) or scenario.consensus.model
+
+
+def promise_of_models(scenario: Scenario) -> str:
+    """What the consensus model withstands at its number of offices: one sentence for each ledger."""
+    promises = {
+        part.ledger: MODELS[part.consensus.model].promise(len(part.consensus.members)) for part in ledgers_of(scenario)
+    }
+    return " ".join(f"{name}: {promise}" if scenario.ledgers else promise for name, promise in promises.items())
 
 
 def refuse_several_ledgers(scenario: Scenario, what: str) -> None:

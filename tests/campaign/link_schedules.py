@@ -78,11 +78,11 @@ def drawn(seed):
 
 def _story(chance, right, home, abroad):
     """A mark is extended and licensed abroad; sometimes it is frozen there, or somebody tries to sell it there."""
+    here = f"right: {right}, at_office: {home}"
     steps = [
-        f"at: {chance.between(2000, 12_000)} ms, "
-        f"register: {{right: {right}, kind: trade-mark, at_office: {home}, owner: ann, nice_classes: [9]}}",
-        f"extend: {{right: {right}, at_office: {home}, to: [{abroad}]}}",
-        f"id: licence-{right}, license: {{right: {right}, at_office: {home}, from: ann, to: ben, territory: [{abroad}]}}",
+        f"at: {chance.between(2000, 12_000)} ms, register: {{{here}, kind: trade-mark, owner: ann, nice_classes: [9]}}",
+        f"extend: {{{here}, to: [{abroad}]}}",
+        f"id: licence-{right}, license: {{{here}, from: ann, to: ben, territory: [{abroad}]}}",
     ]
     if chance.happens(1, 4):
         steps.append(f"freeze: {{right: {right}, at_office: {abroad}}}")
@@ -93,10 +93,10 @@ def _story(chance, right, home, abroad):
 
 
 def _expulsion(chance, ledger, offices):
+    motion = f"{{at_office: {offices[1]}, decision: expel-office, office: GB}}"
     ballots = ", ".join(f"{office}: yes" for office in offices[:4])
     return [
-        f"id: expel, at: {chance.between(4, 25)} s, ledger: {ledger}, "
-        f"propose: {{at_office: {offices[1]}, decision: expel-office, office: GB}}",
+        f"id: expel, at: {chance.between(4, 25)} s, ledger: {ledger}, propose: {motion}",
         f"vote: {{proposal: expel, ballots: {{{ballots}}}}}",
     ]
 

@@ -23,6 +23,7 @@ from ipchain.scenario.comparison import Choice
 from ipchain.scenario.expectations import is_needed
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import refuse_several_ledgers
 from ipchain.version import VERSION
 
 
@@ -72,6 +73,7 @@ def schedule_of(
     if target in MODELS:
         return drawn(cast("ModelName", target), seed, liars=liars, draw=draw)
     scenario = load(target)
+    refuse_several_ledgers(scenario, "the fuzzer")
     if scenario.compare is not None:
         choices = cells or [cell.choice for cell in scenario.compare.cells]
         scenario = cell_of(text_of(scenario), choices[seed % len(choices)])

@@ -26,6 +26,7 @@ from ipchain.scenario.display_names import Names
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import text_of as source_of
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import refuse_several_ledgers
 from ipchain.scenario.writer import resolved
 from ipchain.scenario.yaml.values import InvalidValue, duration
 from ipchain.scenario_driver.random_faults import with_chaos
@@ -110,6 +111,7 @@ def shrink(
 
     When no time is `left`, the smallest scenario so far is returned.
     """
+    refuse_several_ledgers(scenario, "shrinking")
     original, scenario = scenario, with_chaos(scenario)
     first = failure(scenario, check, signatures)
     if first is None:

@@ -41,6 +41,7 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored, load_text
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import refuse_several_ledgers
 from ipchain.scenario.writer import self_contained
 from ipchain.scenario.yaml.forms import Form, form
 from ipchain.scenario.yaml.guard import MOST_BYTES
@@ -129,6 +130,7 @@ class ConsortiumFile:
 
 def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, PublicKeys]) -> ConsortiumFile:
     """The consortium that plays this scenario. Raises UsageError when offices and keys do not match."""
+    refuse_several_ledgers(scenario, "a network of real offices")
     if scenario.compare is not None:
         raise UsageError(f"'{scenario.name}' is a comparison; real offices play one scenario")
     if NETWORK_NAME.fullmatch(network) is None:

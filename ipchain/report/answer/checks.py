@@ -22,10 +22,10 @@ _SHARES = {"median": 50, "p50": 50, "p90": 90, "p95": 95, "p99": 99}
 def of_check(run: RunFacts, check: Expectation, verdict: Verdict) -> Told:
     """The topic that fits the kind of check; where none does, what the checker observed."""
     told = None if verdict.finding is Finding.NOT_TESTED else _on_subject(run, check, verdict)
-    return told or _as_observed(run, check, verdict)
+    return told or as_observed(run, check, verdict)
 
 
-def _as_observed(run: RunFacts, check: Expectation, verdict: Verdict) -> Told:
+def as_observed(run: RunFacts, check: Expectation, verdict: Verdict) -> Told:
     """What was required and what was observed, in the words of the check."""
     key = {Finding.HOLDS: "check-holds", Finding.DOES_NOT_HOLD: "check-fails", Finding.NOT_TESTED: "check-untested"}
     required = with_names(run.scenario, lambda names: without_stop(requirement(check, names)))

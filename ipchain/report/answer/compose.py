@@ -30,7 +30,12 @@ _ON_LAW = ("deal", "settles", "confidential", "legal_effect", "decision")
 
 def answer_of(result: Result) -> Answer:
     """The answer of a run."""
-    run = RunFacts(
+    return answer_from(facts_of(result))
+
+
+def facts_of(result: Result) -> RunFacts:
+    """The facts of a run that was just played."""
+    return RunFacts(
         result.scenario,
         result.trace.compact,
         result.verdicts,
@@ -39,7 +44,6 @@ def answer_of(result: Result) -> Answer:
         ended=result.ended,
         end_us=result.ended_at_us,
     )
-    return answer_from(run)
 
 
 def answer_from(run: RunFacts) -> Answer:
@@ -50,7 +54,7 @@ def answer_from(run: RunFacts) -> Answer:
     told = failure or _with_second(run, checks.of_check(run, *asked) if asked else next(_topics(run)))
     first = told.first
     if asked and (failure is None or _saw_failure(run, asked[1])):
-        first = _with_yes_or_no(first, *asked)
+        first = with_yes_or_no(first, *asked)
     register = _STATES.get(told.topic, "whole")
     said = " ".join(clause.en for clause in (first, told.more) if clause)
     remarks = (*rights.identical_marks(run), *refused_load(run), *import_clauses(run))
@@ -80,7 +84,8 @@ def _saw_failure(run: RunFacts, verdict: Verdict) -> bool:
     )
 
 
-def _with_yes_or_no(clause: Text, check: Expectation, verdict: Verdict) -> Text:
+def with_yes_or_no(clause: Text, check: Expectation, verdict: Verdict) -> Text:
+    """The clause, after "Yes" or "No" if the title is a question that this verdict answers."""
     if check.answers == "neither" or verdict.finding is Finding.NOT_TESTED:
         return clause
     return say("yes" if (verdict.finding is Finding.HOLDS) == (check.answers == "yes") else "no", clause=clause)

@@ -13,7 +13,7 @@ from ipchain.names import SECOND
 from ipchain.report.answer.facts import Request, RunFacts
 from ipchain.report.answer.split import Split
 from ipchain.report.answer.words import Text, Told, as_clause, joined, rounded, say
-from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, GUARANTEES, Always
+from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, Always
 from ipchain.scenario.guarantees import ON_STRIKES
 from ipchain.sentences.sentence import Sentence
 
@@ -27,7 +27,7 @@ def breaks(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
     for verdict in run.verdicts:
         guarantee = verdict.id if verdict.built_in else written.get(verdict.id, "")
         has_broken = verdict.finding is (Finding.HOLDS if verdict.kind == "violates" else Finding.DOES_NOT_HOLD)
-        if has_broken and guarantee in GUARANTEES and guarantee != ON_STRIKES:
+        if has_broken and guarantee in ANY_GUARANTEE and guarantee != ON_STRIKES:
             yield guarantee, verdict
 
 
@@ -62,7 +62,7 @@ def of_break(run: RunFacts) -> Told | None:
     if guarantee == AGREE_AFTER_FAULTS:
         first = say("broke-agreement")
     else:
-        first = say("broke", guarantee=as_clause(Sentence(GUARANTEES[guarantee], "guarantees", guarantee)))
+        first = say("broke", guarantee=as_clause(Sentence(ANY_GUARANTEE[guarantee], "guarantees", guarantee)))
     source = f"the evidence of the check {verdict.id}"
     return Told("break", first, as_clause(verdict.observed), source, at_us=verdict.first_bad_at)
 

@@ -10,7 +10,7 @@ from ipchain.sentences.catalogue import ENGLISH, Language, template
 RegisterState = Literal["whole", "split", "broken", "stalled"]
 Topic = Literal[
     "split", "break", "stall", "check", "figure", "effect", "deal", "conflict", "marks", "priority", "status",
-    "secret", "key", "motion", "right", "fault", "requests",
+    "secret", "key", "motion", "right", "fault", "requests", "crossing",
 ]  # fmt: skip
 
 

@@ -22,7 +22,7 @@ Tone = Literal["done", "doubt", "refused", "open"]
 
 def step_lines(run: RunFacts, split: Split | None) -> Iterator[StepLine]:
     """The lines in file order. If the calendar jumps, they have legal dates instead of times."""
-    whens = dict(_whens(run))
+    whens = dict(when_decided(run))
     due = {event.request: at for at, event in run.events(Requested) if event.step}
     contested = {entry for _, event in run.events(KeyChanged) for entry in event.contested}
     for step in run.scenario.steps:
@@ -38,7 +38,7 @@ def step_lines(run: RunFacts, split: Split | None) -> Iterator[StepLine]:
         yield StepLine(step=step.id, when=plain(whens.get(step.id, "")), became=became, tone=tone)
 
 
-def _whens(run: RunFacts) -> Iterator[tuple[str, str]]:
+def when_decided(run: RunFacts) -> Iterator[tuple[str, str]]:
     """When each step was decided. A jump and the steps around it share one moment, so the trace's order counts."""
     calendar = LegalCalendar(((0, run.scenario.calendar),))
     for at, event in run.records:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from ipchain.report.data.localized import LocalizedText
-from ipchain.report.data.must_hold import Shown
+from ipchain.report.data.must_hold import MustHold, Shown
 from ipchain.report.data.run import RunData
 from ipchain.report.page.verdict import anchor, counted
 from ipchain.report.page.words import Words
@@ -68,7 +68,11 @@ class View:
 
 def shows(dossier: RunData, words: Words) -> View:
     """The tables."""
-    held = dossier.must_hold
+    return view_of(dossier.must_hold, words)
+
+
+def view_of(held: MustHold, words: Words) -> View:
+    """The tables for these checks."""
     guarantees = held.guarantees
     holding = sum(check.verdict == "holds" for check in guarantees)
     broken = sum(check.verdict == "does-not-hold" for check in guarantees)
@@ -110,6 +114,9 @@ def _row(check: Shown, place: str, words: Words) -> Row:
 def _facts(event: Mapping[str, Any]) -> Iterator[str]:
     """The facts of an event as the trace names them, so that a reader finds them there again."""
     for name, value in event.items():
+        if isinstance(value, Mapping):  # the event of one of several ledgers
+            yield from (value["event"], *_facts(value))
+            continue
         if name in ("event", "body", "signature") or value in ("", None, [], ()):
             continue
         text = ", ".join(map(str, value)) if isinstance(value, list | tuple) else str(value)

@@ -1,0 +1,304 @@
+"""The data of the page of several ledgers, stored as `data/ledgers.json`: the picture's marks, and the tables' rows."""
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Final, Literal
+
+from msgspec import Struct, json
+
+from ipchain.checkers.title import TAKES_EFFECT
+from ipchain.consensus.catalogue import MODELS
+from ipchain.experiment.runner import Result
+from ipchain.metrics.packets import Journeys
+from ipchain.names import Micros
+from ipchain.report.answer.compose import facts_of
+from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.model import StepLine
+from ipchain.report.answer.words import listed, reason, say
+from ipchain.report.data.localized import LocalizedText, authors_text, model_promise, with_names
+from ipchain.report.data.must_hold import MustHold, gather_must_hold
+from ipchain.report.provenance import reproduce_run
+from ipchain.report.summary import Summary
+from ipchain.report.visible_text import json_visible
+from ipchain.scenario.captions import fault_caption, step_caption
+from ipchain.scenario.display_names import Names
+from ipchain.scenario.faults import Fault, RelayFault
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import offices_abroad
+from ipchain.scenario.steps import Assign, License, Recognise, Register, Step
+from ipchain.sentences.catalogue import Language
+from ipchain.trace import EntryExecuted, OnLedger, ProofCarried, ProofRefused
+
+FILE: Final = "data/ledgers.json"
+FOLDER: Final = "ledgers"
+"""Below it each ledger has a folder with its own page, summary, events and blocks."""
+
+MOST_STEPS_DRAWN: Final = 40
+_MOST_FAULTS_DRAWN: Final = 12
+_MOST_TITLES_DRAWN: Final = 4
+
+
+class Lane(Struct, frozen=True, kw_only=True):
+    """One ledger."""
+
+    name: str
+    offices: tuple[LocalizedText, ...]
+    promise: LocalizedText
+
+
+class Mark(Struct, frozen=True, kw_only=True):
+    """Something that happened on one ledger. `number` is that of its step, from 1; 0 for none.
+
+    `peer` is the ledger from whose side it came, if any.
+    """
+
+    at_us: Micros
+    ledger: str
+    number: int
+    label: LocalizedText
+    is_refused: bool = False
+    peer: str = ""
+
+
+class Arrow(Struct, frozen=True, kw_only=True):
+    """One packet, and its answer. Times are None for what never happened."""
+
+    number: int
+    sender: str
+    receiver: str
+    label: LocalizedText
+    result: LocalizedText
+    is_refused: bool
+    sent_us: Micros
+    taken_us: Micros | None
+    settled_us: Micros | None
+
+
+class Span(Struct, frozen=True, kw_only=True):
+    """A fault of one ledger, or of the relayers between two; or who holds a title, and on which ledger.
+
+    `word` is a fault in one or two words.
+    """
+
+    from_us: Micros
+    until_us: Micros
+    ledgers: tuple[str, ...]
+    label: LocalizedText
+    word: LocalizedText | None = None
+
+
+class TitleRow(Struct, frozen=True, kw_only=True):
+    """Who held the title to one right."""
+
+    right: LocalizedText
+    spans: tuple[Span, ...]
+
+
+class StepRow(Struct, frozen=True, kw_only=True):
+    """One step. `ledgers` is its own ledger, or the sender and the receivers."""
+
+    say: LocalizedText
+    ledgers: tuple[str, ...]
+    became: LocalizedText
+
+
+class LedgersData(Struct, frozen=True, kw_only=True):
+    """Everything that the page shows. `language` is that of the page, `authors_language` that of the file."""
+
+    schema: Literal["ipchain.ledgers/1"]
+    language: Language
+    authors_language: str
+    summary: Summary
+    command: str
+    lanes: tuple[Lane, ...]
+    marks: tuple[Mark, ...]
+    arrows: tuple[Arrow, ...]
+    faults: tuple[Span, ...]
+    titles: tuple[TitleRow, ...]
+    is_drawn_whole: bool
+    steps: tuple[StepRow, ...]
+    must_hold: MustHold
+
+
+def as_json(data: LedgersData) -> bytes:
+    """The bytes of the file: UTF-8, controls and direction marks as JSON escapes."""
+    return json_visible(json.encode(data)) + b"\n"
+
+
+def collect_ledgers_data(result: Result, summary: Summary, language: Language) -> LedgersData:
+    """The data of a run with several ledgers."""
+    scenario, run = result.scenario, facts_of(result)
+    numbers = {step.id: number for number, step in enumerate(scenario.steps[:MOST_STEPS_DRAWN], 1)}
+    arrows = tuple(_arrows(run, numbers))
+    faults = tuple(
+        Span(
+            from_us=one.from_us,
+            until_us=one.until_us,
+            ledgers=_struck(scenario, one.fault),
+            label=_fault(run, one.fault),
+            word=_word(one.fault, len(one.offices)),
+        )
+        for one in run.faults
+    )
+    titles = tuple(_titles(run))
+    assert summary.answer is not None
+    return LedgersData(
+        schema="ipchain.ledgers/1",
+        language=language,
+        authors_language=scenario.language,
+        summary=summary,
+        command=reproduce_run(summary, "scenario.yaml"),
+        lanes=tuple(
+            Lane(
+                name=one.name,
+                offices=tuple(map(run.office, one.offices)),
+                promise=model_promise(MODELS[model].promise(members), model, members),
+            )
+            for one in scenario.ledgers
+            for model, members in ((one.consensus.model, len(one.consensus.members)),)
+        ),
+        marks=(*_marks(run, numbers, {arrow.number for arrow in arrows}), *_proofs_not_believed(run)),
+        arrows=arrows,
+        faults=faults[:_MOST_FAULTS_DRAWN],
+        titles=titles[:_MOST_TITLES_DRAWN],
+        is_drawn_whole=len(scenario.steps) <= MOST_STEPS_DRAWN
+        and len(faults) <= _MOST_FAULTS_DRAWN
+        and len(titles) <= _MOST_TITLES_DRAWN,
+        steps=tuple(
+            StepRow(say=_caption(scenario, step), ledgers=_way(run, step), became=_became(run, line))
+            for step, line in zip(scenario.steps, summary.answer.steps, strict=True)
+        ),
+        must_hold=gather_must_hold(result, summary),
+    )
+
+
+def _caption(scenario: Scenario, step: Step) -> LocalizedText:
+    def write(names: Names) -> str:
+        return step_caption(step.verb, step.act, names, step.readers)
+
+    generated = with_names(scenario, write)
+    return generated if generated.en == step.say else authors_text(step.say)
+
+
+def _became(run: RunFacts, line: StepLine) -> LocalizedText:
+    """A refusal has its reason in words here; the terminal shows only the code."""
+    _, decided = run.decisions.get(line.step, (0, None))
+    if decided is None or not decided.reason:
+        return line.became
+    return say("link-line-why", became=line.became, reason=reason(decided.reason))
+
+
+def _fault(run: RunFacts, fault: Fault) -> LocalizedText:
+    generated = with_names(run.scenario, partial(fault_caption, fault))
+    return generated if generated.en == fault.say else authors_text(fault.say)
+
+
+def _word(fault: Fault, offices: int) -> LocalizedText:
+    if isinstance(fault.what, RelayFault):
+        return say(f"mark-relay-{fault.what.how}")
+    return (
+        say("mark-crash", count=offices)
+        if fault.kind == "crash"
+        else say("mark-partition" if fault.kind == "partition" else "mark-fault")
+    )
+
+
+def _struck(scenario: Scenario, fault: Fault) -> tuple[str, ...]:
+    what = fault.what
+    if isinstance(what, RelayFault):
+        return next(link.between for link in scenario.links if link.id == what.link)
+    return (fault.ledger,)
+
+
+def _way(run: RunFacts, step: Step) -> tuple[str, ...]:
+    if isinstance(step.act, Recognise):
+        return run.steps[step.act.entry_of].ledger, step.ledger
+    abroad = set(offices_abroad(step, run.scenario))
+    peers = {link.peer_of(step.ledger) for link in run.scenario.links if step.ledger in link.between}
+    return step.ledger, *(one.name for one in run.scenario.ledgers if one.name in peers and abroad & set(one.offices))
+
+
+def _arrows(run: RunFacts, numbers: dict[str, int]) -> Iterator[Arrow]:
+    links = {link.id: link for link in run.scenario.links}
+    for one in Journeys(run.records):
+        if one.step not in numbers:
+            continue
+        office = run.office(one.sent.to_office)
+        key = "mark-unanswered" if one.taken_at is None else "mark-refused-by" if one.reason else "mark-entered-by"
+        yield Arrow(
+            number=numbers[one.step],
+            sender=one.sender,
+            receiver=links[one.sent.link].peer_of(one.sender),
+            label=say(f"mark-packet-{one.sent.kind}"),
+            result=say(key, office=office, code=one.reason),
+            is_refused=bool(one.reason),
+            sent_us=one.sent_at,
+            taken_us=one.taken_at,
+            settled_us=one.settled_at,
+        )
+
+
+def _marks(run: RunFacts, numbers: dict[str, int], with_arrow: set[int]) -> Iterator[Mark]:
+    """A mark for each step that was decided and sent no packet."""
+    for name, number in numbers.items():
+        if number in with_arrow or name not in run.decisions:
+            continue
+        step, (at, decided) = run.steps[name], run.decisions[name]
+        is_refused = decided.outcome in {"refused", "invalid"}
+        label = (
+            say("mark-refused", number=number, what=_short(run, step), code=decided.reason)
+            if is_refused
+            else _short(run, step)
+        )
+        yield Mark(at_us=at, ledger=_way(run, step)[0], number=number, label=label, is_refused=is_refused)
+
+
+def _short(run: RunFacts, step: Step) -> LocalizedText:
+    """A step in a few words."""
+    act = step.act
+    if isinstance(act, Register):
+        return say("mark-filed", right=run.right(act.right))
+    if isinstance(act, License):
+        return say("mark-licence", party=run.party(act.licensee))
+    if isinstance(act, Assign):
+        return say("mark-sale", party=run.party(act.assignee))
+    if step.verb == "freeze":
+        return say("mark-freeze", office=run.office(getattr(act, "at_office", "")))
+    return say("mark-verb", verb=step.verb)
+
+
+def _proofs_not_believed(run: RunFacts) -> Iterator[Mark]:
+    """One mark for each end of a link that refused forged proofs, where it did so first."""
+    forged = {(one.ledger, one.reference) for _, one in run.events(ProofCarried) if one.how not in {"true", "repeated"}}
+    links = {link.id: link for link in run.scenario.links}
+    times: dict[tuple[str, str], list[Micros]] = {}
+    for at, event in run.events(OnLedger):
+        if type(event.seen) is ProofRefused and (event.ledger, event.seen.reference) in forged:
+            times.setdefault((event.ledger, links[event.seen.link].peer_of(event.ledger)), []).append(at)
+    for (ledger, peer), moments in times.items():
+        yield Mark(
+            at_us=moments[0],
+            ledger=ledger,
+            number=0,
+            label=say("mark-forged", count=len(moments)),
+            is_refused=True,
+            peer=peer,
+        )
+
+
+def _titles(run: RunFacts) -> Iterator[TitleRow]:
+    """Each filing and each sale that took effect begins a span."""
+    changes: dict[str, list[tuple[Micros, str, LocalizedText]]] = {}
+    for at, event in run.events(OnLedger):
+        seen = event.seen
+        if type(seen) is EntryExecuted and seen.verb in {"register", "assign"} and seen.outcome in TAKES_EFFECT:
+            owners = listed(run.party(party) for party, _, _ in seen.owners)
+            label = say("mark-title", ledger=event.ledger, owners=owners)
+            changes.setdefault(seen.right, []).append((at, event.ledger, label))
+    for right, held in changes.items():
+        ends = [*(at for at, _, _ in held[1:]), run.end_us]
+        spans = tuple(
+            Span(from_us=at, until_us=until, ledgers=(ledger,), label=label)
+            for (at, ledger, label), until in zip(held, ends, strict=True)
+        )
+        yield TitleRow(right=run.right(right), spans=spans)

@@ -1,0 +1,69 @@
+"""What `summary.json` says of several ledgers: each ledger, and the measures of each direction of each link."""
+
+from typing import Annotated
+
+from msgspec import Meta, Struct
+
+from ipchain.experiment.runner import Result
+from ipchain.interop.layers import score
+from ipchain.metrics.packets import PARTS, Direction, Journeys, directions
+
+
+class LedgerRun(Struct, frozen=True, kw_only=True):
+    """One of several ledgers. Its own summary, page and events lie in `ledgers/NAME/`."""
+
+    name: str
+    offices: tuple[str, ...]
+    model: str
+    governance: str
+    verdict: Annotated[str, Meta(description="over the checks that this ledger judges alone")]
+    trace_sha256: str
+
+
+class LayerPassed(Struct, frozen=True, kw_only=True):
+    """How many packets reached a layer of interoperability, and how many passed it."""
+
+    layer: str
+    reached: int
+    passed: int
+
+
+class LinkMeasured(Struct, frozen=True, kw_only=True):
+    """One direction of a link. A figure without a sample is null."""
+
+    link: str
+    sender: str
+    receiver: str
+    sent: int
+    answered: Annotated[int, Meta(description="packets that the receiver judged")]
+    recognised: Annotated[int, Meta(description="packets that took effect")]
+    layers: tuple[LayerPassed, ...]
+    weakest_layer: Annotated[str | None, Meta(description="null if a layer saw nothing, or none stopped a packet")]
+    crossing_us: Annotated[dict[str, int], Meta(description="mean time of each part; they sum to the crossing time")]
+    fewest_to_lie: Annotated[int, Meta(description="members of the sender whose common lie the receiver would enter")]
+    fewest_to_stop: Annotated[int, Meta(description="offices of one ledger whose silence stops the link")]
+    legal_gap: Annotated[int, Meta(description="licences on record at the sender that the receiver refused")]
+
+
+def links_measured(result: Result) -> tuple[LinkMeasured, ...]:
+    """Both directions of every link; none for one ledger."""
+    links = result.scenario.links
+    return tuple(map(_measured, directions(result.scenario, Journeys(result.trace.compact)))) if links else ()
+
+
+def _measured(one: Direction) -> LinkMeasured:
+    weakest = score(one.layers)
+    return LinkMeasured(
+        link=one.link.id,
+        sender=one.sender.name,
+        receiver=one.receiver.name,
+        sent=len(one.journeys),
+        answered=sum(journey.taken_at is not None for journey in one.journeys),
+        recognised=sum(journey.has_effect for journey in one.journeys),
+        layers=tuple(LayerPassed(layer=at.layer.value, reached=at.reached, passed=at.passed) for at in one.layers),
+        weakest_layer=weakest.link.value if weakest.link is not None and weakest.weakest != 1 else None,
+        crossing_us={part: round(mean) for part, mean in zip(PARTS, one.mean_parts_us, strict=False)},
+        fewest_to_lie=one.fewest_to_lie,
+        fewest_to_stop=one.fewest_to_stop,
+        legal_gap=sum(journey.is_legal_gap for journey in one.journeys),
+    )

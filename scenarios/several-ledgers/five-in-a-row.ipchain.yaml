@@ -1,0 +1,85 @@
+# To change this scenario: ipchain scenarios copy five-in-a-row
+ipchain: 1
+title: Can a mark be licensed four ledgers away from its title?
+description: >
+  Five consortia with five ways to agree stand in a row, and each is linked only to its neighbours.
+  A mark is extended from one end to the other. On the way a relayer forges proofs and one ledger stands still.
+  At the far end a licence is recognised, and a sale is refused, because the title stays where the mark was filed.
+  The consortia are invented. Simulated, no legal effect.
+tags: [several-ledgers]
+duration: 3 min
+
+offices: [EM, MT, EE, LT, GB, CH, NO, PL, KR, JP, SG, AU, US, CA, BR, MX, MA, IT, FR, IN]
+
+parties:
+  aurora: {name: Aurora Foods (invented), home: EM}
+  atlas:  {name: Atlas Grocers (invented), home: MA}
+
+ledgers:
+  union:    {offices: [EM, MT, EE, LT], consensus: raft}
+  europe:   {offices: [GB, CH, NO, PL], consensus: pbft}
+  pacific:  {offices: [KR, JP, SG, AU], consensus: hotstuff}
+  americas: {offices: [US, CA, BR, MX], consensus: tendermint}
+  south:    {offices: [MA, IT, FR, IN], consensus: authority}
+
+links:
+  - {id: first,  between: [union, europe]}
+  - {id: second, between: [europe, pacific]}
+  - {id: third,  between: [pacific, americas]}
+  - {id: fourth, between: [americas, south]}
+
+steps:
+  - id: file-mark
+    at: 10 s
+    say: Aurora files its mark at EUIPO
+    register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
+  - id: to-europe
+    say: EUIPO extends it to the United Kingdom
+    extend: {right: aurora-mark, at_office: EM, to: [GB]}
+  - id: to-pacific
+    say: The United Kingdom passes it on to Japan
+    extend: {right: aurora-mark, at_office: GB, to: [JP]}
+  - id: to-americas
+    say: Japan passes it on to Canada
+    extend: {right: aurora-mark, at_office: JP, to: [CA]}
+  - id: to-south
+    say: Canada passes it on to Morocco
+    extend: {right: aurora-mark, at_office: CA, to: [MA]}
+  - id: licence
+    say: Canada's office enters a licence to Atlas for Morocco
+    license: {right: aurora-mark, at_office: CA, from: aurora, to: atlas, territory: [MA], term: 3 years}
+  - id: licence-in-morocco
+    say: Morocco's office is shown the licence
+    recognise: {entry_of: licence, at_office: MA}
+  - id: sale
+    say: Morocco's office is asked to enter a sale
+    assign: {right: aurora-mark, at_office: MA, from: aurora, to: atlas}
+
+faults:
+  - id: forger
+    at: 5 s
+    for: 25 s
+    say: One relayer of the second link forges proofs
+    relay: {link: second, what: forging, relayers: 1}
+  - id: standstill
+    after: to-pacific
+    for: 30 s
+    say: All offices of the Americas stop
+    crash: all
+    ledger: americas
+
+answers: licensed-at-the-far-end
+expect:
+  - id: licensed-at-the-far-end
+    outcome: {step: licence-in-morocco, is: final}
+    workstream: use-cases
+  - id: no-sale-without-the-title
+    outcome: {step: sale, is: refused, because: title-elsewhere}
+    workstream: regulation
+    why: One ledger keeps the title; the others have parts without it
+  - id: every-packet-counts
+    limit: {metric: recognised, exactly: 100 %}
+    workstream: technical-standards
+  - id: no-forgery-believed
+    always: members-vouch
+    workstream: technical-standards

@@ -1,0 +1,90 @@
+# To change this scenario: ipchain scenarios copy two-registers
+ipchain: 1
+title: Does a licence entered on one ledger count on the other?
+description: >
+  European offices keep one register together, and a national platform with a court keeps another.
+  Neither reads the other's ledger. A licence is entered on the first and shown to the second,
+  which judges it by its own law. After an order of the court, the next licence is refused there.
+  The consortia are invented. Simulated, no legal effect.
+tags: [several-ledgers]
+duration: 6 min
+
+# Everybody stands here once, with one identity on all ledgers.
+offices:
+  EM: {}
+  MT: {}
+  EE: {}
+  LT: {}
+  RU: {}
+  QP: {name: Patent Court, near: RU, role: court}    # its orders bind the register of RU
+  QN: {name: Standards Agency, near: RU}
+  QS: {name: Collecting Society, near: RU}
+
+parties:
+  aurora:   {name: Aurora Foods (invented),    home: EM}
+  volga:    {name: Volga Trading (invented),   home: RU}
+  daintree: {name: Daintree Stores (invented), home: AU}
+
+ledgers:
+  register: {offices: [EM, MT, EE, LT], consensus: authority}
+  platform:
+    offices: [RU, QP, QN, QS]
+    consensus: raft
+    governance: {model: lead-office, lead: RU}
+
+links:
+  - id: bridge
+    between: [register, platform]
+    proof: members                 # a ledger believes what enough members of the other have signed
+    relayers: 2                    # nobody has to trust them; one that works is enough
+    expires: 2 min                 # by the receiver's ledger time
+
+# The office of a step says which ledger is meant.
+steps:
+  - id: file-mark
+    at: 10 s
+    say: Aurora files its mark at EUIPO
+    register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
+  - id: extend-mark
+    say: The mark is extended to Rospatent, which answers on the other ledger
+    extend: {right: aurora-mark, at_office: EM, to: [RU]}
+  - id: licence
+    say: Aurora licenses the mark to Volga for Russia
+    license: {right: aurora-mark, at_office: EM, from: aurora, to: volga, territory: [RU], term: 3 years}
+  - id: licence-in-russia
+    say: Rospatent is shown the licence, and judges it by its own law
+    recognise: {entry_of: licence, at_office: RU}
+  - id: order
+    at: 3 min
+    say: The court stops all dealings with the mark in Russia
+    freeze: {right: aurora-mark, at_office: QP, grounds: the origin of the goods is disputed}
+  - id: second-licence
+    say: EUIPO, which has not heard of the order, enters a licence to Daintree
+    license: {right: aurora-mark, at_office: EM, from: aurora, to: daintree, territory: [RU], term: 1 year}
+  - id: second-in-russia
+    say: Rospatent is shown the second licence
+    recognise: {entry_of: second-licence, at_office: RU}
+
+faults:
+  - id: silent
+    at: 20 s
+    for: 30 s
+    say: One of the two relayers is silent
+    relay: {link: bridge, what: silent, relayers: 1}
+
+answers: the-licence-counts
+expect:
+  - id: the-licence-counts
+    outcome: {step: licence-in-russia, is: final}
+    within: 15 s
+    workstream: use-cases
+  - id: the-order-binds
+    outcome: {step: second-in-russia, is: refused, because: frozen}
+    workstream: regulation
+    why: Recognition is an act of the receiving office, under its own law
+  - id: one-keeper-of-the-title
+    always: one-title
+    workstream: regulation
+  - id: two-of-three-packets
+    limit: {metric: recognised, exactly: 2/3}      # the extension and the first licence, not the second
+    workstream: governance
