@@ -2,7 +2,8 @@
 
 A path is keys joined by dots; list entries go by id or index: `faults.cable-cut.for=3 min`. The value is one line of
 YAML with its own `Source`, so that errors show the option as typed. Setting `consensus.model` or `governance.model`
-drops the settings of other models.
+drops the settings of other models. With several ledgers, a path that begins with one of these two keys changes every
+ledger.
 """
 
 from collections.abc import Mapping
@@ -14,6 +15,7 @@ from ipchain.scenario.consensus import CONSENSUS
 from ipchain.scenario.corrections import same_word
 from ipchain.scenario.governance import GOVERNANCE
 from ipchain.scenario.parsed import ProblemReport
+from ipchain.scenario.reader import NOTE_PREFIX
 from ipchain.scenario.yaml.problems import Position, Source, shortened
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, tree_and_problems
 
@@ -76,10 +78,30 @@ def _one(tree: Node, text: str, report: ProblemReport) -> Node:
     value = _value(written, source, len(path) + 1, report)
     if value is None:
         return tree
-    changed = _set(tree, keys, value, ScalarNode(Position(source, 1, 1, len(path)), path), report)
-    if len(keys) == 2 and keys[0] in _OF_MODELS and keys[1] == "model":
-        return _without_foreign_settings(changed, keys[0], value)
-    return changed
+    place = ScalarNode(Position(source, 1, 1, len(path)), path)
+    for meant in _paths(tree, keys):
+        tree = _set(tree, meant, value, place, report)
+        ledger = meant[:2] if meant[0] == "ledgers" else []
+        key, *below = meant[len(ledger) :] or [""]
+        if key in _OF_MODELS and below == ["model"] and (owner := _at(tree, ledger)) is not None:
+            tree = _set(tree, ledger, _without_foreign_settings(owner, key, value), place, report)
+    return tree
+
+
+def _paths(tree: Node, keys: list[str]) -> list[list[str]]:
+    """The paths that an override sets: that of each ledger with its own key, and its own if it is used."""
+    ledgers = _at(tree, ["ledgers"])
+    if keys[0] not in _OF_MODELS or not isinstance(ledgers, MapNode):
+        return [keys]
+    names = [name for name in ledgers.keys() if not name.startswith(NOTE_PREFIX)]  # noqa: SIM118 - no dict
+    own = [["ledgers", name, *keys] for name in names if _at(ledgers, [name, keys[0]]) is not None]
+    return own if own and len(own) == len(names) else [*own, keys]
+
+
+def _at(node: Node | None, keys: list[str]) -> Node | None:
+    for key in keys:
+        node = node.get(key) if isinstance(node, MapNode) else None
+    return node
 
 
 def _value(written: str, source: Source, shift: int, report: ProblemReport) -> Node | None:

@@ -83,3 +83,7 @@ expect:
   - id: no-forgery-believed
     always: members-vouch
     workstream: technical-standards
+    why: Relayers can delay a packet, but not change it
+  - id: nothing-lost-in-the-standstill
+    always: nothing-lost-between
+    workstream: technical-standards

@@ -88,3 +88,7 @@ expect:
   - id: two-of-three-packets
     limit: {metric: recognised, exactly: 2/3}      # the extension and the first licence, not the second
     workstream: governance
+  - id: one-licence-too-many
+    limit: {metric: legal_gap, exactly: 1}
+    workstream: regulation
+    why: The register still shows a licence for Russia that Rospatent has refused

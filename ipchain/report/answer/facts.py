@@ -203,9 +203,14 @@ class RunFacts:
             found[comparable(filing.words)].add(filing.owner)
         return found
 
+    @cached_property
+    def _filed_anywhere(self) -> Mapping[str, Register]:
+        steps = self.scenario.whole.steps
+        return {step.act.right: step.act for step in reversed(steps) if isinstance(step.act, Register)}
+
     def right(self, name: str) -> Text:
         """A mark by its words, any other right by its name in the file."""
-        filing = self.filings.get(name)
+        filing = self._filed_anywhere.get(name)
         if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
             is_ambiguous = len(self._owners_of_words[comparable(filing.words)]) > 1
             return say("named-mark", words=plain(filing.words), name=name) if is_ambiguous else plain(filing.words)

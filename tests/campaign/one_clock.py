@@ -1,0 +1,49 @@
+"""Play any two shipped scenarios of one ledger on one clock: each must leave the digest that it leaves alone.
+
+    python tests/campaign/one_clock.py
+    python tests/campaign/one_clock.py --only healthy cable-cut
+
+A comparison takes part with its baseline.
+"""
+
+import argparse
+import sys
+from dataclasses import replace
+from itertools import combinations_with_replacement
+
+from ipchain.experiment.transports import noise_for
+from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.loader import load
+from ipchain.scenario.model import Budget
+from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.simulation.scheduler import Scheduler
+from ipchain.simulation.world import SimulatedWorld
+
+
+def digests(*scenarios):
+    """The digest of each scenario, when all share one clock."""
+    clock = Scheduler() if len(scenarios) > 1 else None
+    worlds = [SimulatedWorld(one, scheduler=clock, keep_messages=False, noise=noise_for(one)) for one in scenarios]
+    for step in (SimulatedWorld.begin, SimulatedWorld.play, SimulatedWorld.end):
+        for world in worlds:
+            step(world)
+    return [world.trace.digest() for world in worlds]
+
+
+def main():
+    read = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
+    read.add_argument("--only", nargs="+", metavar="NAME")
+    loaded = map(load, read.parse_args().only or [name for name, _ in shipped_scenarios()])
+    scenarios = {one.name: replace(with_chaos(one), budget=Budget()) for one in loaded if not one.ledgers}
+    alone = {name: digests(one)[0] for name, one in scenarios.items()}
+    pairs, bad = list(combinations_with_replacement(scenarios, 2)), 0
+    for pair in pairs:
+        if digests(*(scenarios[name] for name in pair)) != [alone[name] for name in pair]:
+            bad += 1
+            print(*pair, "differ on one clock", flush=True)
+    print(f"{len(scenarios)} scenarios, {len(pairs)} pairs, {bad} with another digest")
+    return bool(bad)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
