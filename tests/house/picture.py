@@ -1,19 +1,23 @@
-"""Renew what the README shows of the scenario cable-cut, the output and a chart: `make docs` runs this."""
+"""Renew what the README shows of the scenario cable-cut, the output and the page: `make docs` runs this."""
 
+import hashlib
 import os
 import re
+import shutil
+import struct
 import subprocess
 import sys
 import tempfile
+import zlib
 import textwrap
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 README = ROOT / "README.md"
-CHART = ROOT / "docs" / "cable-cut.svg"
+PICTURE = ROOT / "docs" / "cable-cut.png"
 IPCHAIN = Path(sys.executable).with_name("ipchain")
 OUTPUT = re.compile(r"(```console\n\$ ipchain run cable-cut\n)(.*?)(```)", re.DOTALL)
-LAG = re.compile(r'<svg(?=[^>]*aria-labelledby="lag-entries-drawing-title").*?</svg>', re.DOTALL)
+PAGE = "runs/latest/report.html"
 
 
 def in_document():
@@ -33,12 +37,25 @@ def in_reality(folder):
     return "".join(textwrap.fill(line, 110, subsequent_indent=" " * 8 * line.startswith(" ")) + "\n" for line in lines)
 
 
-def chart_of(folder):
-    """The chart of how far each office was behind, from the page of that run, as a file of its own."""
-    page = (Path(folder) / "runs/latest/report.html").read_text(encoding="utf-8")
-    style = (ROOT / "ipchain/report/charts/style.css").read_text(encoding="utf-8")
-    style += ".drawing { background: var(--paper); }"
-    return LAG.search(page)[0].replace("><title", f"><style>{style}</style><title", 1) + "\n"
+def words_of(folder):
+    """A digest of the words on the page's first screen. The picture carries it, because pixels differ with the fonts."""
+    page = (Path(folder) / PAGE).read_text(encoding="utf-8")
+    words = re.sub(r"<[^>]*>", " ", page[page.index("<header>") : page.index('<section id="verdict"')]).split()
+    return b"words\0" + hashlib.sha256(" ".join(words).encode()).hexdigest().encode()
+
+
+def picture_of(folder):
+    """The first screen as a PNG, with the digest of its words in a text chunk (PNG, section 11.3.4.3)."""
+    from playwright.sync_api import sync_playwright
+
+    with sync_playwright() as playwright:
+        path = shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")
+        browser = playwright.chromium.launch(executable_path=path, args=["--no-sandbox", "--disable-lcd-text"])
+        page = browser.new_page(viewport={"width": 1120, "height": 1000})
+        page.goto((Path(folder) / PAGE).as_uri())
+        png = page.screenshot(clip={"x": 0, "y": 0, "width": 1120, "height": page.locator("#verdict").bounding_box()["y"]})
+    chunk = b"tEXt" + words_of(folder)
+    return png[:-12] + struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) + png[-12:]
 
 
 def same_everywhere(text):
@@ -47,16 +64,14 @@ def same_everywhere(text):
 
 
 def renew():
-    """Write today's output and chart, if they differ from those in the README."""
+    """Write today's output, if it differs from that in the README, and today's picture. This needs Chromium."""
     with tempfile.TemporaryDirectory() as folder:
-        real, chart = in_reality(folder), chart_of(folder)
+        real = in_reality(folder)
+        PICTURE.write_bytes(picture_of(folder))
     if same_everywhere(real) != same_everywhere(in_document()):
         text = README.read_text(encoding="utf-8")
         README.write_text(OUTPUT.sub(lambda found: found[1] + real + found[3], text), encoding="utf-8")
         print("README.md: output renewed")
-    if not CHART.is_file() or CHART.read_text(encoding="utf-8") != chart:
-        CHART.write_text(chart, encoding="utf-8")
-        print("docs/cable-cut.svg: renewed")
 
 
 if __name__ == "__main__":

@@ -15,7 +15,7 @@ from ipchain.experiment.runner import Result
 from ipchain.metrics.entries import Entries, longest_lag_us
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import Band, Point, Series, bands_of, thinned
+from ipchain.report.data.series import only, Band, Point, Series, bands_of, thinned
 from ipchain.trace import OfficeHalted, OfficeStarted, OfficeStopped
 
 POINTS: Final = 1_800
@@ -59,9 +59,8 @@ class Lag(Struct, frozen=True):
 def gather_lag(result: Result) -> Lag:
     """The lag of every office, from the trace of the run."""
     entries = Entries()
-    for now, event in result.trace.compact:
-        if isinstance(event, Entries.watches):
-            entries.observe(now, event)
+    for now, event in only(result.trace.compact, *Entries.watches):
+        entries.observe(now, event)
     end = result.ended_at_us
     offices = [office.code for office in result.scenario.offices]
     fewest, most = SLOTS
@@ -150,7 +149,7 @@ def _down(result: Result) -> dict[OfficeId, list[Window]]:
     """When each office was stopped: by a crash, or by itself."""
     since: dict[OfficeId, Micros] = {}
     spans: dict[OfficeId, list[Window]] = {}
-    for now, event in result.trace.compact:
+    for now, event in only(result.trace.compact, OfficeStopped, OfficeHalted, OfficeStarted):
         if isinstance(event, OfficeStopped | OfficeHalted):
             since.setdefault(event.office, now)
         elif isinstance(event, OfficeStarted) and event.office in since:

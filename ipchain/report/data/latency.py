@@ -13,7 +13,7 @@ from ipchain.experiment.runner import Result
 from ipchain.metrics.metric import Cut, Sample, Weighted, chosen, of_samples
 from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, time_to_final
 from ipchain.names import Micros
-from ipchain.report.data.series import Band, bands_of, spread_out, windows_during, windows_outside
+from ipchain.report.data.series import only, Band, bands_of, spread_out, windows_during, windows_outside
 
 CURVE: Final = 300
 """Points of one distribution curve: more cannot be told apart in a drawing."""
@@ -74,9 +74,8 @@ class Latency(Struct, frozen=True, kw_only=True):
 def gather_latency(result: Result) -> Latency:
     """The times of all requests, from the trace of the run."""
     requests = Requests()
-    for now, event in result.trace.compact:
-        if isinstance(event, Requests.watches):
-            requests.observe(now, event)
+    for now, event in only(result.trace.compact, *Requests.watches):
+        requests.observe(now, event)
     end, since = result.ended_at_us, result.scenario.warm_up_us
     bands = bands_of(result.trace.compact)
     fated = sorted((_fate(request, end) for request in requests), key=lambda one: one[0])

@@ -10,7 +10,7 @@ from ipchain.experiment.runner import Result
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import Band, Point, Series, bands_of, thinned
+from ipchain.report.data.series import only, Band, Point, Series, bands_of, thinned
 from ipchain.trace import LeaderChosen, RoundEntered
 
 MOST_PERIODS: Final = 400
@@ -54,9 +54,8 @@ def gather_leaders(result: Result) -> Leaders:
     leadership = Leadership()
     rounds: list[Point] = []
     led: set[int] = set()
-    for now, event in result.trace.compact:
-        if isinstance(event, Leadership.watches):
-            leadership.observe(now, event)
+    for now, event in only(result.trace.compact, *Leadership.watches):
+        leadership.observe(now, event)
         if isinstance(event, LeaderChosen):
             led.add(event.round)
         if isinstance(event, LeaderChosen | RoundEntered) and (not rounds or event.round > rounds[-1][1]):

@@ -19,7 +19,7 @@ from ipchain.metrics.priority import PriorityClaim, priority_claims, survivors
 from ipchain.names import OfficeId
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.story import Story, reason_said
-from ipchain.scenario.steps import License
+from ipchain.scenario.steps import License, Register
 from ipchain.scenario.times import latest_start
 from ipchain.trace import EntryExecuted, LifeShown, StepDecided
 
@@ -159,8 +159,11 @@ def gather_legal(result: Result, story: Story) -> LegalShown:
     acts = tuple(_acts(result, story, effects, deals, stopped))
     seen = deals.all()
     start = latest_start(result.scenario)
-    claims = priority_claims(result.trace.compact, start)
-    conflicts = licence_conflicts(result.trace.compact, start)
+    # Both decode every entry, and only steps claim a priority or grant a licence.
+    asked = [step.act for step in result.scenario.steps]
+    has_claims = any(isinstance(act, Register) and act.priority_of for act in asked)
+    claims = priority_claims(result.trace.compact if has_claims else (), start)
+    conflicts = licence_conflicts(result.trace.compact if any(isinstance(act, License) for act in asked) else (), start)
     ended = [deal for deal in seen if deal.ending != "open"]
     return LegalShown(
         acts=acts[:MOST_ACTS],

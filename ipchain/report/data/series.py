@@ -22,11 +22,17 @@ class Band(Struct, frozen=True):
     until_us: Micros | None
 
 
+def only(records: Iterable[tuple[Micros, Event]], *kinds: type[Event]) -> list[tuple[Micros, Event]]:
+    """The records of these kinds. This is several times faster than `isinstance` on every event of a long run."""
+    wanted = frozenset(kinds)
+    return [record for record in records if type(record[1]) in wanted]
+
+
 def bands_of(records: Iterable[tuple[Micros, Event]]) -> tuple[Band, ...]:
     """The bands in the order in which they began."""
     open_at: dict[str, int] = {}
     bands: list[Band] = []
-    for now, event in records:
+    for now, event in only(records, FaultBegan, FaultEnded):
         if isinstance(event, FaultBegan):
             open_at[event.fault] = len(bands)
             bands.append(Band(event.fault, event.kind, now, None))

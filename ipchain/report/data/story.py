@@ -7,6 +7,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
+from ipchain.report.data.series import only
 from ipchain.names import Micros
 from ipchain.report.data.localized import (
     LocalizedText,
@@ -111,7 +112,7 @@ def reason_said(code: str) -> LocalizedText | None:
 def _steps(result: Result, names: Mapping[Language, Names]) -> Iterator[Taken]:
     due: dict[str, Micros] = {}
     decided: dict[str, tuple[Micros, StepDecided]] = {}
-    for at, event in result.trace.compact:
+    for at, event in only(result.trace.compact, Requested, StepDecided):
         if isinstance(event, Requested):
             if event.step:
                 due.setdefault(event.request, event.due)
@@ -160,7 +161,7 @@ def _key_caption(event: KeyChanged, names: Names) -> str:
 
 
 def _faults(result: Result, summary: Summary, names: Mapping[Language, Names]) -> Iterator[Struck]:
-    times = {event.fault: event.times for _, event in result.trace.compact if isinstance(event, FaultHit)}
+    times = {event.fault: event.times for _, event in result.trace.compact if type(event) is FaultHit}
     for fault, struck in zip(result.scenario.faults, summary.faults, strict=True):
         yield Struck(
             id=fault.id,
@@ -175,7 +176,7 @@ def _faults(result: Result, summary: Summary, names: Mapping[Language, Names]) -
 
 def _keys(result: Result) -> Iterator[KeyEnd]:
     """Each key once. One that was revoked may be replaced later: then it had ended already."""
-    changes = [(at, event) for at, event in result.trace.compact if isinstance(event, KeyChanged)]
+    changes = [(at, event) for at, event in result.trace.compact if type(event) is KeyChanged]
     if not changes:
         return
     references = {event.entry: event.reference for _, event in result.trace.compact if isinstance(event, EntryExecuted)}
@@ -199,7 +200,7 @@ def _background(result: Result) -> Iterator[Background]:
     if not asked:
         return
     for _, event in result.trace.compact:
-        if isinstance(event, Requested) and not event.step and event.verb == "register":
+        if type(event) is Requested and not event.step and event.verb == "register":
             asked[event.request.rsplit("/", 2)[0]] += 1
     for load in result.scenario.load:
         yield Background(id=load.id, kind=load.kind.value, offices=load.at_offices, requests=asked[load.id])

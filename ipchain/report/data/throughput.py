@@ -18,7 +18,7 @@ from ipchain.metrics.entries import count_inside
 from ipchain.metrics.metric import Window, length
 from ipchain.metrics.requests import ENTERS_NOTHING, TAKES_EFFECT, Requests
 from ipchain.names import SECOND, Micros
-from ipchain.report.data.series import Band, bands_of, windows_during, windows_outside
+from ipchain.report.data.series import only, Band, bands_of, windows_during, windows_outside
 from ipchain.trace import Requested
 
 SLOTS: Final = 120
@@ -61,11 +61,10 @@ def gather_throughput(result: Result) -> Throughput:
     """The counts of the run, from its trace."""
     requests = Requests()
     submitted: list[Micros] = []
-    for now, event in result.trace.compact:
-        if isinstance(event, Requests.watches):
-            requests.observe(now, event)
-            if isinstance(event, Requested) and event.verb not in ENTERS_NOTHING:
-                submitted.append(now)
+    for now, event in only(result.trace.compact, *Requests.watches):
+        requests.observe(now, event)
+        if isinstance(event, Requested) and event.verb not in ENTERS_NOTHING:
+            submitted.append(now)
     end, since = result.ended_at_us, result.scenario.warm_up_us
     due = sorted(request.due for request in requests if request.due <= end)
     decided = [(request.decided, request.outcome) for request in requests if request.decided is not None]
