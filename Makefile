@@ -98,7 +98,7 @@ compare: $(READY)  ## Play the shipped comparison: 120 runs over all processors
 validate: $(READY)  ## Make published measurements again and compare (minutes; SMOKE=--quick: a slice)
 	@$(VENV)/bin/ipchain validate $(SMOKE)
 
-docs: $(READY)  ## Renew the output and chart in the README, and check the documents
+docs: $(READY)  ## Renew the output and picture in the README, and check the documents
 	@$(PY) tests/house/picture.py
 	@$(PY) -c "from pathlib import Path; from ipchain.scenario.reference import write; write(Path('docs'))"
 	@$(PY) tests/rights/test_rights_document.py

@@ -39,6 +39,7 @@ from ipchain.office.messages import BlockRecord
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import refuse_several_ledgers
+from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.scenario_driver.host import StopRun
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.trace import EntryExecuted, Event, FaultBegan, Listeners, RunEnded, Trace
@@ -195,13 +196,15 @@ def _judged(
         verdicts = judged_in_time(played, verdicts, lateness)
     # A check that must hold in only some runs of a comparison does not decide a single run.
     asked_of_some = {one.id for one in played.expect if not one.runs.is_all}
+    with gc_paused():
+        measurements = measure(played, world.trace.compact) if measured else ()
     return Result(
         scenario=played,
         signatures=signatures,
         verdicts=verdicts,
         strict=strict,
         finding=overall((one for one in verdicts if one.id not in asked_of_some), strict=strict),
-        measurements=measure(played, world.trace.compact) if measured else (),
+        measurements=measurements,
         trace=world.trace,
         digest="" if lateness is not None else world.trace.digest(),
         ended=ended,

@@ -16,6 +16,7 @@ from ipchain.report.comparison.page import comparison_page
 from ipchain.report.data import ledgers
 from ipchain.report.data.file import FILE, read_dossier
 from ipchain.report.data.run import RunData
+from ipchain.report.data.stored_picture import stored_picture
 from ipchain.report.folder import write_whole
 from ipchain.report.page.ledgers import ledgers_page
 from ipchain.report.page.render import page
@@ -67,6 +68,8 @@ def _page(dossier: RunData, language: Language, reader: Reader, run: Path, *, is
     try:
         if dossier.answer is None:
             dossier = msgspec.structs.replace(dossier, answer=stored_answer(run))
+        if dossier.picture is None:
+            dossier = msgspec.structs.replace(dossier, picture=stored_picture(dossier, run))
         return page(dossier, language, reader)
     except (LookupError, ArithmeticError, ValueError, TypeError, InvariantViolation) as error:
         # Failing on data that this code wrote is a bug. Other data may be invalid.

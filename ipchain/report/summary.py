@@ -28,6 +28,7 @@ from ipchain.scenario.guarantees import byzantine_offices, promises
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of, models_of, promise_of_models
 from ipchain.scenario.writer import kept_source
+from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.trace import FaultBegan, FaultEnded, StepDecided
 from ipchain.version import VERSION
 
@@ -281,6 +282,7 @@ def _ledger_run(part: Result) -> LedgerRun:
     )
 
 
+@gc_paused()
 def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summary:
     """The summary of a run. It is the same for the same arguments, to the byte."""
     scenario = result.scenario

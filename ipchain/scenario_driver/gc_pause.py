@@ -38,11 +38,18 @@ _last_collection: Final = LastCollection()
 
 @contextmanager
 def gc_disabled() -> Iterator[None]:
-    """Disable the collector, and restore its state afterwards."""
-    was_on = gc.isenabled()
+    """Collect the garbage of earlier runs if there is much, then pause the collector."""
     if _last_collection.is_long_ago():
         gc.collect()
         _last_collection.left = sys.getallocatedblocks()
+    with gc_paused():
+        yield
+
+
+@contextmanager
+def gc_paused() -> Iterator[None]:
+    """Disable the collector, and restore its state afterwards. Reading a long trace would make it scan the trace."""
+    was_on = gc.isenabled()
     gc.disable()
     try:
         yield

@@ -8,8 +8,8 @@ import struct
 import subprocess
 import sys
 import tempfile
-import zlib
 import textwrap
+import zlib
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -38,7 +38,7 @@ def in_reality(folder):
 
 
 def words_of(folder):
-    """A digest of the words on the page's first screen. The picture carries it, because pixels differ with the fonts."""
+    """A digest of the words on the page's first screen. The picture carries it: pixels differ with the fonts."""
     page = (Path(folder) / PAGE).read_text(encoding="utf-8")
     words = re.sub(r"<[^>]*>", " ", page[page.index("<header>") : page.index('<section id="verdict"')]).split()
     return b"words\0" + hashlib.sha256(" ".join(words).encode()).hexdigest().encode()
@@ -51,9 +51,10 @@ def picture_of(folder):
     with sync_playwright() as playwright:
         path = shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")
         browser = playwright.chromium.launch(executable_path=path, args=["--no-sandbox", "--disable-lcd-text"])
-        page = browser.new_page(viewport={"width": 1120, "height": 1000})
+        page = browser.new_page(viewport={"width": 1120, "height": 1000}, device_scale_factor=0.7)
         page.goto((Path(folder) / PAGE).as_uri())
-        png = page.screenshot(clip={"x": 0, "y": 0, "width": 1120, "height": page.locator("#verdict").bounding_box()["y"]})
+        height = page.locator("#verdict").bounding_box()["y"]
+        png = page.screenshot(clip={"x": 0, "y": 0, "width": 1120, "height": height})
     chunk = b"tEXt" + words_of(folder)
     return png[:-12] + struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) + png[-12:]
 

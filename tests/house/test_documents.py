@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from documents import anchors, broken_links, commands, links, missing_code
 from house import PACKAGE, ROOT, repository_files
-from picture import CHART, chart_of, in_document, in_reality, same_everywhere
+from picture import PICTURE, in_document, in_reality, same_everywhere, words_of
 
 DOCUMENTS = [path for path in repository_files() if path.suffix == ".md" and "tests" not in path.parts]
 
@@ -178,7 +178,8 @@ def test_every_make_target_says_what_it_does():
 def test_the_readme_shows_what_the_command_prints_and_draws(tmp_path):
     """Out of date? `make docs` renews both."""
     assert same_everywhere(in_document()) == same_everywhere(in_reality(tmp_path))
-    assert read(CHART) == chart_of(tmp_path)
+    assert words_of(tmp_path) in PICTURE.read_bytes()
+    assert PICTURE.relative_to(ROOT).as_posix() in read(ROOT / "README.md")
 
 
 # ---- the project alone --------------------------------------------------------------------------

@@ -1,23 +1,29 @@
 """The picture shows what the trace says, for any number of offices and steps."""
 
 import re
+import tempfile
 from datetime import date
 from functools import cache
 from itertools import combinations, pairwise
 from math import dist
 
 import pytest
+from msgspec.structs import replace
 from page_reader import dossier, scenario_of
+from results import MAKING
 from test_page_broken import LIE
 
 from ipchain.experiment.runner import run
 from ipchain.report.charts import office_map
 from ipchain.report.charts.time_line import Axis
+from ipchain.report.data.file import read_dossier
 from ipchain.report.data.picture import MOST_SCENES, Place
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page import picture
+from ipchain.report.data.stored_picture import stored_picture
+from ipchain.report.page import frame, picture
 from ipchain.report.page.render import page
 from ipchain.report.page.words import Words
+from ipchain.report.run_files import file_run
 from ipchain.scenario.loader import load
 from ipchain.scenario.offices import INVENTED_CODES, known_codes
 
@@ -117,6 +123,30 @@ def test_a_fault_shows_on_the_lines_and_offices_that_it_hits_and_no_longer(fault
     during = kinds.index("fault")
     assert (sorted(shown.stills[during].lines), with_class(shown, during, "has-broken")) == (lines, broken)
     assert (set(shown.stills[-1].lines), with_class(shown, -1, "has-broken")) == ({"up"}, [])
+
+
+def test_a_folder_without_a_picture_gets_the_same_one_from_its_events(tmp_path):
+    result = run(scenario_of(LIE))
+    folder = file_run(result, tmp_path, MAKING, keep_trace=True).folder
+    data = read_dossier(folder)[0]
+    assert stored_picture(data, folder) == data.picture is not None
+    (folder / "data/events.jsonl").unlink()
+    assert stored_picture(data, folder) is None
+    assert b'id="picture"' not in page(replace(data, picture=None), "en")
+
+
+def test_compiled_templates_are_kept_and_a_damaged_one_is_compiled_again(tmp_path, monkeypatch):
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    data, pages = played(LIE), []
+    for _ in range(2):
+        frame._environment.cache_clear()
+        pages.append(page(data, "en"))
+        kept = list(tmp_path.rglob("*.cache"))
+        assert len(kept) > 5
+        for file in kept:
+            file.write_bytes(file.read_bytes()[:30])
+    frame._environment.cache_clear()
+    assert pages[0] == pages[1]
 
 
 def test_one_office_without_steps_has_a_picture_of_one_scene():

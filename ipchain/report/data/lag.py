@@ -15,7 +15,7 @@ from ipchain.experiment.runner import Result
 from ipchain.metrics.entries import Entries, longest_lag_us
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import only, Band, Point, Series, bands_of, thinned
+from ipchain.report.data.series import Band, Point, Series, bands_of, only, thinned
 from ipchain.trace import OfficeHalted, OfficeStarted, OfficeStopped
 
 POINTS: Final = 1_800

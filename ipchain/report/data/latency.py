@@ -13,7 +13,7 @@ from ipchain.experiment.runner import Result
 from ipchain.metrics.metric import Cut, Sample, Weighted, chosen, of_samples
 from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, time_to_final
 from ipchain.names import Micros
-from ipchain.report.data.series import only, Band, bands_of, spread_out, windows_during, windows_outside
+from ipchain.report.data.series import Band, bands_of, only, spread_out, windows_during, windows_outside
 
 CURVE: Final = 300
 """Points of one distribution curve: more cannot be told apart in a drawing."""

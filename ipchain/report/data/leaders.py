@@ -10,7 +10,7 @@ from ipchain.experiment.runner import Result
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import only, Band, Point, Series, bands_of, thinned
+from ipchain.report.data.series import Band, Point, Series, bands_of, only, thinned
 from ipchain.trace import LeaderChosen, RoundEntered
 
 MOST_PERIODS: Final = 400

@@ -30,6 +30,7 @@ from ipchain.report.data.throughput import Throughput, gather_throughput
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Summary, made_from, summarise
 from ipchain.scenario.writer import resolved
+from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import Language, or_english
 
 
@@ -85,6 +86,7 @@ class RunData(Struct, frozen=True, kw_only=True):
     reproduce: Reproduce
 
 
+@gc_paused()
 def collect_run_data(result: Result, summary: Summary | None = None, language: Language | None = None) -> RunData:
     """Collect the data of a run's page. Pass `summary` if it is already built.
 

@@ -7,7 +7,6 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
-from ipchain.report.data.series import only
 from ipchain.names import Micros
 from ipchain.report.data.localized import (
     LocalizedText,
@@ -17,6 +16,7 @@ from ipchain.report.data.localized import (
     names_of,
     with_names,
 )
+from ipchain.report.data.series import only
 from ipchain.report.summary import Summary
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.captions import fault_caption, step_caption

@@ -18,7 +18,7 @@ from ipchain.metrics.entries import count_inside
 from ipchain.metrics.metric import Window, length
 from ipchain.metrics.requests import ENTERS_NOTHING, TAKES_EFFECT, Requests
 from ipchain.names import SECOND, Micros
-from ipchain.report.data.series import only, Band, bands_of, windows_during, windows_outside
+from ipchain.report.data.series import Band, bands_of, only, windows_during, windows_outside
 from ipchain.trace import Requested
 
 SLOTS: Final = 120
