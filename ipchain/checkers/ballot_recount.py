@@ -36,6 +36,8 @@ from ipchain.governance.motions import (
     decode_act,
 )
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
+from ipchain.interop.packets import Decision
+from ipchain.interop.proofs import notice_in
 from ipchain.ledger.transaction import transaction_of
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.sentences.sentence import Sentence
@@ -130,7 +132,7 @@ class Recount:
     def __init__(self, constitution: Constitution) -> None:
         self._constitution = constitution
         self._motions: dict[str, Open] = {}
-        self._adopted: list[str] = []
+        self._adopted: list[tuple[str, Content]] = []
         # An observer may not write, like a suspended member.
         self._suspended: dict[OfficeId, list[tuple[Height, Height | None]]] = {
             office: [(0, None)] for office in constitution.observers
@@ -154,6 +156,10 @@ class Recount:
         """Apply the next entry at this ledger time. Return the error if it was wrongly accepted or refused."""
         if event.outcome == "repeated" or event.reason in ENVELOPE_REASONS:
             return None
+        if event.verb == "take":  # `follows-by-its-test` judges whether this ledger should have followed
+            if isinstance(decision := notice_in(transaction_of(event.body).payload), Decision):
+                self._adopted.append((decision.motion, decision.content))
+            return None
         act = _act_of(event.body)
         taken = event.outcome in TAKES_EFFECT
         if isinstance(act, Motion):
@@ -174,8 +180,8 @@ class Recount:
         """End the block: close expired votes and enact adopted motions."""
         for name in self._motions:
             self._end(name, height, at)
-        for name in self._adopted:
-            self._enact(name, height)
+        for name, content in self._adopted:
+            self._enact(name, content, height)
         self._adopted.clear()
 
     # ---- entries ---------------------------------------------------------------------------------
@@ -251,10 +257,9 @@ class Recount:
             height + NEXT_BLOCK,
         )
         if outcome == "adopted":
-            self._adopted.append(name)
+            self._adopted.append((name, motion.content))
 
-    def _enact(self, name: str, height: Height) -> None:
-        content = self._motions[name].content
+    def _enact(self, name: str, content: Content, height: Height) -> None:
         since, obstacle, before = height + NEXT_BLOCK, "", self._constitution
         try:
             self._constitution = amended(self._constitution, content)
@@ -343,6 +348,9 @@ class DecisionsFollowFromBallots:
         if type(event) is EntryExecuted:
             if event.verb in VERBS:
                 self._on_governance_entry(now, event)
+            elif event.verb == "take" and event.outcome == "final" and not event.right:
+                self._on_governance_entry(now, event)
+                self._writes(now, event)
             elif self._recount.has_no_suspensions or event.verb in KEY_VERBS:
                 return
             elif event.outcome in TAKES_EFFECT:

@@ -15,6 +15,8 @@ from ipchain.checkers.verdict import CheckCount, say
 from ipchain.errors import EncodingError
 from ipchain.identity.key_changes import VERBS, KeyRotation, decode_key_act
 from ipchain.identity.purposes import KeyRole
+from ipchain.interop.packets import KeyNotice
+from ipchain.interop.proofs import notice_in
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import KeyedTransaction, Transaction, transaction_of
 from ipchain.names import Height, Micros, OfficeId
@@ -30,6 +32,8 @@ class _Copy:
     keys: dict[OfficeId, list[tuple[Height, bytes | None]]] = field(default_factory=dict)
     seats: dict[OfficeId, list[tuple[Height, str]]] = field(default_factory=dict)
     """The same for votes, in hexadecimal; empty where none counts."""
+    versions: dict[OfficeId, int] = field(default_factory=dict)
+    """The newest word of the registry on each office's key."""
 
     def key_at(self, signer: OfficeId, height: Height) -> bytes | None:
         """The key that signs for this office in this block; nothing where it was revoked."""
@@ -79,6 +83,8 @@ class KeysEndInTime:
             if event.outcome == "final":
                 _enter(copy, content, event.height)
             return
+        if event.verb == "take" and event.outcome == "final" and not event.right:
+            _follow(copy, content, event.height)
         if event.signer not in copy.keys:
             return
         self.tally.checks += 1
@@ -118,6 +124,14 @@ class KeysEndInTime:
 
     def close(self, end: Micros) -> None:
         """No final check is needed."""
+
+
+def _follow(copy: _Copy, content: Transaction, height: Height) -> None:
+    """Record the key that a registry names, unless a newer word came first."""
+    notice = notice_in(content.payload)
+    if isinstance(notice, KeyNotice) and notice.version > copy.versions.get(notice.office, 0):
+        copy.versions[notice.office] = notice.version
+        copy.keys.setdefault(notice.office, [(0, None)]).append((height + 1, notice.valid))
 
 
 def _enter(copy: _Copy, content: Transaction, height: Height) -> None:

@@ -36,7 +36,7 @@ class PowerChecker:
         self._check = expectation.check
         self._constitution = scenario.governance.constitution
         self._motions: Mapping[str, Content] = {
-            step.id: step.act.content for step in scenario.steps if isinstance(step.act, Propose)
+            step.id: step.act.content for step in scenario.whole.steps if isinstance(step.act, Propose)
         }
         self._enacted: dict[str, Record] = {}
         self._ended = ""

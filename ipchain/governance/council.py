@@ -69,12 +69,16 @@ class Decided:
 
 @dataclass(frozen=True, slots=True)
 class Enacted:
-    """A decision is in force from this height on. `obstacle` is the reason code for which it has no effect."""
+    """A decision is in force from this height on. `obstacle` is the reason code for which it has no effect.
+
+    `is_followed`: another ledger has decided it.
+    """
 
     motion: str
     content: Content
     from_height: Height
     obstacle: str = ""
+    is_followed: bool = False
 
 
 Happening = Opened | Taken | Decided | Enacted
@@ -158,6 +162,12 @@ class Council:
         standing, ruling, happened = known
         self._become(standing)
         return ruling, happened
+
+    def follow(self, motion: str, content: Content, height: Height) -> None:
+        """Adopt a decision of another ledger in the block at this height, without a vote."""
+        now, decision = self._now, Enacted(motion, content, height + ENACT_AFTER, is_followed=True)
+        root = digest_of((now.root, "followed", height, motion, content))
+        self._become(replace(now, root=root, adopted=(*now.adopted, decision)))
 
     def end_block(self, height: Height, at: Micros) -> tuple[Happening, ...]:
         """All entries of the block are executed: close what is due, enact what is due."""

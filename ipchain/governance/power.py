@@ -78,7 +78,15 @@ def counts_of(game: Game) -> Counts:
     return Counts(packing.unpack(wins), {player: unpacked[swings[player]] for player in game.players}, whole.vetoes)
 
 
-def _solve(part: Part, packing: Packing) -> tuple[int, dict[OfficeId, int]]:
+def wins_of(game: Game) -> tuple[int, ...]:
+    """`Counts.wins` alone, which is faster. Raises GameTooLarge like `counts_of`."""
+    whole = parted(game)
+    packing = Packing(len(game.players))
+    won = (_solve(part, packing, with_swings=False)[0] for part in whole.parts)
+    return packing.unpack(packing.shifted(prod(won, start=packing.binomials(len(whole.idle))), len(whole.vetoes)))
+
+
+def _solve(part: Part, packing: Packing, *, with_swings: bool = True) -> tuple[int, dict[OfficeId, int]]:
     """Winning coalitions of the part by size, and each player's critical ones, as packed polynomials."""
     uniform = [place for place in range(len(part.needed)) if all(votes[place] == 1 for votes in part.votes)]
     weighed = [place for place in range(len(part.needed)) if place not in uniform]
@@ -89,6 +97,9 @@ def _solve(part: Part, packing: Packing) -> tuple[int, dict[OfficeId, int]]:
     if dual:
         needed = (sum(vote for (vote,) in votes) - needed[0] + 1,)
     cells, most_cells = prod(need + 1 for need in needed), packing.most_cells(len(part.players))
+    if cells <= most_cells and not with_swings:
+        won = packing.at_least(_enough(votes, needed, packing)[-1], smallest)
+        return packing.binomials(len(votes)) - packing.mirrored(won, len(votes)) if dual else won, {}
     if cells <= most_cells:
         won, swings = _by_sums(part.players, votes, needed, smallest, packing)
         return _undone(won, swings, packing) if dual else (won, swings)

@@ -212,10 +212,11 @@ def _fault_of(record: VotingRecord, office: OfficeId, motion: Motion) -> str:
         return "motion-exists"
     if not 0 <= motion.open_for_us <= LONGEST_US:
         return "period-impossible"
-    return _fault_in(record.constitution, motion.content)
+    return fault_in(record.constitution, motion.content)
 
 
-def _fault_in(constitution: Constitution, content: Content) -> str:
+def fault_in(constitution: Constitution, content: Content) -> str:
+    """Why this constitution cannot decide this; empty if it can."""
     match content:
         case AdmitOffice(office):
             is_code = len(office) == 2 and office.isascii() and office.isalpha() and office.isupper()

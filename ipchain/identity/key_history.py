@@ -177,6 +177,27 @@ def changed(history: KeyHistory, signed: SignedChange, height: Height, next_epoc
     return replace(history, tenures={**history.tenures, place: tenures}), ""
 
 
+def followed(
+    history: KeyHistory, office: OfficeId, valid: bytes | None, revoked: bytes, since: Height
+) -> tuple[KeyHistory, list[KeyChange]]:
+    """The history after a registry's word on an event key, and the changes that it made. No signature is checked.
+
+    From `since` on only the key `valid` signs: none if it is empty, and as before if it is None. `revoked` never does.
+    """
+    place = (office, KeyRole.EVENT)
+    tenures, changes = list(history.tenures[place]), list[KeyChange]()
+    if revoked:
+        changes.append(RevokeKey(*place, revoked))
+        if all(one.key != revoked for one in tenures):  # the word that made it valid is still on its way
+            tenures.insert(0, Tenure(revoked, since))
+        tenures = [_ended(one, changes[0], since) if one.key == revoked else one for one in tenures]
+    last = tenures[-1]
+    if valid is not None and last.key != valid and (valid or last.until_height is None):
+        changes.append(RotateKey(*place, last.key, valid))
+        tenures[-1:] = _ended(last, changes[-1], since), *([Tenure(valid, since)] if valid else [])
+    return replace(history, tenures={**history.tenures, place: tuple(tenures)}), changes
+
+
 def _ended(tenure: Tenure, change: KeyChange, since: Height) -> Tenure:
     """End a tenure. One that has already ended is never extended."""
     until = since if tenure.until_height is None else min(since, tenure.until_height)

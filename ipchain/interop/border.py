@@ -6,28 +6,40 @@ of the receiver. Any office may hand a proof in; the law and the register are th
 
 The border follows from the entries alone, so a restart rebuilds it. It changes the root only when it is used.
 
-Not here: the law (`ipchain.rights.crossing`), and carrying proofs (`ipchain.ecosystem`).
+Not here: the law (`ipchain.rights.crossing`), decisions (`following`), identities (`registry`), and carrying proofs
+(`ipchain.ecosystem`).
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Final
+from typing import Final, Literal
+
+from msgspec.structs import replace
 
 from ipchain.encoding import decode, digest_of, size_bytes
 from ipchain.errors import EncodingError, invariant
+from ipchain.governance.council import Council
+from ipchain.identity.holders import HolderAct, HolderRecord
+from ipchain.identity.key_changes import KeyChange
+from ipchain.interop.following import Following
 from ipchain.interop.hash_lock import Locks
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.link import Link, LinkView, named_in, releasing
 from ipchain.interop.outbox import Outbox
 from ipchain.interop.packets import (
+    NEVER_EXPIRES,
     NO_OFFICE,
     NO_RIGHT,
     BorderAct,
+    Decision,
     Handover,
+    HolderNotice,
     Item,
+    KeyNotice,
     Lock,
     Open,
     Packet,
+    PacketKind,
     Release,
     Reply,
     Send,
@@ -37,7 +49,8 @@ from ipchain.interop.packets import (
     decode_border_act,
 )
 from ipchain.interop.proofs import Proof
-from ipchain.ledger.key_registry import KeyRegistry
+from ipchain.interop.registry import Identities, notices_of
+from ipchain.ledger.key_registry import KeyChangeApplied, KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.rights import crossing
@@ -48,6 +61,7 @@ from ipchain.rights.ruling import Refused, Ruling
 from ipchain.rights.view import EntryAt
 from ipchain.trace import (
     BorderEvent,
+    HolderNamed,
     MembersBelieved,
     MembersListed,
     PacketSent,
@@ -64,7 +78,15 @@ ITEMS_SHOWN: Final = 64
 _NOT_JUDGED: Final = {"too-late", "unreadable", "unknown-office", "office-suspended", "other-mechanism", "right-exists"}
 """Answers that a packet gets before any law has seen it."""
 
-Executed = tuple[Receipt, tuple[BorderEvent, ...]]
+_ABOUT_RIGHTS: Final[dict[PacketKind, Literal["extension", "licence", "title"]]] = {
+    "extension": "extension",
+    "licence": "licence",
+    "title": "title",
+}
+
+Happened = BorderEvent | KeyChangeApplied
+
+Executed = tuple[Receipt, tuple[Happened, ...]]
 """The receipt of an entry and its events. The office that records an event puts its own code in."""
 
 
@@ -115,11 +137,12 @@ def is_late(packet: Packet, at: Micros) -> bool:
 class Border:
     """One office's replica of all links of its ledger."""
 
-    __slots__ = ("_adopted", "_ends", "_keys", "_registers", "has_links")
+    __slots__ = ("_adopted", "_ends", "_keys", "_registers", "following", "has_links", "identities")
 
-    def __init__(
-        self, links: Sequence[Link], registers: Registers, keys: KeyRegistry, members: Iterable[OfficeId]
-    ) -> None:
+    def __init__(self, links: Sequence[Link], registers: Registers, keys: KeyRegistry, council: Council) -> None:
+        members = council.constitution.members
+        self.following: Final = Following(council)
+        self.identities: Final = Identities(links, keys)
         self._registers = registers
         self._keys = keys
         self._adopted: set[str] = set()
@@ -144,9 +167,11 @@ class Border:
             return self._registers.repeated(signed), ()
         act = _act_of(signed)
         place = EntryAt(height, index, signed.digest, signed.content.office)
-        entry = _Entry(signed, place, "" if act is None else act.link, at)
+        entry = _Entry(signed, place, "" if act is None or isinstance(act, HolderAct) else act.link, at)
         if refusal or act is None:
             return self._close(entry, Refused(refusal or "unreadable")), ()
+        if isinstance(act, HolderAct):
+            return self._enter_holder(entry, act)
         end = self._ends.get(act.link)
         if isinstance(act, Take | Settle):
             return self._refuse_proof(entry, "unknown-link") if end is None else self._receive(entry, end, act)
@@ -183,6 +208,14 @@ class Border:
         self._ends[link].inbox.reopen(signers, at)
         return [MembersBelieved(NO_OFFICE, height, link, at, signers.epoch, signers.offices, ())]
 
+    def announce_key(
+        self, height: Height, index: int, at: Micros, signed: SignedTransaction, change: KeyChange
+    ) -> list[BorderEvent]:
+        """On a registry, tell all other ledgers of the key change that this entry made."""
+        notice = self.identities.notice_of(change)
+        entry = _Entry(signed, EntryAt(height, index, signed.digest, signed.content.office), "", at)
+        return [] if notice is None else self._announce(entry, "key", notice)
+
     # ---- the three entries -----------------------------------------------------------------------
 
     def _send(self, entry: _Entry, end: LinkEnd, act: Send) -> Executed:
@@ -191,8 +224,15 @@ class Border:
             return self._close(entry, Refused(reason), act.right), ()
         if bool(act.hashlock) != (link.hash_lock and act.kind == "title"):
             return self._close(entry, Refused("other-mechanism"), act.right), ()
-        ruling, dossier = None, None
-        if act.kind != "heartbeat":
+        ruling, dossier, notice = None, None, None
+        if act.kind == "key" or act.kind == "holder":  # noqa: PLR1714 - narrows; these leave by themselves
+            return self._close(entry, Refused("unreadable")), ()
+        if act.kind == "decision":
+            decision = self.following.decision(act.entry)
+            if isinstance(decision, str):
+                return self._close(entry, Refused(decision)), ()
+            notice = decision
+        elif act.kind != "heartbeat":
             sent = crossing.send(
                 act.kind, act.right, act.to_office, act.entry, self._registers.case(office, entry.place)
             )
@@ -200,7 +240,9 @@ class Border:
                 return self._close(entry, sent, act.right), ()
             ruling, dossier = sent
         number, expires_at = len(end.outbox.items), entry.at + link.expires_us
-        packet = Packet(number, link.id, link.here, act.kind, office, act.to_office, expires_at, dossier, act.hashlock)
+        packet = Packet(
+            number, link.id, link.here, act.kind, office, act.to_office, expires_at, dossier, act.hashlock, notice
+        )
         if size_bytes(packet) > MOST_PACKET_BYTES:
             return self._close(entry, Refused("packet-too-long"), act.right), ()
         if packet.hashlock:
@@ -232,7 +274,12 @@ class Border:
 
     def _take(self, entry: _Entry, end: LinkEnd, packet: Packet, proof: Proof) -> Executed:
         is_locked = packet.hashlock or (end.link.hash_lock and packet.kind == "title")
-        ruling = Refused("other-mechanism") if is_locked else self._judge(entry, packet)
+        happened: Sequence[Happened] = ()
+        ruling: Ruling | None
+        if packet.notice is None:
+            ruling = Refused("other-mechanism") if is_locked else self._judge(entry, packet)
+        else:
+            ruling, happened = self._take_notice(entry, end.link, packet)
         reason = ruling.reason if isinstance(ruling, Refused) else ""
         reply = Reply(len(end.outbox.items), packet.number, packet.digest, reason)
         self._list(entry, end, reply)
@@ -246,18 +293,18 @@ class Border:
             *entry.stamp, *_about(packet), office, packet.expires_at, reason, reply.number, proof.head.epoch,
             proof.signers,
         )  # fmt: skip
-        return receipt, (event,)
+        return receipt, (event, *happened)
 
     def _judge(self, entry: _Entry, packet: Packet) -> Ruling | None:
         if is_late(packet, entry.at):
             return Refused("too-late")
         if packet.kind == "heartbeat":
             return None if packet.dossier is None else Refused("unreadable")
-        if packet.dossier is None:
+        if packet.dossier is None or (kind := _ABOUT_RIGHTS.get(packet.kind)) is None:
             return Refused("unreadable")
         if reason := self._registers.refusal_of_office(packet.to_office):
             return Refused(reason)
-        return crossing.take(packet.kind, packet.dossier, self._registers.case(packet.to_office, entry.place))
+        return crossing.take(kind, packet.dossier, self._registers.case(packet.to_office, entry.place))
 
     def _settle(self, entry: _Entry, end: LinkEnd, reply: Reply, proof: Proof) -> Executed:
         packet = end.unsettled.get(reply.answers)
@@ -278,11 +325,53 @@ class Border:
         self, entry: _Entry, packet: Packet, reason: str, epoch: int = 0, signers: tuple[OfficeId, ...] = ()
     ) -> Executed:
         ruling = None
-        if packet.kind != "heartbeat" and packet.dossier is not None:
+        if (kind := _ABOUT_RIGHTS.get(packet.kind)) and packet.dossier is not None:
             case = self._registers.case(packet.from_office, entry.place)
-            ruling = crossing.settle(packet.kind, packet.dossier, packet.to_office, case, taken=not reason)
+            ruling = crossing.settle(kind, packet.dossier, packet.to_office, case, taken=not reason)
         event = PacketSettled(*entry.stamp, *_about(packet), packet.to_office, reason, epoch, signers)
         return self._close(entry, ruling, packet.right, packet.from_office), (event,)
+
+    # ---- decisions and identities ----------------------------------------------------------------
+
+    def _take_notice(self, entry: _Entry, link: Link, packet: Packet) -> tuple[Refused | None, Sequence[Happened]]:
+        if is_late(packet, entry.at):
+            return Refused("too-late"), ()
+        match packet.notice:
+            case Decision() as decision if packet.kind == "decision":
+                reason = self.following.follow(link, decision, entry.place.height)
+                return Refused(reason) if reason else None, ()
+            case KeyNotice() | HolderNotice() if link.registry != link.peer:
+                return Refused("not-the-registry"), ()
+            case KeyNotice() as notice if packet.kind == "key":
+                return None, self.identities.take_key(notice, entry.place.height)
+            case HolderNotice() as notice if packet.kind == "holder":
+                return None, [_named(entry, one) for one in self.identities.take_holders(notice)]
+            case _:
+                return Refused("unreadable"), ()
+
+    def _enter_holder(self, entry: _Entry, act: HolderAct) -> Executed:
+        identities = self.identities
+        changed = identities.holders.enter(entry.place.office, act) if identities.is_registry else "not-the-registry"
+        if isinstance(changed, str):
+            return self._close(entry, Refused(changed)), ()
+        if not changed:
+            return replace(self._close(entry, None), outcome="pending"), ()
+        sent = [event for notice in notices_of(changed) for event in self._announce(entry, "holder", notice)]
+        return self._close(entry, None), (*(_named(entry, one) for one in changed), *sent)
+
+    def _announce(self, entry: _Entry, kind: PacketKind, notice: KeyNotice | HolderNotice) -> list[BorderEvent]:
+        """List a notice on every link, also on one that sleeps or is stopped: it waits there."""
+        events: list[BorderEvent] = []
+        for end in self._ends.values():
+            link, number, office = end.link, len(end.outbox.items), entry.place.office
+            if isinstance(notice, KeyNotice) and notice.office not in link.registered:
+                continue
+            packet = Packet(number, link.id, link.here, kind, office, NO_OFFICE, NEVER_EXPIRES, None, b"", notice)
+            end.unsettled[number] = packet
+            self._list(entry, end, packet)
+            stamp = _Entry(entry.signed, entry.place, link.id, entry.at).stamp
+            events.append(PacketSent(*stamp, *_about(packet), office, NO_OFFICE, NEVER_EXPIRES))
+        return events
 
     # ---- the hash lock ---------------------------------------------------------------------------
 
@@ -330,4 +419,8 @@ def _act_of(signed: SignedTransaction) -> BorderAct | None:
 
 
 def _about(packet: Packet) -> tuple[int, str, str, str]:
-    return packet.number, packet.digest.hex(), packet.kind, packet.right
+    return packet.number, packet.digest.hex(), packet.kind, packet.subject
+
+
+def _named(entry: _Entry, one: HolderRecord) -> HolderNamed:
+    return HolderNamed(*entry.stamp, one.record, one.office, one.party, one.holder, one.version)

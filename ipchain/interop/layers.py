@@ -63,12 +63,14 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             "unreadable", "date-impossible", "number-used", "key-unknown", "key-too-early", "key-replaced",
             "key-revoked", "proof-unreadable", "signature-wrong", "not-on-the-list", "other-link", "taken-before",
             "packet-too-long", "other-mechanism", "lock-holds", "reference-used",
+            "followed-before",
         ),
         # Names, numbers and kinds that do not mean at the receiver what the sender meant by them.
         Layer.SEMANTIC: (
             "unknown-right", "right-exists", "kind-not-kept", "law-not-stated", "name-missing", "class-unknown",
             "number-taken", "priority-unknown", "nothing-asked", "reason-unknown", "share-impossible", "share-too-fine",
             "term-impossible", "entry-unknown", "field-not-correctable", "unknown-packet",
+            "spelling-impossible", "record-exists", "record-unknown", "one-holder-already", "nothing-to-split",
         ),
         # The wrong office acted, or one that is not concerned.
         Layer.ORGANISATIONAL: (
@@ -76,6 +78,8 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             "not-designated", "nothing-to-decide", "entry-of-another-office", "nothing-to-record", "unknown-link",
             "old-members", "members-unknown", "too-few-signatures", "link-asleep", "link-stopped", "two-stories",
             "too-late", "already-recognised", "not-released", "released",
+            "not-adopted", "not-followed-here", "votes-not-enough-here", "decision-replaced", "impossible-here",
+            "not-the-registry", "key-at-registry", "second-office-needed",
         ),
         Layer.LEGAL: (
             "life-cycle", "frozen", "priority-not-offered", "priority-other-applicant", "priority-too-late",

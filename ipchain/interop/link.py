@@ -7,6 +7,8 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
+from ipchain.governance.constitution import DecisionKind
+from ipchain.governance.fit import Test
 from ipchain.identity.keys import Verifier
 from ipchain.interop.packets import Item, Signers
 from ipchain.names import Micros, OfficeId
@@ -24,6 +26,8 @@ class Link:
     - `heard_within_us`: the link sleeps once its newest proof is older than this; 0 for never.
     - `notaries`: the offices that sign for this ledger in the place of its members.
     - `hash_lock`: titles move by hash time locks, and not by proofs.
+    - `follows`: the peer's kinds of decision that this ledger follows, each with its test.
+    - `registry`: the end that keeps the identities, if one does. `registered` are the offices that sit on both ends.
     """
 
     id: str
@@ -38,6 +42,9 @@ class Link:
     notaries: tuple[OfficeId, ...] = ()
     since_us: Micros = 0
     hash_lock: bool = False
+    follows: tuple[tuple[DecisionKind, Test], ...] = ()
+    registry: str = ""
+    registered: tuple[OfficeId, ...] = ()
 
     def needed_of(self, signers: Signers) -> int:
         """How many of these offices must sign."""
@@ -72,6 +79,11 @@ def naming(link: str, epoch: int, members: Iterable[OfficeId], keys: Iterable[tu
 def releasing(link: str, number: int) -> str:
     """The version of an `upgrade` that allows giving up the packet with this number."""
     return f"link {link} release {number}"
+
+
+def is_about_a_link(version: str) -> bool:
+    """True for the versions that `naming` and `releasing` make."""
+    return version.startswith("link ")
 
 
 def named_in(version: str) -> tuple[str, Signers] | None:

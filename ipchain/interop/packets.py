@@ -11,11 +11,16 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.encoding import decode_under, digest_of, encode
+from ipchain.governance.motions import Content
+from ipchain.identity.holders import Enrol, HolderAct, HolderRecord, Merge, Split
 from ipchain.names import Digest, Micros, OfficeId, RightId
 from ipchain.rights.crossing import Dossier
 
-PacketKind = Literal["extension", "licence", "title", "heartbeat"]
+PacketKind = Literal["extension", "licence", "title", "heartbeat", "decision", "key", "holder"]
 """A heartbeat carries nothing. It and its reply keep a link awake."""
+
+NEVER_EXPIRES: Final[Micros] = 2**62
+"""The expiry of a registry's packets: a revocation is never too late."""
 
 NO_OFFICE: Final = OfficeId("")
 NO_RIGHT: Final = RightId("")
@@ -30,6 +35,36 @@ class Signers(Struct, frozen=True, array_like=True):
     epoch: int
     offices: tuple[OfficeId, ...]
     keys: tuple[tuple[OfficeId, bytes], ...] = ()
+
+
+class Decision(Struct, frozen=True, array_like=True, tag=293):
+    """A motion that took effect at the sender, as its `place`-th. `members` is their number when it was proposed."""
+
+    motion: str
+    content: Content
+    place: int
+    members: int
+    yes: tuple[OfficeId, ...]
+    no: tuple[OfficeId, ...]
+
+
+class KeyNotice(Struct, frozen=True, array_like=True, tag=294):
+    """The registry's `version`-th change left the event key `valid`, and `revoked` one. Either may be empty."""
+
+    office: OfficeId
+    version: int
+    valid: bytes
+    revoked: bytes
+
+
+class HolderNotice(Struct, frozen=True, array_like=True, tag=295):
+    """Records of the registry that are new, or have a new identifier."""
+
+    records: tuple[HolderRecord, ...]
+
+
+Notice = Decision | KeyNotice | HolderNotice
+"""What a packet brings that is about no right."""
 
 
 class Packet(Struct, frozen=True, array_like=True, tag=270):
@@ -47,6 +82,7 @@ class Packet(Struct, frozen=True, array_like=True, tag=270):
     expires_at: Micros
     dossier: Dossier | None
     hashlock: bytes = b""
+    notice: Notice | None = None
 
     @property
     def digest(self) -> Digest:
@@ -55,8 +91,21 @@ class Packet(Struct, frozen=True, array_like=True, tag=270):
 
     @property
     def right(self) -> RightId:
-        """The right that it is about; empty for a heartbeat."""
+        """The right that it is about; empty for a heartbeat or a notice."""
         return NO_RIGHT if self.dossier is None else self.dossier.right
+
+    @property
+    def subject(self) -> str:
+        """The right, the motion, the office whose key changed, or the first record."""
+        match self.notice:
+            case Decision(motion):
+                return motion
+            case KeyNotice(office):
+                return office
+            case HolderNotice(records):
+                return records[0].record if records else ""
+            case None:
+                return self.right
 
 
 class Reply(Struct, frozen=True, array_like=True, tag=271):
@@ -80,7 +129,10 @@ Item = Packet | Reply | Handover
 
 
 class Send(Struct, frozen=True, array_like=True, tag=273):
-    """Put a packet on the list. For a licence, `entry` is the digest of its entry in hexadecimal."""
+    """Put a packet on the list. For a licence, `entry` is the digest of its entry in hexadecimal.
+
+    For a decision, it is the name of the motion.
+    """
 
     link: str
     kind: PacketKind
@@ -126,7 +178,7 @@ class Release(Struct, frozen=True, array_like=True, tag=280):
     number: int
 
 
-BorderAct = Send | Take | Settle | Lock | Open | Release
+BorderAct = Send | Take | Settle | Lock | Open | Release | HolderAct
 
 VERBS: Final[dict[str, type[BorderAct]]] = {
     "send": Send,
@@ -135,6 +187,9 @@ VERBS: Final[dict[str, type[BorderAct]]] = {
     "lock": Lock,
     "open": Open,
     "release": Release,
+    "enrol": Enrol,
+    "merge": Merge,
+    "split": Split,
 }
 """The act of each verb (`Transaction.kind`)."""
 

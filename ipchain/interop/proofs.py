@@ -9,10 +9,11 @@ Not here: the list (`outbox`), and whether an item was entered before (`inbox`).
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import encode
+from ipchain.encoding import decode, encode
+from ipchain.errors import EncodingError
 from ipchain.identity.keys import signed_with
 from ipchain.interop.link import Link
-from ipchain.interop.packets import Item, Reply, Settle, Signers, Take
+from ipchain.interop.packets import Item, Notice, Packet, Reply, Settle, Signers, Take
 from ipchain.ledger.merkle import is_member
 from ipchain.names import Digest, Height, Micros, OfficeId
 
@@ -49,6 +50,15 @@ class Proof(Struct, frozen=True, array_like=True, tag=277):
 def request_for(proof: Proof) -> Take | Settle:
     """The entry that hands a proof in at its receiver."""
     return (Settle if isinstance(proof.item, Reply) else Take)(proof.head.link, encode(proof))
+
+
+def notice_in(payload: bytes) -> Notice | None:
+    """The notice that a `take` with this payload hands in, if any. It checks nothing."""
+    try:
+        item = decode(decode(payload, Take).proof, Proof).item
+    except EncodingError:
+        return None
+    return item.notice if isinstance(item, Packet) else None
 
 
 def fault_of(proof: Proof, link: Link, believed: Signers) -> str:

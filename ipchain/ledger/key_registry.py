@@ -11,10 +11,11 @@ Not here: authorising a change (`ipchain.identity.key_history`).
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Final
 
-from ipchain.identity.key_changes import RotateKey, SignedChange
-from ipchain.identity.key_history import KeyHistory, Renewal, Tenure, changed
+from ipchain.identity.key_changes import KeyChange, RotateKey, SignedChange
+from ipchain.identity.key_history import KeyHistory, Renewal, Tenure, changed, followed
 from ipchain.identity.keys import Verifier, signed_with
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, Transaction
@@ -33,6 +34,14 @@ BY_FILE: Final = "key-by-file"
 
 NextEpoch = Callable[[Height], Height]
 """Maps the height of a membership decision to the first height of its epoch, which is always greater."""
+
+
+@dataclass(frozen=True, slots=True)
+class KeyChangeApplied:
+    """An accepted key change and the height from which it is valid."""
+
+    change: KeyChange
+    from_height: Height
 
 
 class KeyRegistry:
@@ -124,6 +133,14 @@ class KeyRegistry:
         elif role is KeyRole.READING:
             self._reading_key_changed.add(office)
         return begins
+
+    def follow(self, office: OfficeId, valid: bytes | None, revoked: bytes, height: Height) -> list[KeyChangeApplied]:
+        """Apply a registry's word on an event key, entered at `height`. See `key_history.followed`."""
+        self.history, changes = followed(self.history, office, valid, revoked, height + 1)
+        if changes:
+            self._since.setdefault(office, height + 1)
+            self.event_keys_unchanged = False
+        return [KeyChangeApplied(change, height + 1) for change in changes]
 
     def vouches(self, verifier: Verifier, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """True when the office signed this with the event key that it has now."""

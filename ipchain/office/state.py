@@ -21,13 +21,14 @@ from ipchain.governance.constitution import Constitution
 from ipchain.governance.council import Council, CouncilMemory, Enacted, Happening
 from ipchain.governance.motions import VERBS, Act, Upgrade, decode_act, encode_act, motion_of
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
-from ipchain.identity.key_changes import KeyAct, KeyChange, change_of_act, decode_key_act, encode_key_act
+from ipchain.identity.key_changes import KeyAct, change_of_act, decode_key_act, encode_key_act
 from ipchain.identity.key_history import KeyHistory
 from ipchain.interop.border import Border
 from ipchain.interop.link import Link
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.interop.packets import BorderAct, decode_border_act, encode_border_act
 from ipchain.ledger.block import Batch
+from ipchain.ledger.key_registry import KeyChangeApplied as KeyChangeApplied  # noqa: PLC0414 - released here
 from ipchain.ledger.key_registry import KeyRegistry, brings_its_key
 from ipchain.ledger.transaction import SignedTransaction, Transaction
 from ipchain.names import Digest, Height, Micros, OfficeId
@@ -70,14 +71,6 @@ NON_RIGHT_VERBS: Final = frozenset({*VERBS, *KEY_VERBS})
 """The verbs of governance and key changes."""
 
 _DISPATCHED_VERBS: Final = frozenset({*NON_RIGHT_VERBS, *BORDER_VERBS})
-
-
-@dataclass(frozen=True, slots=True)
-class KeyChangeApplied:
-    """An accepted key change and the height from which it is valid."""
-
-    change: KeyChange
-    from_height: Height
 
 
 StateEvent = Happening | KeyChangeApplied | BorderEvent
@@ -133,7 +126,7 @@ class State:
         self.keys: Final = keys or KeyRegistry(KeyHistory("", {}))
         self.registers: Final = _registers(profiles, shared, courts)
         self.council: Final = Council(constitution, None if shared is None else shared.council)
-        self.border: Final = Border(links, self.registers, self.keys, constitution.members)
+        self.border: Final = Border(links, self.registers, self.keys, self.council)
         if self.council.suspended:
             # Observers may not write, starting with the first block.
             self.registers.mix_into_root(self.council.root, self.council.suspended)
@@ -165,6 +158,8 @@ class State:
                 receipt, key_events = self._change_key(height, index, entry, content, fault)
                 receipts.append(receipt)
                 state_events += key_events
+                for applied in key_events:
+                    state_events += self.border.announce_key(height, index, at, entry, applied.change)
             elif fault:
                 receipts.append(self.registers.reject_signature(height, index, entry, fault))
             elif content is not None and content.kind in BORDER_VERBS and self.border.has_links:
@@ -193,6 +188,8 @@ class State:
         """Pass the block's decisions on links, and its changes of members and keys, to the border."""
         events: list[BorderEvent] = []
         for one in happened:
+            if isinstance(one, Enacted):
+                self.border.following.enacted(one)
             if isinstance(one, Enacted) and isinstance(one.content, Upgrade) and not one.obstacle:
                 events += self.border.adopt(height, at, one.content.version)
         if any(isinstance(one, Enacted | KeyChangeApplied) for one in happened):
@@ -224,6 +221,8 @@ class State:
             return self.registers.reject_signature(height, index, entry, fault or "unreadable"), ()
         signed = change_of_act(act)
         history, reason = self.keys.judge(signed, height)
+        if self.border.identities.is_kept_elsewhere(signed.change):
+            reason = "key-at-registry"
         if fault and (reason or not brings_its_key(content, signed)):
             return self.registers.reject_signature(height, index, entry, fault), ()
         refusal = self.registers.use_number(entry.digest, content.office, content.number)

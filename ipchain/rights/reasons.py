@@ -35,6 +35,22 @@ LINK_REASONS: Final[Mapping[str, str]] = MappingProxyType(
         "licence-ended": "The term of the licence is over.",
         "parts-abroad": "A right that other ledgers have too cannot be divided.",
         "order-of-court": "Only the court itself gives and lifts its orders.",
+        # ---- decisions of another ledger
+        "not-adopted": "No motion of this name has taken effect on this ledger.",
+        "not-followed-here": "This ledger does not follow such decisions of the other.",
+        "votes-not-enough-here": "Too few offices of the other ledger said yes for this ledger to follow.",
+        "followed-before": "This ledger has followed the decision already.",
+        "decision-replaced": "A later decision on the same matter has taken its place.",
+        "impossible-here": "This ledger's constitution has no such thing to change, or could not be met afterwards.",
+        # ---- the registry of identities
+        "not-the-registry": "Only the registry says who an office or a holder is.",
+        "key-at-registry": "The registry keeps this key, and it changes only there.",
+        "spelling-impossible": "A holder needs a name and a country, in at most 200 Latin letters each.",
+        "record-exists": "The registry has a record of this name already.",
+        "record-unknown": "The registry has no record of this name.",
+        "one-holder-already": "Both records have the same identifier already.",
+        "nothing-to-split": "A split takes some of the records of one holder, and leaves others.",
+        "second-office-needed": "This office has asked already. Another must ask for the same.",
     }
 )
 """The codes that need a link to another ledger, or a court."""

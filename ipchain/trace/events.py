@@ -653,7 +653,10 @@ class BorderEvent(Event, frozen=True, tag=True):
 
 
 class PacketSent(BorderEvent, frozen=True, tag=True):
-    """A packet is on the list of what left. `packet` is its digest; `kind`: extension, licence, title or heartbeat."""
+    """A packet is on the list of what left. `packet` is its digest; `kind` is a `PacketKind`.
+
+    `right` is its subject: a right, a motion, the office whose key changed, or a record of a holder.
+    """
 
     entry: str
     reference: str
@@ -725,6 +728,18 @@ class MembersBelieved(BorderEvent, frozen=True, tag=True):
     signers: tuple[OfficeId, ...]
 
 
+class HolderNamed(BorderEvent, frozen=True, tag=True):
+    """On this ledger, whom `at_office` calls `party` has the identifier `holder`. `link` is empty on the registry."""
+
+    entry: str
+    reference: str
+    record: str
+    at_office: OfficeId
+    party: str
+    holder: int
+    version: int
+
+
 # ---- existing rights ----------------------------------------------------------------------------
 
 
@@ -741,7 +756,20 @@ class ImportBegan(Event, frozen=True, tag=True):
 
 # ---- between ledgers: only in the trace of the ecosystem -----------------------------------------
 
-SeenOnLedger = PacketSent | PacketTaken | PacketSettled | ProofRefused | MembersListed | MembersBelieved | EntryExecuted
+SeenOnLedger = (
+    PacketSent
+    | PacketTaken
+    | PacketSettled
+    | ProofRefused
+    | MembersListed
+    | MembersBelieved
+    | EntryExecuted
+    | MotionOpened
+    | BallotTaken
+    | DecisionEnacted
+    | KeyChanged
+    | HolderNamed
+)
 
 
 class OnLedger(Event, frozen=True, tag=True):

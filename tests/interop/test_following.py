@@ -1,0 +1,125 @@
+"""A ledger follows the decisions of another by its own test."""
+
+from dataclasses import replace
+from fractions import Fraction
+
+import pytest
+from linked_ledgers import E1, E4, EAST, W1, W2, W3, W4, WEST, Ledger, carry, cross, filing, join
+
+from ipchain.governance.constitution import KINDS, LeadOffice, Weighted
+from ipchain.governance.electorate import Rule
+from ipchain.governance.motions import (
+    Ballot,
+    ChangeRules,
+    ChangeWeight,
+    ExpelOffice,
+    Motion,
+    ReadmitOffice,
+    SuspendOffice,
+    Upgrade,
+)
+from ipchain.interop.link import naming
+from ipchain.interop.packets import Send
+from ipchain.names import SECOND
+
+SHARED = W4
+
+
+def linked(test="own-quota", kinds=tuple(KINDS), **constitution):
+    """W1 alone can decide for the west. The east has a seat for W4 and asks for two thirds, three of four."""
+    west, east = Ledger("west", WEST), Ledger("east", (*EAST[:3], SHARED))
+    west.constitution = replace(west.constitution, model=Weighted(((W1, 9), (W2, 1), (W3, 1), (W4, 1))))
+    east.constitution = replace(east.constitution, **constitution)
+    join(west, east, follows=tuple((kind, test) for kind in kinds))
+    return west.start(), east.start()
+
+
+def adopt(ledger, name, content, yes=WEST[:3], no=()):
+    ballots = [ledger.signed(one, Ballot(name, "yes" if one in yes else "no")) for one in (*yes, *no)]
+    ledger.block(ledger.signed(yes[0], Motion(name, content, 10 * SECOND)), *ballots)
+    return Send("bridge", "decision", to_office=E1, entry=name)
+
+
+def suspended(ledger):
+    return ledger.first.state.council.suspended
+
+
+def test_a_followed_suspension_stops_the_office_from_writing_also_after_a_restart():
+    west, east = linked()
+    assert cross(west, east, W1, adopt(west, "m", SuspendOffice(SHARED))) == "final"
+    assert east.do(SHARED, filing()) == "office-suspended"
+    assert suspended(east.start()) == (SHARED,)
+
+
+@pytest.mark.parametrize(("test", "needed"), [("own-quota", 3), ("adopted", 1), ("unanimous", 4)])
+@pytest.mark.parametrize("yes", [1, 2, 3, 4])
+def test_each_test_needs_exactly_its_number_of_offices(test, needed, yes):
+    west, east = linked(test)
+    answer = cross(west, east, W1, adopt(west, "m", SuspendOffice(SHARED), WEST[:yes]))
+    assert (answer, suspended(east)) == (("final", (SHARED,)) if yes >= needed else ("votes-not-enough-here", ()))
+
+
+def test_a_quota_of_the_votes_cast_leaves_the_absent_out():
+    west, east = linked(default=Rule(quota_of="cast"))
+    assert cross(west, east, W1, adopt(west, "a", Upgrade("2"), (W1,), no=(W2,))) == "votes-not-enough-here"
+    assert cross(west, east, W1, adopt(west, "b", Upgrade("3"), (W1,))) == "final"
+
+
+def test_a_ballot_after_the_decision_counts_when_it_is_shown_again_and_it_is_followed_once():
+    west, east = linked()
+    send = adopt(west, "m", SuspendOffice(SHARED), (W1, W2))
+    assert cross(west, east, W1, send) == "votes-not-enough-here"
+    assert west.do(W3, Ballot("m", "yes")) == "final"
+    assert [cross(west, east, W1, send) for _ in range(2)] == ["final", "followed-before"]
+
+
+def test_the_quota_is_the_one_in_force_when_the_decision_arrives():
+    west, east = linked()
+    assert west.do(W1, adopt(west, "m", SuspendOffice(SHARED), (W1, W2))) == "final"
+    east.decide(ChangeRules("suspend-office", 1, 2, "all", False, (), SECOND))
+    assert east.first.state.council.constitution.rule_for("suspend-office").quota == Fraction(1, 2)
+    assert carry(west, east) == "final"
+
+
+def test_only_what_took_effect_is_sent():
+    west, _ = linked()
+    assert west.do(W1, adopt(west, "open", Upgrade("2"), (W2,))) == "not-adopted"
+    assert west.do(W1, adopt(west, "rejected", Upgrade("2"), (W2,), no=(W1,))) == "not-adopted"
+    assert west.do(W1, Send("bridge", "decision", entry="unknown")) == "not-adopted"
+
+
+def test_a_followed_decision_is_not_passed_on_as_one_s_own():
+    west, east = linked()
+    send = adopt(west, "m", Upgrade("2"))
+    assert cross(west, east, W1, send) == "final"
+    assert east.do(E1, send) == "not-adopted"
+
+
+def test_other_kinds_and_decisions_about_links_are_not_followed():
+    west, east = linked(kinds=("upgrade",))
+    assert cross(west, east, W1, adopt(west, "a", SuspendOffice(SHARED))) == "not-followed-here"
+    assert west.do(W1, adopt(west, "b", Upgrade(naming("other", 1, (E4,))))) == "final"
+    assert carry(west, east) == "not-followed-here"
+
+
+def test_a_suspension_that_is_overtaken_by_the_readmission_has_no_effect():
+    west, east = linked()
+    suspension = adopt(west, "out", SuspendOffice(SHARED))
+    assert west.do(W1, suspension) == "final"
+    assert cross(west, east, W1, adopt(west, "in", ReadmitOffice(SHARED))) == "final"
+    assert carry(west, east, 0) == "decision-replaced"
+    assert west.do(W1, suspension) == "decision-replaced"
+    assert suspended(east) == ()
+
+
+def test_a_decision_that_the_receiver_s_constitution_cannot_take_is_refused():
+    west, east = linked(model=LeadOffice(SHARED))
+    assert cross(west, east, W1, adopt(west, "a", ChangeWeight(W2, 2))) == "impossible-here"
+    assert west.do(W1, adopt(west, "b", ExpelOffice(SHARED))) == "final"
+    assert [carry(west, east, number) for number in (1, 2)] == ["final", "impossible-here"]  # the handover first
+
+
+def test_a_decision_about_an_office_without_a_seat_is_followed_and_changes_no_member():
+    west, east = linked()
+    assert cross(west, east, W1, adopt(west, "m", SuspendOffice(W3))) == "final"
+    assert east.first.state.council.constitution == east.constitution
