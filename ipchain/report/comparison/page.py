@@ -188,9 +188,6 @@ def _verdict(shown: ComparisonShown, answer: ComparisonAnswer, words: Words) -> 
 
 def _remarks(shown: ComparisonShown, words: Words) -> Iterator[str]:
     summary = shown.summary
-    for cell in summary.cells:
-        if broken := summary.broken_in(cell):
-            yield words.say("comparison.broken-in", cell=cell.name, checks=words.list(broken))
     if summary.ended in _ENDED:
         yield words.say(_ENDED[summary.ended])
     if summary.left_over:
@@ -201,10 +198,13 @@ def _remarks(shown: ComparisonShown, words: Words) -> Iterator[str]:
 
 
 def _first(shown: ComparisonShown, words: Words) -> Iterator[str]:
-    """One line per required check and cell that failed or was not tested. Missing runs share one line."""
+    """One line per cell with a broken guarantee, and per required check and cell that failed or was not tested."""
     summary = shown.summary
     if summary.left_over:
         yield words.say("comparison.unfinished", count=summary.runs, total=summary.runs + summary.left_over)
+    for cell in summary.cells:
+        if broken := summary.broken_in(cell):
+            yield words.say("comparison.broken-in", cell=cell.name, checks=words.list(broken))
     for check in shown.summary.checks:
         for part in check.cells:
             if check.needed and (part.verdict == "does-not-hold" or (part.verdict == "not-tested" and part.untested)):
