@@ -28,8 +28,8 @@ ipchain: 1
 title: How long does an office that joins need to bring its register?
 calendar: {calendar}
 duration: 3 min
-offices: [EM, EE, LT, {office}]
-consensus: {{model: {model}, members: [EM, EE, LT]}}
+offices: [EM, EE, LT, IT, {office}]
+consensus: {{model: {model}, members: [EM, EE, LT, IT]}}
 governance: {{open_for: 1 min}}
 holdings:
   {office}: {{files: [{file}], unreadable: skip, after: ballots}}
@@ -37,7 +37,7 @@ load:
   - {{register: {{kind: trade-mark}}, rate: 20 / min, at_offices: [EM, EE, LT]}}
 steps:
   - {{id: admit, at: 10 s, propose: {{at_office: EM, decision: admit-office, office: {office}}}}}
-  - {{id: ballots, vote: {{proposal: admit, ballots: {{EM: yes, EE: yes, LT: yes}}}}}}
+  - {{id: ballots, vote: {{proposal: admit, ballots: {{EM: yes, EE: yes, LT: yes, IT: yes}}}}}}
 expect:
   - limit: {{metric: catch_up_time, at_most: 2 min}}
   - limit: {{metric: refused_records, at_most: 5 %}}

@@ -8,6 +8,7 @@ from datetime import date
 import pytest
 from register_files import HEADER, read, table, zipped
 
+from ipchain.scenario.holdings import columns
 from ipchain.scenario.holdings.records import UnreadableRegister
 
 LAYOUTS = {
@@ -56,6 +57,8 @@ def test_one_damaged_byte_does_not_turn_utf_8_into_another_encoding():
     ("column", "text", "name", "value"),
     [
         ("number", "7000001,0", "number", "7000001"),
+        ("number", "4.0101E+04", "number", "40101"),
+        ("owner", "A\xa0Ltd\0", "owners", ("A Ltd",)),
         ("number", "7,000,001", "number", "7000001"),
         ("number", '="007"', "number", "007"),
         ("number", "12345/2026", "number", "12345/2026"),
@@ -158,8 +161,8 @@ def test_unknown_columns_and_words_can_be_mapped():
     text = "Ügy,Szó,Állapot,Gazda,Country\n1,AURORA,él,Aurora,DE\n"
     with pytest.raises(UnreadableRegister, match="no row names the columns"):
         read(text)
-    columns = (("number", "ügy"), ("words", "Szó"), ("status", "Állapot"), ("owner", "Gazda"))
-    taken = only(read(text, columns=columns, statuses=(("Él", "registered"),), ignore=("Country",)))
+    named = (("number", "ügy"), ("words", "Szó"), ("status", "Állapot"), ("owner", "Gazda"))
+    taken = only(read(text, columns=named, statuses=(("Él", "registered"),), ignore=("Country",)))
     assert (taken.words, taken.state, taken.owners, taken.country) == ("AURORA", "registered", ("Aurora",), "")
 
 
@@ -172,12 +175,31 @@ def test_unknown_columns_and_words_can_be_mapped():
         ("Mark,Owner,Status\nX,Y,Registered", {}, "no column holds the number"),
         (table({}), {"columns": (("words", "Marks"),)}, "has no column 'Marks'"),
         (HEADER, {}, "has no record"),
-        ("", {}, "it is empty"),
+        ("", {}, "is empty"),
     ],
 )
 def test_files_that_lack_what_every_right_needs_are_refused_whole(text, hints, cause):
     with pytest.raises(UnreadableRegister, match=cause):
         read(text, **hints)
+
+
+@pytest.mark.parametrize(
+    "header", ["No.,Registration number", "Serial No,Application No", "#,Trade Mark", "Application number,Reg. No."]
+)
+def test_a_column_that_counts_the_rows_is_not_the_number(header):
+    rows = "".join(f"{at},471{at},X,A,Registered\n" for at in (1, 2, 3))
+    assert read(f"{header},Mark,Owner,Status\n{rows}").taken[0].number == "4711"
+
+
+def test_a_licence_without_its_licensee_is_not_dropped_in_silence():
+    reading = read("Number,Owner,Status,Exclusive,Licence start\n7,A,Registered,no,\n8,A,Registered,,2020-01-01\n")
+    assert [(one.row, one.field) for one in reading.refused] == [(3, "licensee")]
+
+
+def test_no_name_of_a_column_has_two_meanings():
+    for field, groups in (*columns._NAMES.items(), *columns.BY_CONTEXT.items()):
+        for name in ", ".join(groups).split(", "):
+            assert columns.meaning_of(name).field == field, name
 
 
 def test_a_list_for_several_offices_gives_each_only_its_own():

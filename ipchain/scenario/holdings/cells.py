@@ -18,12 +18,14 @@ LONGEST_TEXT: Final = 2_000
 _BLANK: Final = frozenset({"", "-", "--", "\u2013", "\u2014", "null", "n/a", "na", "nan", "nat", "none", "\\n"})
 _ERROR: Final = re.compile(r"#(?:[A-ZА-Я/0]{2,10}[!?]|N/A|NV|Н/Д|#+)|Err:\d{3}")
 _EXPONENT: Final = re.compile(r"\d(?:[.,]\d+)?[eE][+-]\d+|\d[.,]\d+[eE]\d+")
+_ALL_DIGITS: Final = re.compile(r"([1-9])[.,](\d{1,14})[eE]\+(\d\d?)")
 _MONTH: Final = "(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
 _MADE_DATE: Final = re.compile(rf"\d\d?-{_MONTH}(?:-\d\d)?|{_MONTH}-\d\d")
 _DATE: Final = re.compile(r"\d\d?([/.])\d\d?\1\d{4}|\d{4}-\d\d-\d\d")
-_NUMBER: Final = re.compile(r"(?=.*\d)(?!.*[^\W\d]{6})[^\W_](?:[\w ./-]{0,38}[^\W_])?")
+_NUMBER: Final = re.compile(r"(?=.*\d)(?!.*[^\W\d]{6})(?!.*[a-z]{2}\.? )[^\W_](?:[\w ./-]{0,38}[^\W_])?")
 _GROUPED: Final = re.compile(r"\d{1,3}([ ,.'\u2019])\d{3}(?:\1\d{3})*")
 _WHOLE: Final = re.compile(r"([\d ,.]+)[.,]0{1,2}")
+_PLAIN_SPACE: Final = {0: None, 0xA0: " ", 0x202F: " "}
 _AS_TEXT: Final = "a spreadsheet has changed it: export the register again, with this column as text"
 
 _CLASS_WORD: Final = re.compile(r"(?:nice|class(?:es?|i)?|cl|klassen?|kl|clases?|классы?|and|et|und|y|第|类|類)\.?")
@@ -66,6 +68,8 @@ def number_in(text: str, *, has_check_digits: bool = False) -> str:
     if text.isascii() and text.isdecimal() and len(text) <= 40:
         return text
     plain = normalize("NFKC", text).removeprefix("'")
+    if (exact := _ALL_DIGITS.fullmatch(plain)) and len(exact[2]) == int(exact[3]):
+        return exact[1] + exact[2]
     if _ERROR.fullmatch(plain) or _EXPONENT.fullmatch(plain) or _MADE_DATE.fullmatch(plain) or _DATE.fullmatch(plain):
         raise InvalidField("number", text, "the number is lost", _AS_TEXT)
     if not has_check_digits and (whole := _WHOLE.fullmatch(plain)):
@@ -93,7 +97,7 @@ def text_in(name: str, text: str) -> str:
         raise InvalidField(name, text, "letters were lost in a change of encoding", "export the register as UTF-8")
     if len(text) < 14 and (_ERROR.fullmatch(text) or _EXPONENT.fullmatch(text) or _MADE_DATE.fullmatch(text)):
         raise InvalidField(name, text, "the text is lost", _AS_TEXT)
-    return text
+    return text if text.isprintable() else text.translate(_PLAIN_SPACE).strip()
 
 
 @lru_cache(maxsize=4096)

@@ -57,8 +57,9 @@ _NAMES: Final[Mapping[str, tuple[str, ...]]] = {
         "numéro de dépôt, numéro de demande, numéro national, acta, número de acta, número de solicitud, expediente, "
         "número de expediente, Aktenzeichen, Anmeldenummer, numero domanda, número do pedido, número do processo, "
         "номер заявки, 申请号, 申请/注册号, 申請號, 出願番号, shutugan_no, 출원번호",
-        "number, trade mark number, mark number, IP number, patent number, design number, numéro de marque, "
-        "número de marca, номер, 商标号, ST13 application number, ST13",
+        "trade mark number, mark number, IP number, patent number, design number, numéro de marque, "
+        "número de marca, 商标号, ST13 application number, ST13",
+        "number",
     ),
     "registration_number": (
         "registration number, international registration number, IR number, grant number, 111, "
@@ -68,7 +69,7 @@ _NAMES: Final[Mapping[str, tuple[str, ...]]] = {
     ),
     "kind": ("IP right type, kind of right, type of right, IP type, type de droit, Schutzrechtsart, tipo de derecho",),
     "office": (
-        "office, office code, registration office code, IP office, trade mark office, jurisdiction, register, Amt, "
+        "office, office code, registration office code, IP office, trade mark office, jurisdiction, Amt, "
         "oficina, ведомство",
     ),
     "words": (

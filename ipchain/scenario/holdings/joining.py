@@ -13,7 +13,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.scenario.holdings.cells import number_in, number_key
+from ipchain.scenario.holdings.cells import is_blank, number_in, number_key
 from ipchain.scenario.holdings.records import Fields, InvalidField, Repeat, Row, Sheet, UnreadableRegister
 from ipchain.scenario.holdings.statuses import kind_of
 from ipchain.scenario.yaml.problems import shortened
@@ -72,7 +72,7 @@ class Joiner:
         by_key: dict[Key, list[Gathered]] = {}
         for sheet in self.main:
             for row in sheet.rows:
-                text = row.fields.get("number") or row.fields.get("registration_number", "")
+                text = row.fields.get("number") or registration_number(row.fields)
                 try:
                     number = number_in(text, has_check_digits=self._has_check_digits)
                 except InvalidField as fault:
@@ -169,6 +169,12 @@ class Joiner:
                 where = f" of {first.first.file}" if later.first.file != first.first.file else ""
                 why = f"number taken in row {first.first.row}{where}"
                 later.fault = InvalidField("number", later.number, why, "correct one of the two numbers")
+
+
+def registration_number(fields: Fields) -> str:
+    """Empty where the file has only zeros or a placeholder."""
+    text = fields.get("registration_number", "")
+    return text if text.strip("0.,") and not is_blank(text) else ""
 
 
 _CHECK_DIGIT: Final = re.compile(r"[\d ]{5,}\.[1-9]")

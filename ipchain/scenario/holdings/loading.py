@@ -1,6 +1,7 @@
 """Read the holdings of a scenario, and find the rights and parties that its steps and expectations refer to.
 
-A step may name a right by its full name or by its number alone. The right has that spelling on the ledger.
+A step may name a right by its full name, its number or its registration number. The right has that spelling on the
+ledger.
 """
 
 import re
@@ -53,7 +54,7 @@ def with_holdings(
     filed = {leaf.text: leaf for leaf in every if leaf.kind == "new-right"}
     wanted = [leaf for leaf in every if leaf.kind == "right" and leaf.text not in filed]
     reach: dict[str, Sequence[str]] = {leaf.text: [""] for leaf in wanted}
-    is_complete = written.is_whole() and len(sources) == len(written.fields) > 0 and all(readings.values())
+    is_complete = written.is_whole() and len(sources) == len(written.fields) and all(readings.values())
     spellings = _spellings(wanted, held, readings, list(filed), report) if is_complete else {}
     for name in filed.keys() & held.keys():
         said = f"the right '{name}' is filed, and stands in {held[RightId(name)][1].file} too"
@@ -183,6 +184,10 @@ def _spellings(
 ) -> dict[RightId, RightId]:
     """By full name, how the scenario spells each held right that it refers to."""
     spellings: dict[RightId, RightId] = {}
+    registered: dict[RightId, list[RightId]] = {}
+    for right, (office, taken) in held.items():
+        if taken.registration_number:
+            registered.setdefault(right_name(office, taken, taken.registration_number), []).append(right)
     for leaf in wanted:
         text = shortened(leaf.text)
         meant = (
@@ -190,6 +195,8 @@ def _spellings(
             if leaf.text in held
             else [one for one in _full_names(leaf.text, readings) if one in held]
         )
+        if not meant:
+            meant = [right for name in _full_names(leaf.text, readings) for right in registered.get(name, ())]
         if len(meant) > 1:
             report.add("E403", leaf.spot, f"several rights have the number '{text}'", f"write {' or '.join(meant)}")
         elif meant and leaf.text != meant[0] and isinstance(checked_name(leaf.text), InvalidValue):

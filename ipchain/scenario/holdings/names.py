@@ -16,10 +16,10 @@ from ipchain.scenario.holdings.records import Taken
 from ipchain.scenario.offices import Party
 
 
-def right_name(office: str, taken: Taken) -> RightId:
-    """The name of a right of this office's register."""
+def right_name(office: str, taken: Taken, number: str = "") -> RightId:
+    """The name of a right of this office's register, or what it would be under another `number`."""
     kind = "" if taken.kind == Kind.TRADE_MARK.value else f"{taken.kind}-"
-    return RightId(f"{office}-{kind}{number_key(taken.number)}")
+    return RightId(f"{office}-{kind}{number_key(number or taken.number)}")
 
 
 def party_names(parties: Iterable[Party]) -> Callable[[str], PartyId]:

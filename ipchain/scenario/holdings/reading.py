@@ -20,7 +20,7 @@ from ipchain.scenario.holdings import cells
 from ipchain.scenario.holdings.archives import Unpacker
 from ipchain.scenario.holdings.columns import DATES, folded
 from ipchain.scenario.holdings.dates import DateReader, order_shown
-from ipchain.scenario.holdings.joining import Gathered, Joiner
+from ipchain.scenario.holdings.joining import Gathered, Joiner, registration_number
 from ipchain.scenario.holdings.records import (
     AND,
     MOST_CELLS,
@@ -182,11 +182,13 @@ class _RecordReader:
     def __init__(self, sheets: Sequence[Sheet], hints: Hints, law: OfficeLaw, today: date, office: str) -> None:
         self._hints, self._law, self._today, self._office = hints, law, today, office
         self._fields = {field for sheet in sheets for field in sheet.columns.values()}
+        self._has_licences = not self._fields.isdisjoint(("exclusive", *DATES[5:]))
         self._mapped = {folded(word) or word: state for word, state in hints.statuses}
         self._states: dict[tuple[str, str], str] = {}
         self._notes: dict[str, None] = {}
         shown = (_SHOWS_OFFICE.get(folded(name)) for sheet in sheets for name in sheet.columns)
-        self._words_of = next(filter(None, shown), office)
+        words = {row.fields.get("status", "").casefold() for row in sheets[0].rows}
+        self._words_of = next(filter(None, shown), "AU" if words >= {"protected", "accepted", "published"} else office)
         self._dates: dict[str, DateReader] = {}
         for sheet in sheets:
             texts = {
@@ -231,7 +233,8 @@ class _RecordReader:
             raise InvalidField("owner", owners[0], why, "shorten it")
         territory = AND.join(part["territory"] for _, part in parts if "territory" in part)
         return Taken(
-            record.first.file, record.first.row, kind.value, record.number, words, own.get("status", ""), state, filed,
+            record.first.file, record.first.row, kind.value, record.number, registration_number(record.first.fields),
+            words, own.get("status", ""), state, filed,
             days.get("published"), registered, expires, owners, country,
             self._classes(parts) if kind is Kind.TRADE_MARK else (),
             cells.offices_in("territory", territory) if territory else (), licences,
@@ -281,7 +284,10 @@ class _RecordReader:
         if key not in self._states:
             plain = word.removesuffix(",0").removesuffix(".0")
             office = cells.country_in(key[1]) or self._words_of
-            self._states[key] = self._mapped.get(folded(plain) or word) or state_of(plain, office)
+            mapped, usual = self._mapped.get(folded(plain) or word), state_of(plain)
+            state = self._states[key] = mapped or state_of(plain, office)
+            if not mapped and state != usual and not plain.isdecimal() and office != self._office:
+                self._notes[f"'{shortened(word)}' is read as {state}, as in the files of {office}"] = None
         if self._states[key]:
             return self._states[key]
         if not word:
@@ -327,6 +333,8 @@ class _RecordReader:
     def _licences(self, parts: Sequence[tuple[str, Fields]]) -> Iterator[Licence]:
         for file, part in parts:
             text = part.get("owner", "") if _folded(part.get("role", "")) == "licensee" else part.get("licensee")
+            if text is None and self._has_licences and _speaks_of_a_licence(part):
+                text = ""
             if text is None or (text and cells.is_blank(text)):
                 continue
             if _folded(part.get("licence_event", "licence")) not in {"licence", "license"}:
@@ -374,6 +382,11 @@ def _own_fields(parts: Sequence[tuple[str, Fields]]) -> tuple[Fields, dict[str, 
 
 def _given_twice(name: str, texts: Sequence[str], file: str) -> InvalidField:
     return InvalidField(name, " / ".join(texts), f"{file} has several values for this number", "leave one of its rows")
+
+
+def _speaks_of_a_licence(part: Fields) -> bool:
+    has_dates = not all(cells.is_blank(part.get(name, "")) for name in DATES[5:])
+    return has_dates or ("exclusive" in part and bool(cells.yes_or_no(part["exclusive"])))
 
 
 def _rank(party: Fields) -> int:

@@ -110,6 +110,7 @@ class Taken(Struct, frozen=True, gc=False):
     row: int
     kind: str
     number: str
+    registration_number: str
     words: str
     status: str
     state: str

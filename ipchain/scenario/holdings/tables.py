@@ -31,6 +31,7 @@ from ipchain.scenario.yaml.suggestions import listed
 
 _BY_HEADER: Final = ("gb18030", "windows-1251", "cp932", "cp949", "big5", "koi8-r", "mac-roman", "cp850")
 _NUMBERS: Final = frozenset({"number", "registration_number", "number or words"})
+_ANY_NUMBER: Final = Meaning("number", 2)
 _NUMBERED: Final = re.compile(r"(.*?\D)[ _.-]*0?(\d\d?)")
 _TOTAL: Final = re.compile(
     r"(?:grand |sub ?)?(?:totale?s?|sum|summe|gesamt|count|итого|всего|合计|总计|合計)"
@@ -73,8 +74,10 @@ def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints) -> Sheet:
 
 
 def _no_header(name: str, first_line: str) -> NoHeader:
-    begins = f"it begins with '{shortened(first_line, 100)}'" if first_line else "it is empty"
-    return NoHeader(f"{name}: no row names the columns of a register; {begins}", _mapping("number"))
+    if not first_line:
+        return NoHeader(f"{name} is empty", "export the register again")
+    said = f"{name}: no row names the columns of a register; it begins with '{shortened(first_line, 100)}'"
+    return NoHeader(said, _mapping("number"))
 
 
 def _mapping(field: str, column: str = "NAME") -> str:
@@ -190,12 +193,14 @@ class _Columns:
 
     def __init__(self, name: str, header: Sequence[str], rows: Sequence[TableRow], hints: Hints) -> None:
         self._name, self._header, self._sample = name, header, rows[:: len(rows) // _SAMPLE + 1]
+        self._first = rows[:3]
         self.notes: list[str] = []
         self._kind = ""
         self._flags: dict[int, int] = {}
         """By column, the class that a 1 in it stands for."""
         self._meanings: dict[int, Meaning] = {}
         self._by_name(hints)
+        self._without_counters()
         self._by_context(hints)
         by_field: dict[str, list[tuple[int, int]]] = {}
         for column, meaning in self._meanings.items():
@@ -268,6 +273,21 @@ class _Columns:
         if len(classes) > 30 or (len(classes) > 1 and all(yes_or_no(text) is not None for text in values)):
             self._flags = classes
             self._meanings = {at: one for at, one in self._meanings.items() if one.field != "classes"}
+
+    def _without_counters(self) -> None:
+        """A column `No.` beside a better number, or one that counts the rows, is not the number of a right."""
+        numbers = {at: one for at, one in self._meanings.items() if one.field in _NUMBERS}
+        is_named = any(one.field != "number or words" and one != _ANY_NUMBER for one in numbers.values())
+        for column, meaning in numbers.items():
+            counts = len(self._first) > 2 and all(
+                row.cell(column).partition(",")[0].partition(".")[0] == str(at) for at, row in enumerate(self._first, 1)
+            )
+            if meaning.rank >= 0 and ((counts and len(numbers) > 1) or (is_named and meaning == _ANY_NUMBER)):
+                del self._meanings[column]
+            elif counts and meaning == _ANY_NUMBER:
+                self.notes.append(
+                    f"{self._name}: the numbers in '{shortened(self._header[column])}' may count the rows"
+                )
 
     def _by_context(self, hints: Hints) -> None:
         open_names = {

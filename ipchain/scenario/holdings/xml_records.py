@@ -36,7 +36,7 @@ _WRAPPERS: Final = _names(
     "publicationbag publicationdetails publication goodsservicesbag goodsservicesdetails goodsservices classes "
     "goodsservicesclassificationbag classdescriptionbag classdescriptiondetails classifications applicantbag holderbag "
     "applicantdetails holderdetails applicants owners holders casefileowners markrecordbag markrecorddetails "
-    "markrecord licences licenses designatedcountrybag designatedcountrydetails designatedcountry"
+    "markrecord licences licenses designatedcountrybag designatedcountrydetails designatedcountry trademark casefile"
 )
 """Elements whose children speak of the record itself."""
 _GROUPS: Final = {
