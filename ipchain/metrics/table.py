@@ -231,9 +231,7 @@ def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tupl
     """
     folds = Folds()
     timeline = folds.of(_Timeline)
-    metrics = {
-        name: _METRICS[name](folds) for name in DEFINITIONS if scenario.holdings or not METRICS[name].of_holdings
-    }
+    metrics = {name: _METRICS[name](folds) for name in DEFINITIONS}
     folds.show(records)
     since = scenario.warm_up_us
     measured = tuple(_measurement(name, metric, timeline, since) for name, metric in metrics.items())

@@ -115,7 +115,8 @@ def test_an_office_that_is_no_member_enters_nothing_and_never_catches_up(written
 
 
 def test_a_run_without_holdings_has_no_figures_on_them(written):
-    assert figures(run(written(""))).keys().isdisjoint({"catch_up_time", "refused_records"})
+    shown = figures(run(written("")))
+    assert (shown["catch_up_time"], shown["refused_records"]) == (None, None)
 
 
 @pytest.mark.parametrize(
