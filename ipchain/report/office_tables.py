@@ -118,8 +118,7 @@ def offices_table(told: RunTold, records: Records) -> Table:
         (
             office.code,
             office.name,
-            power[office.code][0],
-            power[office.code][1],
+            *power.get(office.code, (0, 0.0)),  # an office that is no member at the start has no vote
             len(entries.moments(office.code)),
             counts["submitted"].get(office.code, 0),
             counts["stops"].get(office.code, 0),

@@ -219,6 +219,12 @@ def test_a_run_keeps_its_folder_of_files_and_can_be_repeated_without_them(writte
     assert "same trace hash" in capsys.readouterr().out
 
 
+def test_the_tables_of_a_run_have_the_office_that_joined(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    assert main(["run", "office-joins"]) == main(["export", "runs/office-joins-1"]) == 0
+    assert "Malta IPRD" in next(tmp_path.rglob("offices.csv")).read_text(encoding="utf-8")
+
+
 def test_the_preview_has_the_states_of_its_day_and_ends_with_holdings_that_load(written, tmp_path, capsys):
     written("", BAD_ROW + "104,\x1b[2J,later,2011-02-07,,A,1,,,\n")
     asked = ["import", str(tmp_path / "marks.csv"), "--office", "UKIPO", "--calendar", "2026-12-01"]
