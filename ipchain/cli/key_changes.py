@@ -29,12 +29,14 @@ from ipchain.identity.secret import Secret
 from ipchain.names import OfficeId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
+from ipchain.node.first_store import remember_store
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.keys.changes import change_text, read_change
 from ipchain.node.keys.event_keys import new_event_key, note_entered, open_event_key
 from ipchain.node.keys.key_file import MODERATE, Cost, public_half
 from ipchain.node.keys.key_store import later_names, next_key, open_key
 from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.report.visible_text import visible_text
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
@@ -80,7 +82,9 @@ def rotate_at(
     async def hand_over(client: ControlClient, outcome: Outcome) -> Exit:
         if role is KeyRole.RECOVERY:
             print(visible_text(f"the new recovery key lies in {folder}; keep it offline"))
-        elif (await client.standing()).office == office:
+        elif (status := await client.standing()).office == office:
+            if role is KeyRole.CONSENSUS and recovery is not None and status.may_vote:
+                remember_store(folder, data, StoreIdentity(network, office, change.new))
             await client.take_key(new, role)
         else:
             print(visible_text(f"{office} holds the new key from its next start on"))

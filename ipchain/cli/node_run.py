@@ -114,9 +114,16 @@ def run(
             give_store(keys, config.folder, identity)
         else:
             remember_store(keys, config.folder, identity)
+    stop_on_signal = _StopOnSignal()
+
+    def ready(node: Node) -> None:
+        if config.keys is not None and config.keys.entered and node.standing(0).may_vote:
+            remember_store(keys, config.folder, StoreIdentity(file.network, me, config.keys.entered))
+        stop_on_signal(node)
+
     try:
         with present(data), configure_process():
-            asyncio.run(run_node(config, identity, log, _StopOnSignal()))
+            asyncio.run(run_node(config, identity, log, ready))
     except StorageStopped as error:
         print(visible_text(f"ipchain: the store of {me} failed: {error}"), file=sys.stderr)
         print(f"(exit {error.exit_code})", file=sys.stderr, flush=True)

@@ -2,7 +2,8 @@
 
 With its old key and an empty store, an office that lost its disk could vote twice. A marker file beside the keys
 therefore records that a store exists; it is written before the office sends anything. A key that replaces a lost one
-has no marker yet and gets a new store.
+has no marker yet and gets a new store. If the ledger sets such a key, and the office votes with it from its old store,
+that key is marked too.
 """
 
 import shlex

@@ -71,3 +71,24 @@ def test_an_office_that_was_down_while_its_lost_key_was_replaced_comes_back(four
     files(four, 5)
     four.kill("RU")
     files(four, 6)
+
+
+@pytest.mark.parametrize("window", ["EM", "AU"])
+@pytest.mark.parametrize("four", ["tendermint"], indirect=True)
+def test_a_key_that_has_voted_since_the_ledger_set_it_gets_no_empty_store_from_the_file(four, window):
+    files(four, 1)
+    said = rotate(four, "EM", window, "--recovery", four.folder / "keys/EM", role="consensus")
+    assert said.returncode == 0, said.stderr
+    if window != "EM":
+        four.kill("EM")
+        four.start("EM")
+    files(four, 2)
+    for office in OFFICES:
+        four.kill(office)
+    (change,) = four.folder.glob("EM-consensus-after-*.yaml")
+    said = typed(four, "consortium", "renew", "consortium.yaml", change, "--after", change.stem.split("-")[-1])
+    assert said.returncode == 0, said.stderr
+    four.data("EM").rename(four.folder / "old-data")
+
+    assert four.start("EM").wait(30) == 2
+    assert "had a store under this key" in four.log("EM")
