@@ -33,7 +33,7 @@ def properties(answer: "Answer | None") -> list[tuple[str, object]]:
 class _Told:
     """The answer of one run of a test. That of a whole comparison has no `law`."""
 
-    test: str
+    report: pytest.TestReport
     answer: str
     register: str
     law: str = ""
@@ -74,8 +74,10 @@ class Answers:
         for has_failed, name, every in files:
             for line in _lines(name, every, None if verbosity > 0 else _MOST_PER_FILE):
                 terminalreporter.line(line, red=has_failed)
-            for state, count in (_failures(every) or _failures(every, of_runs=False)).items():
-                terminalreporter.stats.setdefault(_COUNTED_AS[state], []).extend([None] * count)
+            failed = [told for told in every if told.has_failed]
+            # The test of a whole comparison repeats its runs.
+            for told in [told for told in failed if told.law] or failed:
+                terminalreporter.stats.setdefault(_COUNTED_AS[told.register], []).append(told.report)
 
 
 def _told(report: pytest.TestReport) -> Iterator[_Told]:
@@ -85,12 +87,8 @@ def _told(report: pytest.TestReport) -> Iterator[_Told]:
         if name in ("answer", "law", "expected"):
             found[name] = str(value)
         elif name == "register" and "answer" in found and value in ("whole", *_COUNTED_AS):
-            yield _Told(report.nodeid, register=str(value), **found)
+            yield _Told(report, register=str(value), **found)
             found = {}
-
-
-def _failures(every: Sequence[_Told], *, of_runs: bool = True) -> Counter[str]:
-    return Counter(told.register for told in every if told.has_failed and bool(told.law) == of_runs)
 
 
 def _lines(file: str, every: Sequence[_Told], most: int | None) -> Iterator[str]:
@@ -98,12 +96,12 @@ def _lines(file: str, every: Sequence[_Told], most: int | None) -> Iterator[str]
 
     runs = sorted((told for told in every if told.law), key=lambda told: not told.has_failed)
     for before, told in zip((None, *runs), runs[:most], strict=False):
-        yield f"{told.test}: {told.answer}"
+        yield f"{told.report.nodeid}: {told.answer}"
         if before is None or before.law != told.law:
             yield f"  law: {told.law}"
         yield f"  {told.expected}"
     if most is not None and len(runs) > most:
         yield f"{file}: {len(runs) - most} more; -v shows them"
-    if len(runs) > 1 and (failures := _failures(runs)):
+    if len(runs) > 1 and (failures := Counter(told.register for told in runs if told.has_failed)):
         yield f"{file}: {failures_among(failures, len(runs))}"
-    yield from (f"{told.test}: {told.answer}" for told in every if not told.law)
+    yield from (f"{told.report.nodeid}: {told.answer}" for told in every if not told.law)

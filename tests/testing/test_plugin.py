@@ -105,7 +105,12 @@ expect: [{id: it-splits, violates: same-ledger}]
 
 
 @pytest.mark.parametrize("flag", ["-q", "-v"])
-def test_a_test_that_passes_with_a_split_register_says_so_in_the_last_line(tests, flag):
+def test_a_test_that_passes_with_a_split_register_says_so_in_the_last_line(tests, pytester, flag):
+    # Other plugins, such as that of Hypothesis, read every report that pytest counts.
+    pytester.makeconftest(
+        "import pytest\n@pytest.hookimpl(trylast=True)\ndef pytest_terminal_summary(terminalreporter):\n"
+        "    assert all(report.nodeid for reports in terminalreporter.stats.values() for report in reports)\n"
+    )
     ran = tests(flag, liar=LIAR, healthy=HEALTHY)
     ran.assert_outcomes(passed=2)
     assert ran.ret == 0
