@@ -32,7 +32,7 @@ def everything_open(page):
 @pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
 def test_the_page_opens_without_a_word_on_the_console_and_without_a_request(browser, files, language, scripts):
     with Reading(browser, files[language], java_script_enabled=scripts) as reading:
-        assert reading.page.locator("main > section").count() == 8
+        assert reading.page.locator("main section").count() == 9
         assert reading.page.locator("figure svg").count() >= 6
         assert reading.heard == []
 
