@@ -5,11 +5,13 @@
     python tests/mutants/kill_table.py --go-on --seeds 300
     python tests/mutants/kill_table.py --without disk,twins
     python tests/mutants/kill_table.py --show
+    python tests/mutants/kill_table.py --reported --seeds 300 --finds 1
 
 Each mutant is tested in its own process, and its result replaces the one in `kill_table.json`. `--show` prints the
 stored table and plays nothing. `--go-on` leaves out mutants that were found before, and begins for the others with the
 first schedule that they have not been tested with. With `--without`, classes of faults are taken out of all schedules
-one after the other, and the mutants that then survive are listed.
+one after the other, and the mutants that then survive are listed. `--reported` takes the mistakes of
+`reported_mutants` instead, whose results are in `reported.json`.
 
 A line gives the median and the 90th percentile of the schedules that the searches for a mutant took, the processor time
 of one search, and the checks that failed, the most frequent first. Checks in brackets are not those that the mutant
@@ -34,10 +36,11 @@ HERE = Path(__file__).parent
 sys.path.insert(0, str(HERE.parent / "consensus"))
 
 from judges import Verdict, hunted  # noqa: E402 - the tables of the protocols' tests are found by the line above
-from registry import ALL, BY_ID, CONTROLS  # noqa: E402
+from registry import ALL, BY_ID, CONTROLS, REPORTED  # noqa: E402
 from thinning import CLASSES  # noqa: E402
 
 RECORD = HERE / "kill_table.json"
+OF_REPORTED = HERE / "reported.json"
 Task = tuple[str, str, Mapping[str, Any]]
 """A mutant, a model, and how it is hunted: arguments of `judges.hunted`."""
 
@@ -85,7 +88,7 @@ def found_by(entry: Entry) -> list[str]:
             times[check] = times.get(check, 0) + 1
     expected = BY_ID[entry["mutant"]].fires
     return [
-        f"`{check}`" if check in expected or check.startswith("cores ") else f"(`{check}`)"
+        f"`{check}`" if not expected or check in expected or check.startswith("cores ") else f"(`{check}`)"
         for check in sorted(times, key=lambda one: (-times[one], one))
     ]
 
@@ -116,14 +119,17 @@ def main() -> int:
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--go-on", action="store_true", help="begin where the record ends")
     parser.add_argument("--without", default="", help=f"classes of faults to leave out, of: {', '.join(CLASSES)}")
-    parser.add_argument("--record", type=Path, default=RECORD)
+    parser.add_argument("--record", type=Path)
+    parser.add_argument("--reported", action="store_true", help="the mistakes from public bug reports")
     parser.add_argument("--show", action="store_true", help="print the stored table and play nothing")
     chosen = parser.parse_args()
+    chosen.record = chosen.record or (OF_REPORTED if chosen.reported else RECORD)
+    mutants = REPORTED if chosen.reported else (*ALL, *CONTROLS)
     only, without = (set(filter(None, text.split(","))) for text in (chosen.only, chosen.without))
     wrong = without - CLASSES.keys() | only - BY_ID.keys() - {model for one in ALL for model in one.models}
     if wrong:
         parser.error(f"unknown: {', '.join(sorted(wrong))}")
-    asked = [(one.id, model) for one in (*ALL, *CONTROLS) for model in one.models if not only or only & {one.id, model}]
+    asked = [(one.id, model) for one in mutants for model in one.models if not only or only & {one.id, model}]
     record = json.loads(chosen.record.read_text(encoding="utf-8")) if chosen.record.exists() else {}
     if chosen.show:
         print(*(line(record[key]) for one in asked if (key := " ".join(one)) in record), sep="\n")

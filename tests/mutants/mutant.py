@@ -6,7 +6,9 @@ each mutant is a line or a small function.
 Not here: the mutants themselves (`raft_mutants`, `pbft_mutants`, ...), and how they are hunted (`judges`).
 """
 
+import inspect
 import sys
+import textwrap
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
@@ -51,6 +53,18 @@ def everywhere(package: str, name: str, make: Callable) -> Plant:
         for module_name, module in tuple(sys.modules.items()):
             if module_name.startswith(f"{package}.") and hasattr(module, name):
                 patches.setattr(module, name, make(getattr(module, name)))
+
+    return plant
+
+
+def edited(function: Callable, right: str, wrong: str) -> Plant:
+    """Replace the first `right` in the source of a function, wherever the function is referred to."""
+
+    def plant(patches):
+        source = textwrap.dedent(inspect.getsource(function))
+        assert right in source, f"{function.__qualname__} no longer has: {right}"
+        module = compile(source.replace(right, wrong, 1), function.__qualname__, "exec")
+        patches.setattr(function, "__code__", next(filter(inspect.iscode, module.co_consts)))
 
     return plant
 

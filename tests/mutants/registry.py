@@ -13,6 +13,7 @@ import wire_mutants
 from controls import CONTROLS
 from mutant import Mutant
 from raft_mutants import IN_CHANGES, IN_CHANGES_OF_OFFICES, IN_OFFICES, MUTANTS
+from reported_mutants import REPORTED
 
 SHOWN_BY = {
     "questions": ("m17", "R39"),
@@ -55,4 +56,4 @@ ALL = (
     *_under("ledger", *ledger_mutants.MUTANTS),
 )
 
-BY_ID = {one.id: one for one in (*ALL, *CONTROLS)}
+BY_ID = {one.id: one for one in (*ALL, *CONTROLS, *REPORTED)}

@@ -8,7 +8,7 @@ import pytest
 from harnesses import HARNESSES
 from judges import JUDGES, hunted, shown
 from kill_table import HARMLESS, RECORD, totals
-from registry import ALL, BY_ID, CONTROLS
+from registry import ALL, BY_ID, CONTROLS, REPORTED
 
 PAGE = Path(__file__).parents[2] / "docs" / "fuzzing.md"
 
@@ -43,14 +43,14 @@ def test_where_nothing_is_planted_no_judge_sees_anything(judge):
 
 
 def test_every_mutant_still_applies_to_the_code():
-    for mutant in (*ALL, *CONTROLS):
+    for mutant in BY_ID.values():
         with pytest.MonkeyPatch.context() as patches:
             mutant.plant(patches)  # raises if the patched name is gone
             assert patches._setattr or patches._setitem, mutant.id
 
 
 def test_every_mutant_has_an_id_of_its_own_and_guarantees_to_break():
-    assert len(BY_ID) == len(ALL) + len(CONTROLS)
+    assert len(BY_ID) == len(ALL) + len(CONTROLS) + len(REPORTED)
     assert all(one.fires and one.models for one in ALL)
 
 
