@@ -278,7 +278,7 @@ def reflect_certificates(context: AttackContext, sender: OfficeId, message: Mess
 
 def _bare_certificates(context: AttackContext, value: Any) -> Iterator[Message]:
     if isinstance(value, Struct) and not isinstance(value, Batch):
-        if context.is_for(value, "certificate") and field_of(value, SIGNERS):
+        if context.is_for(value, "certificate") and getattr(value, "signers", None):
             yield value
         value = astuple(value)
     if isinstance(value, tuple):
