@@ -81,7 +81,7 @@ class OneTitle(_OverLedgers):
 class NothingLostBetween(_OverLedgers):
     """What is taken was sent, what is settled was answered so, and no packet waits through a whole quiet span.
 
-    A link is quiet while neither ledger has a fault and one relayer works.
+    A link is quiet while neither ledger has a fault and one relayer works. The span is a minute and ten blocks.
     """
 
     name: Final = "nothing-lost-between"
@@ -92,7 +92,7 @@ class NothingLostBetween(_OverLedgers):
         self._faults = {fault.id: fault for fault in scenario.faults}
         block_us = {one.name: block_time_us(one, scenario.offices, scenario.network) for one in scenario.ledgers}
         self._allowed_us = {
-            link.id: MINUTE + 20 * max(block_us[name] for name in link.between) for link in scenario.links
+            link.id: MINUTE + 10 * max(block_us[name] for name in link.between) for link in scenario.links
         }
         self._quiet_since: dict[str, Micros | None] = dict.fromkeys(self._links, 0)
         self._in_force: set[str] = set()

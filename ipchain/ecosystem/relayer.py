@@ -80,7 +80,7 @@ class Relayer:
         number: int,
         ends: tuple[End, End],
         delays_us: Mapping[OfficeId, Micros],
-        random: RandomStream,
+        stream: RandomStream,
         legal_date: Calendar,
         record: Callable[[Micros, Event], None],
     ) -> None:
@@ -94,14 +94,14 @@ class Relayer:
             for end in ends
         )
         self._delays_us = delays_us
-        self._random = random
+        self._stream = stream
         self._legal_date = legal_date
         self._record = record
         self._repeats_at: Micros = 0
 
     def begin(self) -> None:
         """Schedule the first look."""
-        self._at(self._random.below(LOOK_EVERY_US), self._look)
+        self._at(self._stream.below(LOOK_EVERY_US), self._look)
 
     def _is(self, how: str) -> bool:
         return any(fault.how == how for fault in self.faults.values())
@@ -134,7 +134,7 @@ class Relayer:
             self._repeats_at = now + RETRY_AFTER_US
             for side in self._sides:
                 if side.arrived:
-                    self._hand_in(now, side, self._random.choose(side.arrived), "repeated")
+                    self._hand_in(now, side, self._stream.choose(side.arrived), "repeated")
 
     def _read(self, side: _Side, other: _Side, now: Micros, answer: Answer) -> None:
         view: LinkView | None = answer.link
@@ -183,10 +183,10 @@ class Relayer:
         withheld, waiting.withheld = waiting.withheld, proof
         if withheld is not None and withheld.head.epoch < proof.head.epoch:
             self._hand_in(now, receiver, withheld, "old-members")
-        elif (how := self._random.choose((*FORGERIES, "other-link"))) == "other-link":
+        elif (how := self._stream.choose((*FORGERIES, "other-link"))) == "other-link":
             self._hand_in(now, sender, proof, how)
         else:
-            self._hand_in(now, receiver, FORGERIES[how](proof, self._random), how)
+            self._hand_in(now, receiver, FORGERIES[how](proof, self._stream), how)
 
     def _hand_in(self, now: Micros, side: _Side, proof: Proof, how: str) -> None:
         side.handed_in += 1

@@ -122,8 +122,8 @@ class Ecosystem:
             for end in ends
             for office in end.world.scenario.offices
         }
-        random = RandomStream(self.scenario.seed, f"relayer:{link.id}:{place + 1}")
-        return Relayer(place + 1, ends, delays_us, random, self._calendar.legal_date, self.trace.record)
+        stream = RandomStream(self.scenario.seed, f"relayer:{link.id}:{place + 1}")
+        return Relayer(place + 1, ends, delays_us, stream, self._calendar.legal_date, self.trace.record)
 
     # ---- one run ---------------------------------------------------------------------------------
 

@@ -9,7 +9,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.interop.layers import Family, Handed, Layer, Passed, layer_of, pass_rates
 from ipchain.metrics.metric import Cut, Figure, Measurement, MetricFold, Sample, chosen, of_samples
-from ipchain.metrics.table import Definition
+from ipchain.metrics.table import DEFINITIONS, Definition
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.ledgers import Ledger, LedgerLink
 from ipchain.scenario.model import Scenario
@@ -134,6 +134,8 @@ LINK_DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
         ),
     }
 )
+
+ANY_DEFINITION: Final[Mapping[str, Definition]] = MappingProxyType({**DEFINITIONS, **LINK_DEFINITIONS})
 
 
 def figure_of(metric: str, journeys: Iterable[Journey], stat: str, cut: Cut) -> Figure:

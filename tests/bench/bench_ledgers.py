@@ -31,7 +31,10 @@ def scenario_of(ledgers, model):
         "offices:",
         *(f"  {code}: {{name: {code}, near: EM}}" if code in INVENTED_CODES else f"  {code}: {{}}" for code in codes),
         "load:",
-        *(f"  - {{register: {{kind: trade-mark}}, rate: 1 per second, at_offices: [{', '.join(one)}]}}" for one in seats),
+        *(
+            f"  - {{register: {{kind: trade-mark}}, rate: 1 per second, at_offices: [{', '.join(one)}]}}"
+            for one in seats
+        ),
         "steps:",
         f"  - {{at: 5 s, register: {{right: mark, kind: trade-mark, at_office: {seats[0][0]}, owner: ann}}}}",
     ]

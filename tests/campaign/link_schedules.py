@@ -5,7 +5,7 @@
     python tests/campaign/link_schedules.py --show 17
 
 Each seed draws a whole scenario file, which `--show` prints for `ipchain run`. Its faults end by 40 s, and then the run
-goes on for longer than `nothing-lost-between` allows, so every packet must have its answer. `--planted` plants each of
+goes on for longer than `nothing-lost-between` allows, and every packet must have its answer. `--planted` plants each of
 `link_mistakes.MISTAKES` and plays seeds until a guarantee over the ledgers breaks.
 """
 
@@ -21,6 +21,7 @@ from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.plan import seeds_of
 from ipchain.experiment.runner import run
+from ipchain.metrics.packets import Journeys
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.loader import parse
 from ipchain.trace import MembersBelieved, OnLedger, PacketSettled, PacketTaken, ProofRefused
@@ -32,7 +33,7 @@ HEAD = """\
 ipchain: 1
 title: Drawn schedule {seed}
 seed: {seed}
-duration: 110 s
+duration: 115 s
 offices: [{offices}]
 network: {{delay: 10 ms}}
 parties:
@@ -138,6 +139,11 @@ def violations(result):
     return [one for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD]
 
 
+def holds(result):
+    """The run holds, and no packet is left without its answer."""
+    return result.ok and all(one.settled_at is not None for one in Journeys(result.trace.compact))
+
+
 def reached(result):
     """What happened at the borders, so that a campaign can show what it has exercised."""
     seen = [event.seen for _, event in result.trace if type(event) is OnLedger]
@@ -178,9 +184,10 @@ def _schedules(seeds):
     for seed in seeds:
         result = played(seed)
         counts += reached(result)
-        bad += not result.ok
-        if not result.ok:
-            print(f"seed {seed}: {[f'{one.id}: {one.observed}' for one in violations(result)] or result}", flush=True)
+        if not holds(result):
+            bad += 1
+            found = [f"{one.id}: {one.observed}" for one in violations(result)]
+            print(f"seed {seed}: {found or 'not tested, or a packet has no answer'}", flush=True)
     for what, count in sorted(counts.items()):
         print(f"{count:>8,}  {what}")
     print(f"{len(seeds):,} schedules, {bad} that do not hold; {time.process_time() / len(seeds):.3f} processor s each")

@@ -29,6 +29,8 @@ def in_the_way(scenario, transport):
     """Why the scenario cannot run with these settings; empty if it can."""
     if scenario.compare is not None:
         return "is a comparison"
+    if scenario.ledgers:
+        return "has several ledgers"
     if transport in BY_PROCESSES and changes_keys(scenario):
         return "changes keys, which processes keep to themselves"
     try:

@@ -36,7 +36,7 @@ FASTER = Fraction(10)
 
 def plays() -> Iterator[Scenario]:
     """Every shipped scenario that can be played live, under every model that it allows, each time with another seed."""
-    names = [name for name, _ in shipped_scenarios()]
+    names = [name for name, _ in shipped_scenarios() if not load(name).ledgers]
     for seed in count(1):
         for place, name in enumerate(names):
             model = tuple(MODELS)[(place + seed) % len(MODELS)]

@@ -42,7 +42,9 @@ def test_what_is_written_reads_as_the_same_consortium(room):
     assert again.fingerprint == consortium.fingerprint
 
 
-@pytest.mark.parametrize("name", [name for name, _ in shipped_scenarios() if load(name).compare is None])
+@pytest.mark.parametrize(
+    "name", [name for name, _ in shipped_scenarios() if (one := load(name)).compare is None and not one.ledgers]
+)
 def test_every_shipped_scenario_travels_in_the_file(tmp_path, name):
     scenario = load(name, seed=77)
     keys = {

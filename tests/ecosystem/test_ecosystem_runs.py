@@ -1,0 +1,233 @@
+"""Runs with several ledgers: steps that cross, relayers and their faults, and the measures."""
+
+from fractions import Fraction
+
+import pytest
+from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, outcomes, played, scenario_of, seen, steps
+
+from ipchain.checkers.verdict import Finding
+from ipchain.ecosystem.relayer import Relayer
+from ipchain.ecosystem.world import Ecosystem
+from ipchain.errors import UsageError
+from ipchain.experiment.runner import run
+from ipchain.identity.purposes import KeyRole
+from ipchain.metrics.packets import Journeys, directions
+from ipchain.names import SECOND
+from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario_driver.office_keys import public_half, simulated_network
+from ipchain.trace import (
+    CalendarJumped,
+    FaultBegan,
+    MembersBelieved,
+    PacketSettled,
+    PacketTaken,
+    ProofCarried,
+    ProofRefused,
+    StepDecided,
+)
+
+CROSSED = {"file": ("final", ""), "extend": ("accepted", ""), "licence": ("final", ""), "show": ("final", "")}
+
+
+def relay(what, more="", lasts="20 s"):
+    return f"faults: [{{at: 0 s, for: {lasts}, relay: {{link: bridge, what: {what}{more}}}}}]"
+
+
+def verdict(result, name):
+    return next(one for one in result.verdicts if one.id == name)
+
+
+def test_a_licence_crosses_and_the_same_seed_gives_the_same_digest():
+    result = played()
+
+    assert result.ok
+    assert outcomes(result) == CROSSED
+    assert list(result.parts) == ["west", "east"]
+    assert all(part.ok and not part.parts for part in result.parts.values())
+    assert played(progress=lambda _: None, keep_messages=False).digest == result.digest != played(seed=2).digest
+
+
+def test_the_digest_covers_what_only_one_ledger_sees():
+    loaded = played("load: [{register: {kind: design}, rate: 1 per second, ledger: east, from: 30 s}]")
+
+    assert loaded.parts["west"].digest == played().parts["west"].digest
+    assert loaded.digest != played().digest
+
+
+def test_real_signatures_give_the_same_outcomes():
+    result = played(relay("forging", ", relayers: 1"), signatures="ed25519")
+
+    assert result.ok
+    assert outcomes(result) == CROSSED
+
+
+def test_an_office_on_two_ledgers_has_one_key_and_signs_for_two_networks():
+    shared = "ledgers: {west: {offices: [EM, MT, EE]}, east: {offices: [JP, KR, SG, MT]}}"
+    ecosystem = Ecosystem(scenario_of(shared))
+    west, east = (world.scenario for world in ecosystem.worlds.values())
+
+    assert west.seed != east.seed
+    assert public_half(west, "MT", KeyRole.EVENT) == public_half(east, "MT", KeyRole.EVENT)
+    assert simulated_network(west) != simulated_network(east)
+    assert outcomes(played(shared)) == CROSSED
+
+
+def test_an_extension_to_offices_here_and_abroad_waits_for_all():
+    result = played(steps(FILED, EXTENDED.replace("[JP]", "[MT, JP, KR]"), LICENSED))
+    at, decided = next((at, one) for at, one in result.trace if type(one) is StepDecided and one.step == "extend")
+
+    assert result.ok
+    assert decided.by_office == (("JP", "accepted"), ("KR", "accepted"), ("MT", "accepted"))
+    assert at >= max(at for at, _, _ in seen(result, PacketSettled))
+    assert outcomes(result)["licence"] == ("final", "")
+
+
+def test_a_licence_that_was_refused_at_home_never_leaves():
+    result = played(steps(FILED, EXTENDED, LICENSED.replace("from: ann, to: ben", "from: ben, to: ann"), SHOWN))
+
+    assert outcomes(result)["show"] == ("refused", "entry-unknown")
+    assert [one.kind for _, _, one in seen(result, PacketTaken)] == ["extension"]
+
+
+def test_steps_and_faults_wait_for_a_step_of_another_ledger_and_share_its_calendar():
+    result = played(
+        steps(FILED, EXTENDED, "{id: later, jump: 1 year}", "{id: ask, query: {right: mark, at_office: KR}}"),
+        "faults: [{id: stop, after: file, for: 1 s, crash: SG}]",
+    )
+    filed = next(at for at, one in result.trace if type(one) is StepDecided)
+
+    assert result.ok
+    assert outcomes(result)["ask"] == ("answered", "")
+    assert [at for at, one in result.parts["east"].trace if type(one) is FaultBegan] == [filed]
+    for one in (result, *result.parts.values()):
+        assert [event.to for _, event in one.trace if type(event) is CalendarJumped] == ["2027-01-01"]
+
+
+def test_one_relayer_that_works_is_enough():
+    result = played(relay("silent", ", relayers: 1", "40 s"))
+
+    assert outcomes(result) == CROSSED
+    assert {one.relayer for _, one in result.trace if type(one) is ProofCarried} == {2}
+
+
+def test_without_faults_each_item_is_carried_once():
+    assert seen(played(), ProofRefused) == []
+
+
+@pytest.mark.parametrize("fault", [relay("silent"), relay("forging"), relay("slow", ", delay: 18 s")])
+def test_relayers_can_only_delay(fault):
+    result = played(fault, "duration: 50 s")
+
+    assert result.ok
+    assert outcomes(result) == CROSSED
+    assert min(at for at, _, _ in seen(result, PacketTaken)) > 20 * SECOND
+
+
+def test_every_forged_and_every_repeated_proof_is_refused_with_its_reason():
+    reasons = set()
+    for fault in (relay("forging", lasts="39 s"), relay("repeating")):
+        result = played(fault)
+        refused = {(ledger, one.reference): one.reason for _, ledger, one in seen(result, ProofRefused)}
+        false = [
+            one for at, one in result.trace if type(one) is ProofCarried and one.how != "true" and at < 38 * SECOND
+        ]
+        reasons |= {(one.how, refused[one.ledger, one.reference]) for one in false}
+
+    assert reasons == {
+        ("changed-item", "not-on-the-list"),
+        ("changed-signature", "signature-wrong"),
+        ("one-too-few", "too-few-signatures"),
+        ("other-link", "other-link"),
+        ("repeated", "taken-before"),
+    }
+
+
+def test_a_late_packet_gets_the_answer_too_late_and_silence_gets_none():
+    link = "links: [{id: bridge, between: [west, east], expires: 5 s}]"
+    late, silent = played(link, relay("silent")), played(link, relay("silent", lasts="40 s"))
+
+    assert outcomes(late)["extend"] == ("refused", "too-late")
+    assert "extend" not in outcomes(silent)
+    assert verdict(silent, "nothing-lost-between").finding is Finding.NOT_TESTED
+
+
+def test_a_packet_that_nobody_carries_although_all_is_well_breaks_nothing_lost_between(monkeypatch):
+    monkeypatch.setattr(Relayer, "begin", lambda _self: None)
+
+    assert verdict(played("duration: 90 s"), "nothing-lost-between").finding is Finding.DOES_NOT_HOLD
+
+
+def test_after_a_change_of_members_the_new_ones_sign():
+    result = played(
+        "offices: [EM, MT, EE, LT, JP, KR, SG]",
+        "ledgers: {west: {offices: [EM, MT, EE, LT]}, east: {offices: [JP, KR, SG]}}",
+        steps(
+            FILED,
+            "{id: expel, propose: {at_office: EM, decision: expel-office, office: LT}}",
+            "{vote: {proposal: expel, ballots: {EM: yes, MT: yes, EE: yes}}}",
+            EXTENDED.replace("id: extend", "id: extend, at: 20 s"),
+        ),
+    )
+
+    assert result.ok
+    assert [(ledger, one.members) for _, ledger, one in seen(result, MembersBelieved)] == [("east", ("EE", "EM", "MT"))]
+    assert [(one.epoch, len(one.signers)) for _, _, one in seen(result, PacketTaken)] == [(1, 2)]
+
+
+def test_the_measures_of_each_direction():
+    result = played(steps(FILED, EXTENDED, LICENSED, "{freeze: {right: mark, at_office: JP}}", SHOWN))
+    figures = {one.name: one for one in result.measurements}
+    there, back = directions(result.scenario, Journeys(result.trace.compact))
+    times = [one.settled_at - one.sent_at for one in there.journeys]
+
+    assert (figures["recognised"].value, figures["legal_gap"].value) == (Fraction(1, 2), 1)
+    assert figures["recognised"].detail == {"west to east": Fraction(1, 2)}
+    assert [(one.reached, one.passed) for one in there.layers] == [(2, 2), (2, 2), (2, 2), (2, 1)]
+    assert sum(there.mean_parts_us) == figures["crossing_time"].stats["mean"] == Fraction(sum(times), 2)
+    assert all(part > 0 for part in there.mean_parts_us)
+    assert (back.journeys, back.mean_parts_us) == ((), ())
+
+
+@pytest.mark.parametrize(
+    ("pieces", "to_lie", "to_stop"),
+    [
+        ((), 2, 2),
+        (("links: [{between: [west, east], signatures: 3}]",), 3, 1),
+        (("links: [{between: [west, east], signatures: 1}]",), 1, 2),
+        (("consensus: hub",), 1, 1),
+    ],
+)
+def test_so_many_silent_offices_stop_the_link_as_the_measure_of_trust_says(pieces, to_lie, to_stop):
+    there, _ = directions(scenario_of(*pieces))
+
+    def crosses(stopped):
+        crash = f"faults: [{{at: 0 s, crash: [{', '.join(stopped)}]}}]" if stopped else ""
+        return "extend" in outcomes(
+            played(*pieces, steps(FILED, EXTENDED.replace("JP", "SG")), crash, "duration: 20 s")
+        )
+
+    assert (there.fewest_to_lie, there.fewest_to_stop) == (to_lie, to_stop)
+    assert crosses(("JP", "KR")[: to_stop - 1])
+    assert not crosses(("JP", "KR")[:to_stop])
+
+
+def test_a_check_that_fails_on_one_ledger_fails_the_run_and_names_the_ledger():
+    result = played("expect: [{id: busy, limit: {metric: final_entries, above: 99}, ledger: east}]")
+
+    assert result.finding is Finding.DOES_NOT_HOLD
+    assert '"east"' in verdict(result, "busy").observed
+    assert result.parts["west"].ok
+
+
+def test_a_budget_ends_all_ledgers_at_one_moment():
+    result = played("budget: {events: 500}")
+
+    assert not result.ok
+    assert {(one.ended, one.ended_at_us) for one in result.parts.values()} == {("budget", result.ended_at_us)}
+
+
+def test_what_cannot_play_several_ledgers_says_so():
+    with pytest.raises(UsageError, match="2 ledgers, and the transport 'memory' works with one only"):
+        played(transport="memory")
+    with pytest.raises(UsageError, match="cannot run alone"):
+        run(ledgers_of(scenario_of())[0])

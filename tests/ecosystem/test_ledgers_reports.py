@@ -1,0 +1,137 @@
+"""What users get of a run with several ledgers: the answer, the folder, the page, the Python API, and refusals."""
+
+import json
+import re
+import subprocess
+import sys
+from itertools import combinations
+
+import pytest
+from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, scenario_of, steps, text_of
+
+import ipchain
+from ipchain.errors import UsageError
+from ipchain.report.charts.lanes import Captions, lay_out, text_width
+from ipchain.report.data.ledgers import collect_ledgers_data
+from ipchain.rights import judge
+
+ASKED = "answers: it-counts\nexpect: [{id: it-counts, outcome: {step: show, is: final}}]"
+
+
+def command(*words, cwd):
+    done = subprocess.run(
+        (sys.executable, "-m", "ipchain", *words), cwd=cwd, capture_output=True, text=True, check=False
+    )
+    return done.returncode, done.stdout + done.stderr
+
+
+@pytest.fixture(scope="module")
+def two_registers():
+    return ipchain.run("two-registers")
+
+
+def test_the_first_line_answers_the_question_and_the_folder_can_be_repeated_and_reported(tmp_path):
+    code, said = command("run", "two-registers", cwd=tmp_path)
+    folder = tmp_path / "runs" / "two-registers-1"
+    summary = json.loads((folder / "summary.json").read_text(encoding="utf-8"))
+
+    assert code == 0
+    assert re.match(r"Yes: Rospatent entered the licence .*Volga.* refused the licence .*Daintree", said)
+    assert [(one["sender"], one["recognised"], one["weakest_layer"]) for one in summary["links"]] == [
+        ("register", 2, "legal"),
+        ("platform", 0, None),
+    ]
+    for one in summary["ledgers"]:
+        own = json.loads((folder / "ledgers" / one["name"] / "summary.json").read_text(encoding="utf-8"))
+        assert own["trace_sha256"] == one["trace_sha256"]
+        assert {path.stem for path in (folder / "ledgers" / one["name"] / "ledger").iterdir()} == set(one["offices"])
+    assert "same trace hash" in command("run", str(folder), cwd=tmp_path)[1]
+    assert command("report", str(folder), "--lang", "zh", cwd=tmp_path)[0] == 0
+    links = re.findall(r'href="(ledgers/[^"]+)"', (folder / "report.zh.html").read_text(encoding="utf-8"))
+    assert [(folder / link).is_file() for link in links] == [True, True]
+    code, said = command("export", str(folder), cwd=tmp_path)
+    assert (code, "works with one only" in said) == (2, True)
+
+
+@pytest.mark.parametrize("verb", [("fuzz",), ("shrink",), ("network", "up")])
+def test_a_command_for_one_ledger_refuses_several(verb, tmp_path):
+    (tmp_path / "two.ipchain.yaml").write_text(text_of(), encoding="utf-8")
+    code, said = command(*verb, "two.ipchain.yaml", cwd=tmp_path)
+
+    assert code == 2, said
+    assert "has 2 ledgers" in said
+
+
+@pytest.mark.parametrize(
+    ("pieces", "said"),
+    [
+        ((steps(FILED, EXTENDED, LICENSED, "{freeze: {right: mark, at_office: JP}}", SHOWN),), "No: JPO refused"),
+        (("faults: [{after: licence, for: 30 s, crash: all, ledger: east}]", "duration: 30 s"), "had no answer of JPO"),
+        (("faults: [{at: 0 s, relay: {link: bridge, what: silent}}]",), "was never shown to JPO"),
+        (
+            (
+                "links: [{id: bridge, between: [west, east], expires: 5 s}]",
+                "faults: [{after: licence, for: 10 s, relay: {link: bridge, what: silent}}]",
+            ),
+            "reached JPO too late",
+        ),
+    ],
+)
+def test_the_answer_says_why_a_licence_did_not_count(pieces, said):
+    result = ipchain.run(scenario_of(ASKED, *pieces))
+
+    assert said in result.answer.sentences[0].en
+    assert not result.answer.text().startswith("Yes")
+    assert "<svg" in result.report("zh").html
+
+
+def test_a_broken_guarantee_between_the_ledgers_comes_before_the_answer(monkeypatch):
+    monkeypatch.setattr(judge, "_refusal_without_title", lambda *_: "")
+    sale = "{assign: {right: mark, at_office: JP, from: ann, to: ben}}"
+    result = ipchain.run(scenario_of(ASKED, steps(FILED, EXTENDED, LICENSED, SHOWN, sale)))
+
+    assert result.answer.register == "broken"
+    assert "exactly one ledger keeps the title" in result.answer.sentences[0].en
+    assert 'class="alarm"' in result.report().html
+
+
+def test_the_python_result_has_a_part_for_each_ledger_and_refuses_what_only_one_has(two_registers):
+    assert two_registers.metrics["recognised"].mean == pytest.approx(2 / 3)
+    assert len(two_registers.events) == len(two_registers.trace)
+    assert len(two_registers.parts["platform"].offices) == 4
+    assert "Rospatent" in two_registers._repr_html_()
+    for name in ("ledgers", "requests", "offices", "series", "votes", "decisions", "scorecard", "governance"):
+        with pytest.raises(UsageError, match=r"parts\['register'\]"):
+            getattr(two_registers, name)
+    for ask in (lambda one: one.right("aurora-mark"), lambda one: one.ledger("EM"), lambda one: one.at("1 min")):
+        with pytest.raises(UsageError, match="several ledgers"):
+            ask(two_registers)
+
+
+def test_the_authors_text_stays_text_in_the_picture():
+    parties = 'parties: {ann: {name: "<script>a</script>", home: EM}, ben: {name: "</svg><b>", home: JP}}'
+    page = ipchain.run(scenario_of(parties)).report().html
+
+    assert page.count("<script>") == 1
+    assert page.count("</svg>") == page.count("<svg")
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_the_picture_has_an_arrow_for_each_packet_and_no_words_overlap(two_registers, language):
+    data = collect_ledgers_data(two_registers._played, two_registers._summary, language)
+    drawing = lay_out(data, Captions(lambda text: text.in_language(language), "answer", "Faults", str, ", ".join))
+    boxes = [
+        (left, left + width, label.y + 15 * row, line)
+        for label in drawing.labels
+        for row, line in enumerate(label.lines)
+        for width in [text_width(line)]
+        for left in [label.x - {"start": 0, "middle": width / 2, "end": width}[label.anchor]]
+    ]
+
+    assert [tone for _, tone in drawing.paths if "packet" in tone] == [*["packet entered"] * 2, "packet refused"]
+    assert [disc.sign for disc in drawing.discs].count("cross") == 1
+    assert any("frozen" in line for label in drawing.labels if label.tone == "refused" for line in label.lines)
+    assert [
+        (a[3], b[3]) for a, b in combinations(boxes, 2) if abs(a[2] - b[2]) < 13 and a[0] < b[1] and b[0] < a[1]
+    ] == []
+    assert all(left >= 0 and right <= drawing.width for left, right, _, _ in boxes)
