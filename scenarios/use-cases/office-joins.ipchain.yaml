@@ -2,7 +2,7 @@
 ipchain: 1
 title: How long does an office that joins need to bring its register along?
 description: >
-  Three offices keep one ledger, and admit Malta's.
+  Four offices keep one ledger, and admit Malta's.
   It enters its existing marks from a spreadsheet, while the others go on filing.
   Then an old mark is sold, licensed and renewed.
   The marks and their owners are invented. Everything here is simulated and has no legal effect.
@@ -10,7 +10,7 @@ tags: [use-cases]
 calendar: 2026-03-02
 duration: 3 min
 
-offices: [EM, EE, LT, MT]
+offices: [EM, EE, LT, IT, MT]
 
 parties:                                # a party with the name of an owner in the file is that owner
   aurora:   {name: Aurora Foods (invented), home: MT}
@@ -19,7 +19,7 @@ parties:                                # a party with the name of an owner in t
 
 consensus:
   model: raft
-  members: [EM, EE, LT]                 # Malta reads along until it is admitted
+  members: [EM, EE, LT, IT]             # Malta reads along until it is admitted
 governance:
   open_for: 1 min
 
@@ -42,7 +42,7 @@ steps:
 
   - id: ballots
     say: All members say yes
-    vote: {proposal: admit-malta, ballots: {EM: yes, EE: yes, LT: yes}}
+    vote: {proposal: admit-malta, ballots: {EM: yes, EE: yes, LT: yes, IT: yes}}
 
   - id: sale
     at: 1 min
@@ -59,6 +59,7 @@ steps:
 
   - id: time-passes
     at: 2 min 10 s
+    say: Eighteen months pass
     jump: 18 months
 
 # ---- what must hold ---------------------------------------------------------
@@ -70,6 +71,7 @@ expect:
   - id: few-records-are-lost
     limit: {metric: refused_records, at_most: 5 %}
     workstream: technical-standards
+    why: A status that fits no state is never guessed, so one record of twenty stays behind
 
   - id: the-old-mark-lives-on
     at_end: {right: MT-40101, owner: borealis, licensees: [cirrus], status: registered}

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 from msgspec.structs import replace as changed
 
+import ipchain
 from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
@@ -223,6 +224,13 @@ def test_the_tables_of_a_run_have_the_office_that_joined(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert main(["run", "office-joins"]) == main(["export", "runs/office-joins-1"]) == 0
     assert "Malta IPRD" in next(tmp_path.rglob("offices.csv")).read_text(encoding="utf-8")
+
+
+def test_the_story_of_an_existing_right_begins_with_its_import(written):
+    right = ipchain.run(written(f"holdings: {{GB: marks.csv}}\n{DEALINGS}")).right("GB-100")
+    history = [(row["verb"], row["office"], row["owners"]) for row in right.history]
+    assert (right.words, history[0]) == ("AURORA", ("import", "GB", "aurora"))
+    assert [verb for verb, _, _ in history] == ["import", "import", "assign", "renew"]
 
 
 def test_the_preview_has_the_states_of_its_day_and_ends_with_holdings_that_load(written, tmp_path, capsys):

@@ -8,7 +8,7 @@ from small_scenario import marked, whole
 
 import ipchain
 from ipchain.scenario.error_pages import CODES
-from ipchain.scenario.loader import parse
+from ipchain.scenario.loader import examine, parse
 
 FILED = "register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora}"
 SOLD = "assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}"
@@ -271,8 +271,30 @@ def test_a_problem_is_reported_once_and_at_its_place(code, piece, said):
     assert {one.code for one in problems} - BESIDE <= {code}
 
 
+WITH_A_FILE = [
+    ("E320", "holdings: {EM: ⟦marks.csv⟧}", "Number,Status\n7,Registered"),
+    ("E321", "holdings: {EM: {files: [⟦marks.csv⟧]}}", "Number,Owner,Status\n7,A,??"),
+    ("W630", "holdings: {EM: ⟦marks.csv⟧}", "Number,Owner,Status\n7,A,Registered"),
+    (
+        "W631",
+        "holdings: {EM: marks.csv}\nsteps:\n  - ⟦assign⟧: {right: EM-7, at_office: EM, from: aurora, to: borealis}",
+        "Number,Owner,Status,Filed,Expires\n7,A,Registered,2020-01-01,2030-01-01",
+    ),
+]
+
+
+@pytest.mark.parametrize(("code", "piece", "marks"), WITH_A_FILE)
+def test_a_problem_with_holdings_is_reported_once_and_at_its_place(code, piece, marks, tmp_path):
+    text, line, column, _ = marked(piece)
+    (tmp_path / "marks.csv").write_text(marks)
+    (tmp_path / "x.yaml").write_text(text)
+    _, problems = examine(tmp_path / "x.yaml")
+    assert [(one.code, one.line, one.column) for one in problems] == [(code, line, column)]
+
+
 def test_every_code_has_a_case_with_its_place():
-    assert {code for code, *_ in CASES} == set(CODES) - {"E607"}, "which depends on how it is played (test_faults_live)"
+    placed = {code for code, *_ in (*CASES, *WITH_A_FILE)}
+    assert placed == set(CODES) - {"E607"}, "which depends on how it is played (test_faults_live)"
 
 
 def test_every_code_in_the_package_has_a_page_and_every_page_a_use():

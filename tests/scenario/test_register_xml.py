@@ -110,6 +110,8 @@ HARMFUL = {
     "dates from 1904": (workbook(SHEET, '<workbookPr date1904="1"/>'), "from 1904"),
     "a text that is missing": (workbook('<row><c t="s"><v>7</v></c></row>'), "is missing"),
     "cells far apart": (workbook('<row><c r="XFD1"/></row>' * 1_000), "cells"),
+    "an endless cell": (workbook("<row><c>" + "<v>0123456789</v>" * 4_000 + "</c></row>"), "longer than Excel"),
+    "too many tables": (zipped({f"{at}.csv": "" for at in range(201)}), "more than 200 tables"),
     "too many rows": ("Number,Owner\n" + "\n" * 1_000_001, "1,000,000 rows"),
 }
 

@@ -9,7 +9,7 @@ from small_scenario import EVERYTHING, whole
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.confidential import buckets_of, stand_in
 from ipchain.scenario.files import shipped_scenarios
-from ipchain.scenario.loader import load, parse
+from ipchain.scenario.loader import load, load_text, parse, text_of
 from ipchain.scenario.writer import resolved
 
 
@@ -32,6 +32,8 @@ def _withheld(step):
 
 def again(scenario):
     text = resolved(scenario)
+    if scenario.holdings:
+        return load_text(replace(text_of(scenario), source=text.encode(), overrides=())), text
     read, problems = parse(text, "resolved")
     assert [one.text() for one in problems if one.severity == "error"] == []
     return read, text

@@ -16,6 +16,7 @@ from ipchain.metrics.requests import ENTERS_NOTHING, TAKES_EFFECT
 from ipchain.names import Micros, OfficeId
 from ipchain.report.answer.words import Text, listed, plain, say
 from ipchain.report.data.localized import in_every_language, names_of
+from ipchain.rights.actions import Holding
 from ipchain.rights.earlier_marks import comparable
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.faults import Broker, Fault, FullDisk, Partition
@@ -191,10 +192,10 @@ class RunFacts:
         return {step.act.right: step.act for step in reversed(self.scenario.steps) if isinstance(step.act, Register)}
 
     @cached_property
-    def _held_marks(self) -> Mapping[str, str]:
-        """The words of the existing marks that the scenario names."""
-        held = (right for one in self.scenario.holdings for right in one.rights if right.right in one.named)
-        return {right.right: right.words for right in held if right.kind == Kind.TRADE_MARK.value}
+    def held(self) -> Mapping[str, Holding]:
+        """The existing rights that the scenario names."""
+        named = {name for one in self.scenario.holdings for name in one.named}
+        return {right.right: right for one in self.scenario.holdings for right in one.rights if right.right in named}
 
     @cached_property
     def _owners_of_words(self) -> Mapping[str, set[str]]:
@@ -214,8 +215,8 @@ class RunFacts:
         if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
             is_ambiguous = len(self._owners_of_words[comparable(filing.words)]) > 1
             return say("named-mark", words=plain(filing.words), name=name) if is_ambiguous else plain(filing.words)
-        if words := self._held_marks.get(name):
-            return plain(words)
+        if (held := self.held.get(name)) and held.kind == Kind.TRADE_MARK.value and held.words:
+            return plain(held.words)
         return say("quoted", name=name)
 
     def act(self, step: Step) -> Text:

@@ -144,7 +144,7 @@ def _of_filings(run: RunFacts) -> Text | None:
         return say("law-invented")
     phases: dict[str, list[LifeShown]] = {}
     for _, life in run.events(LifeShown):
-        if life.right in run.filings:
+        if life.right in run.filings or life.right in run.held:
             is_over = rights.has_ended(life.stays[-1][0])
             phases.setdefault("ended" if is_over else "protected" if life.protected_on else "pending", []).append(life)
     clauses = [

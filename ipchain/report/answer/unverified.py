@@ -21,8 +21,9 @@ def rules_behind(run: RunFacts, step: Step, office: OfficeId, code: str) -> tupl
     """The facts of the office's file that decide this reason. Most reasons rest on no office's law."""
     if office not in run.profiles:
         return ()
-    filing = run.filings.get(getattr(step.act, "right", ""))
-    rules = _rules(run.profiles[office].legal, filing.kind if filing else Kind.TRADE_MARK, step.verb)
+    right = getattr(step.act, "right", "")
+    known = run.filings.get(right) or run.held.get(right)
+    rules = _rules(run.profiles[office].legal, Kind(known.kind) if known else Kind.TRADE_MARK, step.verb)
     return tuple(fact for fact in rules.get(code, ()) if fact is not None)
 
 

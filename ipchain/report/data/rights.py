@@ -15,6 +15,7 @@ from ipchain.experiment.runner import Result
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.report.data.entry import Details, details_of
+from ipchain.report.data.imported import ImportedRights
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.story import Story, reason_said
 from ipchain.rights.legal_profile import Kind, LegalProfile
@@ -175,8 +176,12 @@ class _Seen:
         self.certificates: set[str] = set()
         self.contestable: set[str] = set()
         self.categories = Categories({office.code: office.legal for office in result.scenario.offices})
+        self.imported = ImportedRights(result.scenario)
         for at, event in result.trace.compact:
             match event:
+                case EntryExecuted(verb="import"):
+                    for one in self.imported.entries(event):
+                        self._executed(at, one)
                 case EntryExecuted():
                     if event.right in named or event.right.rpartition("/")[0] in named:
                         self._executed(at, event)
@@ -208,7 +213,7 @@ def _life(right: str, seen: _Seen, story: Story) -> Life:
     shown = seen.shown.get(right)
     entries = tuple(_entered(at, event, seen) for at, event in found)
     on_ledger = {entry.step for entry in entries}
-    first = next((entry.details for entry in entries if entry.verb == "register"), None)
+    first = next((entry.details for entry in entries if entry.verb in {"register", "import"}), None)
     kinds = [event.kind for _, event in found if event.kind]
     return Life(
         id=right,
@@ -228,9 +233,12 @@ def _life(right: str, seen: _Seen, story: Story) -> Life:
 
 def _entered(at: Micros, event: EntryExecuted, seen: _Seen) -> Entered:
     details, legal_date = details_of(event.body)
+    if event.verb == "import":
+        held = seen.imported.holdings[event.right, event.signer]
+        details = Details(words=held.words, number=held.number, classes=held.nice_classes)
     standard, letter = seen.categories.of(event, accepted=details.accepted)
     return Entered(
-        step="" if event.verb == "answer" else event.reference,
+        step="" if event.verb in {"answer", "import"} else event.reference,
         verb=event.verb,
         office=event.signer,
         height=event.height,

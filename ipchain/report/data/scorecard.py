@@ -159,9 +159,10 @@ def _time_limits(seen: Seen) -> Judged:
 def _personal_data(seen: Seen) -> Judged:
     """Entries that carry a party's name in clear, and not only its identifier."""
     names = [party.name.encode() for party in seen.result.scenario.parties if party.name and party.name != party.id]
-    if not names:
+    if not names and not seen.result.scenario.holdings:
         return _UNSEEN
-    return _none(sum(any(name in entry.body for name in names) for entry in seen.copy))
+    # An import has the owners' names as the office's files give them.
+    return _none(sum(entry.verb == "import" or any(name in entry.body for name in names) for entry in seen.copy))
 
 
 def _corrections(seen: Seen) -> Judged:

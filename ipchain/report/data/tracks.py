@@ -17,6 +17,7 @@ from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.legal_calendar import legal_calendar
 from ipchain.names import DAY, Micros, OfficeId
 from ipchain.report.answer.split import Split
+from ipchain.report.data.imported import ImportedRights
 from ipchain.report.data.legal import ActShown
 from ipchain.report.data.rights import Owners
 from ipchain.scenario.faults import Broker, Clog, Fault, MessageFault, Partition, Slow
@@ -119,11 +120,13 @@ class Tracks:
         rights = {getattr(step.act, "right", "") for step in self._scenario.steps}
         rare = {BallotTaken, DecisionEnacted, FaultBegan, FaultEnded, LifeShown, OfficeStarted, OfficeStopped}
         rare |= {OfficeHalted, OfficePaused, OfficeResumed}
-        jumped = self.calendar.marks[0][1]
+        jumped, imported = self.calendar.marks[0][1], ImportedRights(self._scenario)
         for at, event in records:
             if type(event) is BlockCommitted:
                 self.blocks[event.office].append((at, event))
             elif type(event) is EntryExecuted:
+                for one in imported.entries(event) if event.verb == "import" else ():
+                    self._entries.setdefault(one.right, []).append((at, one))
                 if event.right in rights:
                     self._entries.setdefault(event.right, []).append((at, event))
                 if event.reference in steps:

@@ -169,6 +169,7 @@ _PLAIN: Final[Mapping[str, str]] = {
     "correct": "rights.did-correct",
     "freeze": "rights.did-freeze",
     "unfreeze": "rights.did-unfreeze",
+    "import": "rights.did-import",
 }
 
 

@@ -29,7 +29,7 @@ _PLAIN_SPACE: Final = {0: None, 0xA0: " ", 0x202F: " "}
 _AS_TEXT: Final = "a spreadsheet has changed it: export the register again, with this column as text"
 
 _CLASS_WORD: Final = re.compile(r"(?:nice|class(?:es?|i)?|cl|klassen?|kl|clases?|классы?|and|et|und|y|第|类|類)\.?")
-_CLASS_WITH_GOODS: Final = re.compile(r"(?:^|[;\n|])\s*(?:class )?(\d{1,3})\s*[-:\u2013\u2014]\s*[^\W\d]")
+_CLASS_WITH_GOODS: Final = re.compile(r"(?:^|[;\n|]) *(?:class )?(\d{1,3}) *[-:\u2013\u2014] *[^\W\d]")
 _YES: Final = frozenset(
     {"1", "1 0", "true", "t", "yes", "y", "x", "oui", "vrai", "ja", "wahr", "si", "да", "истина", "是"}
 )
@@ -67,7 +67,7 @@ def number_in(text: str, *, has_check_digits: bool = False) -> str:
     """The number of a right. `has_check_digits`: in this register `.0` belongs to the number."""
     if text.isascii() and text.isdecimal() and len(text) <= 40:
         return text
-    plain = normalize("NFKC", text).removeprefix("'")
+    plain = normalize("NFKC", text[:100]).removeprefix("'")
     if (exact := _ALL_DIGITS.fullmatch(plain)) and len(exact[2]) == int(exact[3]):
         return exact[1] + exact[2]
     if _ERROR.fullmatch(plain) or _EXPONENT.fullmatch(plain) or _MADE_DATE.fullmatch(plain) or _DATE.fullmatch(plain):

@@ -11,7 +11,7 @@ in other languages are their usual translations.
 
 import re
 from collections.abc import Mapping
-from functools import cache
+from functools import cache, lru_cache
 from typing import Final, NamedTuple
 from unicodedata import combining, normalize
 
@@ -184,6 +184,7 @@ class Meaning(NamedTuple):
     rank: int
 
 
+@lru_cache(maxsize=4096)
 def meaning_of(name: str) -> Meaning | None:
     """What a column or element of this name usually holds."""
     if len(name) > 200:

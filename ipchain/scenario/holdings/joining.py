@@ -192,7 +192,7 @@ def _is_whole(sheet: Sheet) -> bool:
 def _add(records: list[Gathered], blocks: list[list[Row]], *, in_step: bool, is_shared: bool) -> None:
     """Give each record of one number its block of rows, or all blocks to each."""
     own = in_step and len(blocks) == len(records)
-    rows = [] if own else [row for block in blocks for row in block]
+    rows = [] if own or is_shared else [row for block in blocks for row in block]
     for at, record in enumerate(records):
         if len(records) * len(rows) > _MOST_PAIRS or is_shared:
             why = f"{blocks[0][0].file} does not show which right of this number it means"

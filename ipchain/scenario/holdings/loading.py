@@ -168,7 +168,8 @@ def _report_refusals(source: Holdings, reading: Reading, today: date, spot: Posi
         note = f"correct them{', or take the others with' if reading.taken else ''}"
         skip = f" '{source.office}: {{files: [...], unreadable: skip}}'" if reading.taken else ""
         report.add("E321", spot, said, note + skip, *rows)
-    elif len(refused) * 10 > records:
+        return
+    if len(refused) * 10 > records:
         report.add("W630", spot, f"{said}, and are left out", "", *rows[:3])
     if assumed := [note for note in reading.notes if not note.startswith("co-owners")]:
         said = f"the files of {source.office} leave something open"

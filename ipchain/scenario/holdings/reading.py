@@ -26,6 +26,7 @@ from ipchain.scenario.holdings.records import (
     MOST_CELLS,
     MOST_RECORDS,
     MOST_ROWS,
+    MOST_TABLES,
     Fields,
     File,
     Hints,
@@ -133,6 +134,8 @@ def _sheets(files: Sequence[File], hints: Hints, notes: list[str]) -> list[Sheet
                 if isinstance(table, bytes) and is_xml(table):
                     xml.read(title, table)
                     continue
+                if len(sheets) + len(others) >= MOST_TABLES:
+                    raise UnreadableRegister(f"the register has more than {MOST_TABLES} tables", "name fewer files")
                 if isinstance(table, bytes):
                     rows += max(table.count(b"\n"), table.count(b"\r"))
                     cells_left -= max(map(table.count, (b",", b";", b"|", b"\t", b" ")))

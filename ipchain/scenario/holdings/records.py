@@ -13,6 +13,7 @@ from ipchain.scenario.yaml.problems import shortened
 MOST_BYTES: Final = MOST_DATA_BYTES
 """All files of one register together, unpacked."""
 MOST_FILES: Final = 100_000
+MOST_TABLES: Final = 200
 MOST_RECORDS: Final = 200_000
 MOST_ROWS: Final = 1_000_000
 MOST_CELLS: Final = 16_000_000

@@ -18,6 +18,7 @@ from ipchain.scenario.holdings.records import (
     AND,
     DAY_FIRST,
     MONTH_FIRST,
+    MOST_CELLS,
     Fields,
     Hints,
     InvalidField,
@@ -154,14 +155,17 @@ def _misaligned(table: Table) -> dict[int, InvalidField]:
 def _sheet(
     name: str, header: TableRow, rows: Sequence[TableRow], hints: Hints, faults: dict[int, InvalidField]
 ) -> Sheet:
-    if len(header.cells) > _WIDEST:
-        raise UnreadableRegister(f"{name} has more than {_WIDEST:,} columns", "export the columns that you need")
+    if len(header.cells) > _WIDEST or len(header.cells) * len(rows) > MOST_CELLS:
+        said = f"{name} has more than {_WIDEST:,} columns or {MOST_CELLS:,} cells"
+        raise UnreadableRegister(said, "export the columns that you need")
     columns = _Columns(name, header.cells, rows, hints)
     sheet = Sheet(name, columns.used(), columns.unused(), [], date_order=_stated_order(header.cells))
     sheet.notes += columns.notes
     for row in rows:
         if len(row.cells) - row.cells.count("") <= 2 and _is_no_record(row):
-            sheet.notes.append(f"{name}, row {row.number} is no record: '{shortened(' '.join(row.cells).strip())}'")
+            text = shortened(" ".join(row.cells)[:200].strip())
+            if row is not rows[-1] or not _TOTAL.fullmatch(folded(text)):
+                sheet.notes.append(f"{name}, row {row.number} is no record: '{text}'")
             continue
         try:
             sheet.rows.append(Row(name, row.number, columns.fields(row.cells), (), faults.get(row.number)))

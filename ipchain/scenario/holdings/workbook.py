@@ -15,6 +15,7 @@ from ipchain.scenario.yaml.problems import shortened
 
 _SAVE: Final = "save the table as 'CSV UTF-8'"
 _ESCAPED: Final = re.compile(r"_x(00[01][0-9A-F]|005F)_")
+_LONGEST_CELL: Final = 32_767
 _MOST_SHEETS: Final = 100
 
 
@@ -34,9 +35,12 @@ def sheets_of(name: str, parts: Mapping[str, bytes]) -> Iterator[tuple[str, list
     }
     if len(sheets) > _MOST_SHEETS or not sheets.keys() <= parts.keys():
         raise UnreadableRegister(f"{name} lacks a sheet that it names, or has more than {_MOST_SHEETS}", _SAVE)
+    count = 0
     for part, title in sheets.items():
         cells = _Cells(name, shared.strings)
+        cells.count = count
         cells.read(parts[part])
+        count = cells.count
         yield (f"{name}/{shortened(title)}" if len(sheets) > 1 else name), cells.rows
 
 
@@ -69,7 +73,7 @@ class _Cells:
         self._text: list[str] = []
         self._cells: list[str] = []
         self._value = self._type = ""
-        self._row = self._depth = self._count = 0
+        self._row = self._depth = self.count = 0
         self._is_phonetic = False
 
     def read(self, raw: bytes) -> None:
@@ -85,7 +89,7 @@ class _Cells:
                 self._type, self._value = said.get("t", ""), ""
                 if "r" in said and (gap := _column(said["r"].rstrip("0123456789")) - len(self._cells)):
                     self._cells += [""] * gap
-                    self._count += abs(gap)
+                    self.count += abs(gap)
             elif tag == "row":
                 self._row, self._cells = int(said.get("r", self._row + 1)), []
             elif tag == "rPh":
@@ -102,9 +106,11 @@ class _Cells:
         if tag in {"v", "t"}:
             if not self._is_phonetic:
                 self._value += "".join(self._text)
+            if len(self._value) > _LONGEST_CELL:
+                raise UnreadableRegister(f"{self._name} has a cell that is longer than Excel allows", _SAVE)
         elif tag == "c":
             self._cells.append(self._cell() if self._type else self._value)
-            self._count += 1
+            self.count += 1
         elif tag == "row":
             while self._cells and not self._cells[-1]:
                 self._cells.pop()
@@ -112,10 +118,10 @@ class _Cells:
                 self.rows.append(TableRow(self._row, tuple(self._cells), self._row))
         elif tag == "si":
             self.strings.append(_plain(self._value))
-            self._value, self._count = "", self._count + 1
+            self._value, self.count = "", self.count + 1
         elif tag == "rPh":
             self._is_phonetic = False
-        if self._count > MOST_CELLS or len(self.rows) > MOST_ROWS:
+        if self.count > MOST_CELLS or len(self.rows) > MOST_ROWS:
             said = f"{self._name} has more than {MOST_ROWS:,} rows or {MOST_CELLS:,} cells"
             raise UnreadableRegister(said, "take a part of the register")
 
@@ -123,7 +129,9 @@ class _Cells:
         if self._type == "s" and self._value:
             if not self._value.isdecimal() or len(self._value) > 9 or int(self._value) >= len(self._shared):
                 raise UnreadableRegister(f"{self._name}, row {self._row}: the text of a cell is missing", _SAVE)
-            return self._shared[int(self._value)]
+            text = self._shared[int(self._value)]
+            self.count += len(text) // 16  # a shared text takes its room in every row that uses it
+            return text
         if self._type == "b":
             return "TRUE" if self._value == "1" else "FALSE"
         return _plain(self._value)

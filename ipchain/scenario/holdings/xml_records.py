@@ -10,6 +10,7 @@ from ipchain.scenario.holdings.columns import BY_CONTEXT, FIELDS, folded, meanin
 from ipchain.scenario.holdings.records import (
     AND,
     MOST_RECORDS,
+    MOST_ROWS,
     Fields,
     Hints,
     InvalidField,
@@ -65,6 +66,7 @@ _OF_LICENCE: Final = {
 _OTHER_PEOPLE: Final = ("representative", "correspond", "agent", "attorney", "licensor", "nationality", "incorporation")
 _ADDS_UP: Final = frozenset({"classes", "territory", "licence_territory"})
 _MOST_PLACES: Final = 20_000
+_LONGEST_LIST: Final = 10_000
 _MOST_GROUPS: Final = 2_000
 
 
@@ -86,7 +88,7 @@ class XmlReader:
         self._ignored = set(map(_plain, hints.ignore))
         self.sheet: Final = Sheet("", {}, [], [], is_xml=True)
         self._path = [_Place("")]
-        self._places = 0
+        self._places = self._groups = 0
         self._text: list[str] = []
         self._open: list[tuple[Fields, dict[str, int]]] = []
         """The record and the groups that are open, each with the rank of its fields."""
@@ -127,10 +129,16 @@ class XmlReader:
         if field not in fields or place.rank < ranks[field]:
             fields[field], ranks[field] = text, place.rank
         elif field in _ADDS_UP:
-            fields[field] = f"{fields[field]}{AND}{text}"[:10_000]
+            fields[field] = self._added(field, fields[field], text)
         elif place.scope == "record" and place.rank == ranks[field] and text != fields[field] and field != "published":
             why = "the record gives this field twice"
             self._fault = InvalidField(field, f"{fields[field]} / {text}", why, "take one of the two away")
+
+    def _added(self, field: str, earlier: str, text: str) -> str:
+        if len(earlier) > _LONGEST_LIST:
+            self._fault = InvalidField(field, earlier, "the list is too long", "shorten it")
+            return earlier
+        return f"{earlier}{AND}{text}" if earlier else text
 
     def _close_group(self, group: str) -> None:
         fields, _ = self._open.pop()
@@ -139,7 +147,8 @@ class XmlReader:
             fields.setdefault("owner", person)
             fields["role"] = group
         if group == "licensee":
-            self._open[-1][0]["licensee"] = AND.join(filter(None, (self._open[-1][0].get("licensee"), fields["owner"])))
+            licence = self._open[-1][0]
+            licence["licensee"] = self._added("licensee", licence.get("licensee", ""), fields["owner"])
         elif group == "licence":
             self._close_licence(fields)
         else:
@@ -166,8 +175,10 @@ class XmlReader:
         self._count += 1
         self.sheet.rows.append(Row(self._file, self._count, fields, tuple(more), self._fault))
         self._more, self._fault = [], None
-        if len(self.sheet.rows) > MOST_RECORDS:
-            raise UnreadableRegister(f"{self._file} has more than {MOST_RECORDS:,} records", "take a part of it")
+        self._groups += len(more)
+        if len(self.sheet.rows) > MOST_RECORDS or self._groups > MOST_ROWS:
+            said = f"{self._file} has more than {MOST_RECORDS:,} records, or {MOST_ROWS:,} parties and classes"
+            raise UnreadableRegister(said, "take a part of it")
 
     def _new_place(self, parent: _Place, tag: str) -> _Place:
         self._places += 1
