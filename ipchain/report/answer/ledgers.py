@@ -168,7 +168,8 @@ class _Run:
             marked = run.marked(office, unverified=refusal_is_unverified(run, source, office, refused.reason))
             first = say("link-refused", office=marked, reason=reason(refused.reason), **what)
         elif step.id not in self._by_step:
-            first = say("link-not-sent", reason=reason(decided.reason), **what)
+            cause = run.decisions[source.id][1] if run.outcome(source.id) == "refused" else decided
+            first = say("link-not-sent", reason=reason(cause.reason), **what)
         else:
             offices = run.offices(one.sent.to_office for one in self._by_step[step.id])
             first = say("link-entered", offices=offices, took=rounded(at - self._due[step.id]), **what)

@@ -64,10 +64,11 @@ class Box:
 
 @dataclass(slots=True)
 class Drawing:
-    """Everything that the template draws. `paths` are SVG paths with their tone."""
+    """Everything that the template draws. `lines` lie below the boxes and `paths` above; both are SVG with a tone."""
 
     width: int = WIDTH
     height: int = 0
+    lines: list[tuple[str, str]] = field(default_factory=list)
     boxes: list[Box] = field(default_factory=list)
     paths: list[tuple[str, str]] = field(default_factory=list)
     discs: list[Disc] = field(default_factory=list)
@@ -206,8 +207,10 @@ class _Picture:
         return here + (_LANES_APART if there > here else -_LANES_APART) // 2
 
     def _is_named(self, arrow: Arrow, moment: Micros | None) -> bool:
-        """Only the first answer has its word beside it."""
-        return arrow is self._data.arrows[0] and moment == arrow.settled_us
+        """Only the first answer has its word beside it, and only if no other packet is on its way."""
+        first, *others = self._data.arrows
+        is_alone = not others or others[0].sent_us > (first.settled_us or 0)
+        return arrow is first and moment == arrow.settled_us and is_alone
 
     def _x(self, moment: Micros) -> int:
         """The place of a moment, or of the next one that has a place."""
@@ -222,14 +225,14 @@ class _Picture:
             left = x - text_width(text) // (1 if is_end else 2)
             if text != shown and left >= free_from:
                 drawing.labels.append(Label(x, 16, (text,), "time", "end" if is_end else "middle"))
-                drawing.paths.append((f"M{x} 22V{self._bottom}", "grid"))
+                drawing.lines.append((f"M{x} 22V{self._bottom}", "grid"))
                 free_from, shown = x + text_width(text) // 2 + 8, text
 
     def _lanes(self) -> None:
         drawing = self.drawing
         for lane in self._data.lanes:
             y = self._y[lane.name]
-            drawing.paths.append((f"M{LEFT} {y}H{drawing.width - 2}", "lane"))
+            drawing.lines.append((f"M{LEFT} {y}H{drawing.width - 2}", "lane"))
             drawing.labels.append(Label(0, y - 14, wrapped(lane.name, LEFT - 30, 1), "name", "start"))
             offices = wrapped(self._words.listed(map(self._said, lane.offices)), LEFT - 8, 4)
             drawing.labels.append(Label(0, y + 3, offices, "offices", "start"))
@@ -296,7 +299,7 @@ class _Picture:
             drawing.boxes.append(Box(box.x, shade[0], box.width, shade[1], "shade"))
             word = self._word(fault)
             baseline = shade[0] + 16 if others else top + 4
-            drawing.labels.append(Label(box.x + 6, baseline, word, "waiting", "start"))
+            drawing.labels.append(Label(box.x + 6, baseline, word, "in-shade", "start"))
         return y + len(free_from) * (_BAR + 6) + 4
 
     def _bar(self, span: Span, y: int, tone: str) -> Box:
