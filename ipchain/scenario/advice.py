@@ -21,7 +21,7 @@ from ipchain.scenario.expectations import Decision, Limit, Outcome
 from ipchain.scenario.faults import Byzantine, Fault, KeyFault
 from ipchain.scenario.figures import decimal_text, span_text
 from ipchain.scenario.limits import at_most_a_second, most_a_second
-from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import delays_between
 from ipchain.scenario.offices import OfficeProfile
@@ -332,11 +332,11 @@ def _never_tested(top: ParsedMapping, scenario: Scenario, report: ProblemReport)
     by_line = {item.spot.line: item for item in top.items("expect") if isinstance(item, ParsedMapping)}
     for one in scenario.expect:
         check = one.check
-        if not isinstance(check, Limit) or METRICS[check.metric].unavailable:
+        if not isinstance(check, Limit) or ANY_METRIC[check.metric].unavailable:
             continue
         idle = check.of is not None and check.of not in verbs
         nobody_proposes = check.metric in _MOTION_METRICS and "propose" not in verbs
-        nothing_held = METRICS[check.metric].of_holdings and not scenario.holdings
+        nothing_held = ANY_METRIC[check.metric].of_holdings and not scenario.holdings
         if idle or nobody_proposes or nothing_held or (check.metric in _REQUEST_METRICS and not verbs):
             what = f"no step or load with '{check.of}'" if idle else "no request at all"
             what = "no step with 'propose'" if nobody_proposes else "no key 'holdings'" if nothing_held else what

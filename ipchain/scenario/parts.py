@@ -71,6 +71,7 @@ def _part(whole: Scenario, ledger: Ledger) -> Scenario:
     lines = tuple(line for line in network.links if {line.first, line.second} <= set(ledger.offices))
     return replace(
         whole,
+        title=f"{name}: {whole.title}",
         offices=tuple(office for office in whole.offices if office.code in ledger.offices),
         consensus=ledger.consensus,
         governance=ledger.governance,

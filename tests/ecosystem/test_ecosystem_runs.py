@@ -3,8 +3,9 @@
 from fractions import Fraction
 
 import pytest
-from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, outcomes, played, scenario_of, seen, steps
+from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, outcomes, played, scenario_of, seen, steps, text_of
 
+import ipchain
 from ipchain.checkers.verdict import Finding
 from ipchain.ecosystem.relayer import Relayer
 from ipchain.ecosystem.world import Ecosystem
@@ -13,6 +14,7 @@ from ipchain.experiment.runner import run
 from ipchain.identity.purposes import KeyRole
 from ipchain.metrics.packets import Journeys, directions
 from ipchain.names import SECOND
+from ipchain.scenario.loader import parse
 from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario_driver.office_keys import public_half, simulated_network
 from ipchain.trace import (
@@ -231,3 +233,16 @@ def test_what_cannot_play_several_ledgers_says_so():
         played(transport="memory")
     with pytest.raises(UsageError, match="cannot run alone"):
         run(ledgers_of(scenario_of())[0])
+
+
+def test_a_court_binds_its_office_with_one_ledger_too():
+    text = text_of(
+        "offices: {EM: {}, MT: {}, QP: {name: Court, near: EM, role: court}}",
+        steps(FILED, "{freeze: {right: mark, at_office: QP}}", LICENSED.replace("JP", "EM")),
+    )
+    alone = "\n".join(line for line in text.splitlines() if not line.startswith(("ledgers", "links")))
+    result = ipchain.run(parse(alone, "court")[0])
+
+    assert result.ok
+    assert outcomes(result)["licence"] == ("refused", "frozen")
+    assert result.at("30 s").office("MT").state.root == result.at("39 s").office("EM").state.root

@@ -14,6 +14,7 @@ from ipchain.errors import UsageError
 from ipchain.report.charts.lanes import Captions, lay_out, text_width
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.rights import judge
+from ipchain.rights.reasons import REASONS
 
 ASKED = "answers: it-counts\nexpect: [{id: it-counts, outcome: {step: show, is: final}}]"
 
@@ -135,3 +136,12 @@ def test_the_picture_has_an_arrow_for_each_packet_and_no_words_overlap(two_regis
         (a[3], b[3]) for a, b in combinations(boxes, 2) if abs(a[2] - b[2]) < 13 and a[0] < b[1] and b[0] < a[1]
     ] == []
     assert all(left >= 0 and right <= drawing.width for left, right, _, _ in boxes)
+
+
+def test_a_licence_that_was_refused_at_home_is_told_with_that_reason_and_not_as_background_load():
+    stranger = LICENSED.replace("from: ann, to: ben", "from: ben, to: ann")
+    answer = ipchain.run(scenario_of(steps(FILED, EXTENDED, stranger, SHOWN))).answer
+
+    assert "never left" in answer.sentences[0].en
+    assert REASONS["not-owner"][1:] in answer.sentences[0].en
+    assert answer.remarks == ()

@@ -163,7 +163,7 @@ def _placed(run: RunFacts, life: LifeShown) -> Text:
 def _of_nothing(run: RunFacts) -> Text:
     if run.ended != "completed" and run.filings:
         return say("law-cut-short")
-    return say("law-untouched")
+    return say("law-of-the-whole" if run.scenario.ledger else "law-untouched")
 
 
 def _of_split(run: RunFacts, split: Split) -> Text:

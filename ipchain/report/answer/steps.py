@@ -104,7 +104,8 @@ def _doubts(run: RunFacts, step: Step) -> Iterator[Text]:
 
 def refused_load(run: RunFacts) -> Iterator[Text]:
     """The background filings that were refused: a clause for each reason."""
-    load = [one for one in run.requests.values() if not one.is_step and not (one.entry and one.entry.verb == "import")]
+    filings = {event.request for _, event in run.events(Requested) if not event.step and event.verb == "register"}
+    load = [one for one in run.requests.values() if one.id in filings]
     refused = [one.entry for one in load if one.entry and one.entry.outcome == "refused"]
     for code, count in Counter(entry.reason for entry in refused).most_common():
         offices = run.offices(entry.signer for entry in refused if entry.reason == code)
