@@ -51,7 +51,7 @@ def test_a_split_register_raises_the_alarm_although_nothing_promised_broke(more)
 
     assert top(dossier, Words("en")).is_alarm
     assert top(replace(dossier, answer=None), Words("en")).answer == (wording("verdict.holds-but"),)
-    assert english.first.lead == "At 0:10.659 of the run, at Pacifica, Rivana:"
+    assert "At 0:10.659 of the run, at Pacifica, Rivana:" in " ".join((english.first.lead, *english.remarks))
     assert "does not protect against lies" in " ".join(english.remarks)
     assert "不能防范谎言" in " ".join(chinese.remarks)
     for one in told.values():

@@ -96,6 +96,18 @@ def test_an_unverified_rule_is_marked_in_the_answer_on_the_time_line_and_in_the_
     assert (len(cells), [office for office, cell in cells if 'class="doubt"' in cell]) == (11, ["US"])
 
 
+def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_the_life_of_the_right():
+    steps = """\
+  - register: {right: chair, kind: design, at_office: AU, owner: aurora}
+  - oppose: {right: chair, at_office: AU, by: rival, grounds: Not new}
+"""
+    text = f"{HEAD}  rival: {{name: Rival, home: EM}}\noffices: [EM, AU]\nduration: 20 s\nsteps:\n{steps}"
+    shown = page(played(text), "en").decode()
+    for section in ("picture", "story", "rights"):
+        body = shown.partition(f'<section id="{section}"')[2].partition("</section>")[0]
+        assert re.search(r'refused[^<]*(</span>)? <span class="doubt">', body), section
+
+
 def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the_alarm():
     data = played(LIE)
     shown = view(data)
@@ -177,7 +189,7 @@ def test_all_offices_that_there_can_be_stand_apart_and_inside_the_map():
     nowhere = [Place(place.office, 0, 0) for place in places]
     for some in (places, nowhere, nowhere[:2]):
         points = office_map.layout(some).points.values()
-        assert min(dist(*pair) for pair in combinations(points, 2)) > 32
+        assert min(dist(*pair) for pair in combinations(points, 2)) > 26
         assert all(16 < x < office_map.WIDTH - 16 and 16 < y < office_map.HEIGHT - 16 for x, y in points)
     assert len(places) >= 37
 

@@ -15,6 +15,9 @@ from ipchain.report.charts.svg import XY
 from ipchain.report.data.picture import Place
 
 WIDTH, HEIGHT = 720, 340
+NAMED: Final = 14
+"""Up to so many offices have room for labels."""
+
 _MARGIN_X, _MARGIN_Y = 84, 44
 _STRETCH: Final = 1.15
 """The length of a degree of latitude in degrees of longitude: shapes are true at 30 degrees."""
@@ -57,7 +60,7 @@ def layout(places: Sequence[Place]) -> Layout:
     left = (max(xs) + min(xs)) / 2 - WIDTH / 2 / scale
     top = (max(ys) + min(ys)) / 2 + HEIGHT / 2 / scale / _STRETCH
     points = [((x - left) * scale, (top - y) * scale * _STRETCH) for x, y in zip(xs, ys, strict=True)]
-    apart = _apart(points, 80 if len(places) <= 7 else 40)
+    apart = _apart(points, 54 if len(places) <= 7 else 40 if len(places) <= NAMED else 28)
     stride = max(1, round(_DOT_DISTANCE / scale))
     land = "".join(_land(left, top, scale, stride))
     return Layout({one.office: point for one, point in zip(places, apart, strict=True)}, land, round(stride * scale, 1))
@@ -83,18 +86,19 @@ def _land_rows() -> tuple[tuple[int, tuple[tuple[int, int], ...]], ...]:
 
 
 def _apart(points: Sequence[XY], distance: float) -> list[XY]:
-    """Push offices away from each other until they have room. Those of one city first step aside."""
-    xs = [x + place % 3 * 0.7 for place, (x, _) in enumerate(points)]
-    ys = [y + place * 0.03 + place % 2 * 0.7 for place, (_, y) in enumerate(points)]
-    for _ in range(150):
-        crowded = False
+    """Push offices away from each other until they have room. The room grows slowly, so that north stays north."""
+    xs = [x + place % 3 * 0.1 for place, (x, _) in enumerate(points)]  # offices of one city need a direction
+    ys = [y + place * 0.01 + place % 2 * 0.1 for place, (_, y) in enumerate(points)]
+    for turn in range(1, 200):
+        room = distance * min(1, turn / 40)
+        crowded = room < distance
         for one, other in combinations(range(len(xs)), 2):
             dx, dy = xs[other] - xs[one], ys[other] - ys[one]
             gap = sqrt(dx * dx + dy * dy)
-            if gap < distance - 1:
+            if gap < room - 0.5:
                 crowded = True
                 dx, dy = (dx / gap, dy / gap) if gap else (1.0, 0.0)
-                push = (distance - gap) / 2
+                push = (room - gap) / 2
                 xs[one], xs[other] = xs[one] - dx * push, xs[other] + dx * push
                 ys[one], ys[other] = ys[one] - dy * push, ys[other] + dy * push
         xs = [min(max(x, 30), WIDTH - 30) for x in xs]

@@ -31,6 +31,9 @@ AT_ONCE: Final[Micros] = 5 * SECOND
 """A step that takes longer waits, and an office that lacks an older entry is behind."""
 
 SceneKind = Literal["step", "asked", "decided", "fault", "fault-ends", "key", "leader", "date", "split", "end"]
+_ASKED_ABOUT: Final = 3
+"""The rank of the answer's step: above faults and refusals, below a split and the end."""
+
 _Name = tuple[SubjectKind, str]
 
 
@@ -117,7 +120,7 @@ def gather_picture(
         subjects=shown,
         scenes=scenes,
         left_out=len(moments) - len(kept),
-        opening=_opening(scenes, shown, conditions),
+        opening=_opening(scenes, [moment.rank == _ASKED_ABOUT for moment in kept], shown, conditions),
         is_calendar=subjects.is_calendar,
         lacks={one: len(entries - side.entries) for side in (split.sides if split else ()) for one in side.offices},
     )
@@ -168,7 +171,9 @@ class _Subjects:
         is_asked_about = self._topic == "effect" and step.id == self.step
         if step.id in self._acts and (is_asked_about or (self.is_calendar and step.verb != "extend")):
             return "effect", step.id
-        return (("status" if self.is_calendar else "owner"), step.right) if step.right else None
+        return (
+            (("status" if self.is_calendar and step.verb != "assign" else "owner"), step.right) if step.right else None
+        )
 
     def shown(self, moment: _Moment) -> _Name:
         """Once the register has split, every scene shows the split."""
@@ -190,7 +195,7 @@ def _of_steps(story: Story, tracks: Tracks, subjects: _Subjects) -> Iterator[_Mo
     for index, step in enumerate(story.steps):
         if step.due_us is None:
             continue
-        rank = 3 if step.id == subjects.step else int(step.outcome in {"refused", "rejected", "invalid", ""})
+        rank = _ASKED_ABOUT if step.id == subjects.step else int(step.outcome in {"refused", "rejected", "invalid", ""})
         subject, decided = subjects.of_step(step), step.decided_us
         waits = decided is None or decided - step.due_us > AT_ONCE
         if waits:
@@ -296,8 +301,13 @@ def _scene(moment: _Moment, subject: int, story: Story, tracks: Tracks, held: _H
     )
 
 
-def _opening(scenes: Sequence[Scene], subjects: Sequence[Subject], conditions: dict[str, Track]) -> int:
-    """The end of a split; the act or motion that is asked about; else where the offices differ most; else the end."""
+def _opening(
+    scenes: Sequence[Scene], is_asked: Sequence[bool], subjects: Sequence[Subject], conditions: dict[str, Track]
+) -> int:
+    """The end of a split; the act or motion that the time line shows; else where the offices differ most.
+
+    On a tie the answer's step wins. Without trouble and without such a step, it is the end.
+    """
     main = subjects[0]
     own = [place for place, scene in enumerate(scenes) if scene.subject == 0 and scene.kind in {"step", "decided"}]
     if main.kind == "ledger":
@@ -313,5 +323,5 @@ def _opening(scenes: Sequence[Scene], subjects: Sequence[Subject], conditions: d
         troubled = any(change is not None and change.code for change in wrong)
         return 2 * troubled + 2 * (len(owners) > 1) + bool(scene.waiting) + (troubled and bool(scene.behind))
 
-    worst = max(range(len(scenes)), key=lambda place: trouble(scenes[place]))
-    return worst if trouble(scenes[worst]) else len(scenes) - 1
+    scores = [2 * trouble(scene) + asked for scene, asked in zip(scenes, is_asked, strict=True)]
+    return scores.index(max(scores)) if any(scores) else len(scenes) - 1

@@ -122,10 +122,10 @@ def own_in(text: str, language: str, words: Words) -> Markup:
 
 
 def _marked(text: str, words: Words) -> Markup:
-    """The text, with each "(unverified)" set off."""
-    word = words.say("legal.unverified")
-    pieces = re.split(rf" ?[(\uff08]{re.escape(word)}[)\uff09]", escape(_shown(text)))
-    return Markup(' <span class="doubt">{}</span>').format(word).join(map(Markup, pieces))
+    """The text, with each bracket that ends in "unverified" set off."""
+    word = re.escape(words.say("legal.unverified"))
+    bracket = rf" ?[(\uff08]([^()\uff08\uff09<>]*{word})[)\uff09]"
+    return Markup(re.sub(bracket, r' <span class="doubt">\1</span>', str(escape(_shown(text)))))  # noqa: S704 - escaped here
 
 
 def _glossary(bodies: Sequence[Markup], words: Words) -> Part:

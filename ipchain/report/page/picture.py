@@ -1,7 +1,7 @@
 """The picture in words and classes: the map, the list of scenes, and the time line.
 
 Every scene is worked out here. The script only moves these values into the drawing, so the page tells the same without
-it: each scene has its state as a sentence.
+it: each scene has its state as a sentence. Beyond `NAMED` offices, discs carry codes and equal rows are joined.
 """
 
 import json
@@ -12,6 +12,7 @@ from itertools import combinations, groupby
 from typing import Final
 
 from ipchain.report.charts import office_map
+from ipchain.report.charts.office_map import NAMED
 from ipchain.report.charts.svg import XY, fitted, width_of
 from ipchain.report.charts.time_line import Axis
 from ipchain.report.data.legal import ActShown
@@ -26,9 +27,6 @@ from ipchain.report.visible_text import visible_text
 
 ALL_LINES: Final = 5
 """Up to so many offices, the map has every line. Beyond, it has those of the act or the leader, and the faulty ones."""
-
-NAMED: Final = 14
-"""Up to so many offices, the map has names. Beyond, it has codes, and equal rows of the time line are joined."""
 
 _MOST_FAULTY: Final = 12
 _LONGEST_LABEL: Final = 180
@@ -104,14 +102,14 @@ def shows(dossier: RunData, words: Words) -> View | None:
     if picture is None:
         return None
     called, scenes = DisplayNames(dossier.head, words), Scenes(dossier, picture, words)
-    layout = office_map.layout(picture.places)
+    layout, is_named = office_map.layout(picture.places), len(picture.places) <= NAMED
     axis = Axis((dossier.head.calendar, 0), [scene.when for scene in picture.scenes], is_calendar=picture.is_calendar)
     drawn = [_lines(scene, picture, scenes, layout.points) for scene in picture.scenes]
     pairs = sorted({pair for lines in drawn for pair in lines})
     stills = tuple(
         Still(
             scenes.caption(scene),
-            tuple(_on_the_map(office, scene, scenes, words) for office in layout.points),
+            tuple(_on_the_map(office, scene, scenes, words, is_named=is_named) for office in layout.points),
             tuple(lines.get(pair, "absent") for pair in pairs),
             x,
         )
@@ -120,7 +118,7 @@ def shows(dossier: RunData, words: Words) -> View | None:
     question, results = _results(dossier, picture, scenes, words)
     return View(
         layout=layout,
-        is_named=len(picture.places) <= NAMED,
+        is_named=is_named,
         offices=tuple(_offices(layout, stills, called)),
         lines=tuple(office_map.arc(layout.points[one], layout.points[other]) for one, other in pairs),
         stills=stills,
@@ -136,7 +134,7 @@ def shows(dossier: RunData, words: Words) -> View | None:
 # ---- the map ------------------------------------------------------------------------------------
 
 
-def _on_the_map(office: str, scene: Scene, scenes: Scenes, words: Words) -> tuple[str, str, str]:
+def _on_the_map(office: str, scene: Scene, scenes: Scenes, words: Words, *, is_named: bool) -> tuple[str, str, str]:
     look, condition = scenes.look(scenes.subject(scene), office, scene.when), scenes.condition(office, scene.when)
     classes = [f"is-{look.name}", *(("leads",) if office == scene.leader else ())]
     classes += ["waits"] * (office in scene.waiting) + [
@@ -146,17 +144,18 @@ def _on_the_map(office: str, scene: Scene, scenes: Scenes, words: Words) -> tupl
     if not word and office in scene.behind:
         word = words.say("picture.behind", count=scene.behind[office])
     sign = "\N{MULTIPLICATION X}" if condition == "stopped" else look.sign
+    if not is_named:
+        return " ".join(classes), office, ""
     return " ".join(classes), visible_text(sign), fitted(visible_text(word), _LONGEST_LABEL, 11)
 
 
 def _offices(layout: office_map.Layout, stills: Sequence[Still], called: DisplayNames) -> Iterator[Office]:
-    is_named = len(layout.points) <= NAMED
     names = {code: fitted(visible_text(called.office(code)), _LONGEST_LABEL, 13) for code in layout.points}
     widths = {
-        code: max(width_of(name, 13), *(width_of(still.offices[place][2], 11) for still in stills)) if is_named else 20
+        code: max(width_of(name, 13), *(width_of(still.offices[place][2], 11) for still in stills))
         for place, (code, name) in enumerate(names.items())
     }
-    labels = office_map.labels(layout.points, widths, 30 if is_named else 14)
+    labels = office_map.labels(layout.points, widths, 30)
     for code, point in layout.points.items():
         yield Office(code, names[code], point, labels[code])
 
@@ -289,7 +288,7 @@ _QUESTIONS: Final = {"assign": "picture.ask-assign", "license": "picture.ask-lic
 
 def _deal_on(subject: Subject, dossier: RunData) -> ActShown | None:
     """The last assignment of the right that was entered, else the last licence."""
-    acts = () if dossier.legal is None or subject.kind != "owner" else dossier.legal.acts
+    acts = () if dossier.legal is None or dossier.legal.left_out or subject.kind != "owner" else dossier.legal.acts
     deals = [act for act in acts if act.right == subject.name and act.refused is None and act.verb != "extend"]
     return max(reversed(deals), key=lambda act: act.verb == "assign", default=None)
 

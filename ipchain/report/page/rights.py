@@ -9,7 +9,7 @@ from ipchain.report.data.localized import LocalizedText
 from ipchain.report.data.rights import Entered, Life, Waiting
 from ipchain.report.data.run import RunData
 from ipchain.report.page.names import KINDS, DisplayNames, status
-from ipchain.report.page.story import outcome_of
+from ipchain.report.page.story import doubted_steps, outcome_of
 from ipchain.report.page.words import Words
 
 
@@ -28,6 +28,7 @@ class Row:
     because: LocalizedText | None
     status: str
     category: str
+    doubt: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +58,10 @@ def shows(dossier: RunData, words: Words) -> View | None:
     if not rights.lives:
         return None
     called = DisplayNames(dossier.head, words)
-    lives = tuple(_describe(life, f"right-{number}", words, called) for number, life in enumerate(rights.lives, 1))
+    doubted = doubted_steps(dossier)
+    lives = tuple(
+        _describe(life, f"right-{number}", doubted, words, called) for number, life in enumerate(rights.lives, 1)
+    )
     return View(_finding(rights.lives, rights.left_out, words, called), lives, rights.left_out, rights.others)
 
 
@@ -73,10 +77,12 @@ def _finding(lives: tuple[Life, ...], left_out: int, words: Words, called: Displ
     return words.sentences(*dict.fromkeys(told), words.say("rights.more", count=more) if more else "")
 
 
-def _describe(life: Life, anchor: str, words: Words, called: DisplayNames) -> RightView:
+def _describe(life: Life, anchor: str, doubted: frozenset[str], words: Words, called: DisplayNames) -> RightView:
     kind = KINDS.get(life.kind)
     title = life.words or life.id
-    rows = [(entry.at_us, 0, entry.height, entry.index, _entry(entry, words, called)) for entry in life.entries]
+    rows = [
+        (entry.at_us, 0, entry.height, entry.index, _entry(entry, doubted, words, called)) for entry in life.entries
+    ]
     waiting = enumerate(life.waiting)
     rows += [(one.decided_us or one.due_us or 0, 1, 0, place, _waited(one, words, called)) for place, one in waiting]
     return RightView(
@@ -103,7 +109,7 @@ def _facts(life: Life, words: Words, called: DisplayNames) -> Iterator[tuple[str
         yield words.say("rights.fact-status", status=status(state, words)), offices
 
 
-def _entry(entry: Entered, words: Words, called: DisplayNames) -> Row:
+def _entry(entry: Entered, doubted: frozenset[str], words: Words, called: DisplayNames) -> Row:
     key, tone = outcome_of(entry.outcome)
     did = _action_text(entry.verb, entry.details, words, called)
     if entry.details.readers:
@@ -123,6 +129,7 @@ def _entry(entry: Entered, words: Words, called: DisplayNames) -> Row:
         because=entry.reason_said,
         status=status(entry.after, words),
         category=f"{entry.standard} {entry.category}" if entry.category else "",
+        doubt="legal.unverified" if entry.step in doubted else "",
     )
 
 

@@ -12,7 +12,7 @@ from ipchain.report.data.run import RunData
 from ipchain.report.data.story import Taken
 from ipchain.report.data.tracks import Change, Subject, When, change_at
 from ipchain.report.page.names import DisplayNames, phase, status
-from ipchain.report.page.story import outcome_of
+from ipchain.report.page.story import doubted_steps, outcome_of
 from ipchain.report.page.words import Words
 
 CONDITIONS: Final[Mapping[str, tuple[str, str]]] = {
@@ -40,7 +40,8 @@ _CODES: Final[Mapping[str, tuple[str, str, str]]] = {
 """By code of a change: look, sign, and the key of its word."""
 
 _PHASES: Final = {"pending": ("wait", "…"), "protected": ("on", "\N{CHECK MARK}")}
-_MOST_NAMES: Final = 5
+_CONTESTED: Final = frozenset({"challenged", "post-grant-challenge", "in-grace"})
+_MOST_NAMES: Final = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +84,7 @@ class Scenes:
         self._offices = [place.office for place in picture.places]
         self._acts = {act.step: act for act in (dossier.legal.acts if dossier.legal else ())}
         self._steps = {step.id: step for step in dossier.story.steps}
+        self._doubted = doubted_steps(dossier)
         self._lines = {line.step: line for line in (dossier.answer.steps if dossier.answer else ())}
 
     def subject(self, scene: Scene) -> Subject:
@@ -157,7 +159,9 @@ class Scenes:
             return "broken" if code == "1" else "other", code, words.say("picture.ledger", number=code)
         if subject.kind == "effect":
             return "faint" if phase(code) == "protected" else "none", "", status(code, words)
-        return *_PHASES.get(phase(code), ("off", "\N{EN DASH}")), status(code, words)
+        return *_PHASES.get("pending" if code in _CONTESTED else phase(code), ("off", "\N{EN DASH}")), status(
+            code, words
+        )
 
     def bar(self, office: str, when: When) -> Look:
         """What the time line shows: the main subject, and in its colour the condition."""
@@ -205,6 +209,8 @@ class Scenes:
     def _result(self, step: Taken) -> tuple[str, str]:
         """Nothing for a step that simply went through."""
         words, line, (key, tone) = self._words, self._lines.get(step.id), outcome_of(step.outcome)
+        if step.id in self._doubted:
+            return tone, words.say("legal.with-doubt", fact=words.say(key))
         if line is not None and line.tone == "doubt" and tone != "stop":
             return "wait", words.said(line.became)
         return tone, "" if step.outcome in {"final", "jumped", "accepted", "issued"} else words.say(key)
@@ -251,4 +257,6 @@ class Scenes:
         codes = list(offices)
         if len(codes) == len(self._offices) > 2:
             return self._words.say("picture.all-offices", count=len(codes))
+        if len(codes) > max(_MOST_NAMES, len(self._offices) // 2):
+            return self._words.say("picture.most-offices", count=len(codes))
         return self._called.offices(codes) if len(codes) <= _MOST_NAMES else self._words.list(codes)

@@ -1,7 +1,7 @@
 """What became of each request: the steps, faults and ended keys in the order of time."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from ipchain.names import Micros
@@ -10,6 +10,7 @@ from ipchain.report.data.run import RunData
 from ipchain.report.data.story import KeyEnd, Struck, Taken
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.words import Words
+from ipchain.sentences.catalogue import ENGLISH
 
 OUTCOMES: Final[Mapping[str, tuple[str, str]]] = {
     "final": ("story.final", "good"),
@@ -37,7 +38,7 @@ MOST_CAPTIONS: Final = 240
 
 @dataclass(frozen=True, slots=True)
 class Caption:
-    """One row. `answers` are those of single offices; `why` is the author's."""
+    """One row. `answers` are those of single offices; `why` is the author's; `doubt` is the key of a confidence."""
 
     at_us: Micros
     time: str
@@ -48,6 +49,7 @@ class Caption:
     because: LocalizedText | None = None
     answers: tuple[str, ...] = ()
     why: str = ""
+    doubt: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +81,13 @@ def outcome_of(outcome: str) -> tuple[str, str]:
     return OUTCOMES.get(outcome, OUTCOMES[""])
 
 
+def doubted_steps(dossier: RunData) -> frozenset[str]:
+    """The steps whose refusal the answer marks as resting on an unverified rule."""
+    mark = Words(ENGLISH).say("legal.with-doubt", fact="")
+    lines = () if dossier.answer is None else dossier.answer.steps
+    return frozenset(line.step for line in lines if line.tone == "refused" and mark in line.became.en)
+
+
 def _finding(dossier: RunData, words: Words) -> str:
     tones = [outcome_of(step.outcome)[1] for step in dossier.story.steps if step.verb != "jump"]
     load = sum(one.requests for one in dossier.story.background)
@@ -91,18 +100,25 @@ def _finding(dossier: RunData, words: Words) -> str:
 
 
 def _captions(dossier: RunData, words: Words, called: DisplayNames) -> Iterator[Caption]:
-    lines = () if dossier.answer is None else dossier.answer.steps
-    days = {line.step: words.said(line.when) for line in lines}
+    lines, doubted = (
+        {line.step: line for line in (dossier.answer.steps if dossier.answer else ())},
+        doubted_steps(dossier),
+    )
+    is_calendar = any(step.outcome == "jumped" for step in dossier.story.steps)
     for step in dossier.story.steps:
-        time = "" if step.due_us is None else days.get(step.id) or words.time(step.due_us)
-        yield _step(step, time, dossier.head.ended_at_us, words, called)
+        caption, line = _step(step, dossier.head.ended_at_us, words, called), lines.get(step.id)
+        if line is not None and is_calendar:
+            caption = replace(caption, time=words.said(line.when))
+        if line is not None and line.tone == "doubt":
+            caption = replace(caption, answers=(words.said(line.became), *caption.answers))
+        yield replace(caption, doubt="legal.unverified") if step.id in doubted else caption
     for fault in dossier.story.faults:
         yield from _fault(fault, words, called)
     for key in dossier.story.keys:
         yield _key(key, words, called)
 
 
-def _step(step: Taken, time: str, end: Micros, words: Words, called: DisplayNames) -> Caption:
+def _step(step: Taken, end: Micros, words: Words, called: DisplayNames) -> Caption:
     key, tone = outcome_of(step.outcome)
     result = words.say(key)
     if step.due_us is None:
@@ -114,7 +130,7 @@ def _step(step: Taken, time: str, end: Micros, words: Words, called: DisplayName
         by_answer.setdefault(words.say(_ANSWERS.get(answer, "story.ballot-refused")), []).append(office)
     return Caption(
         at_us=end if step.due_us is None else step.due_us,
-        time=time,
+        time="" if step.due_us is None else words.time(step.due_us),
         say=step.say,
         where=called.office(step.office) if step.office else "",
         tone=tone,

@@ -88,7 +88,7 @@ def shows(dossier: RunData, words: Words) -> View:
     called = DisplayNames(dossier.head, words)
     first = _first(dossier, words, called)
     return View(
-        remarks=tuple(_breaks(dossier, _broken(dossier.must_hold), words)),
+        remarks=tuple(_breaks(dossier, _broken(dossier.must_hold), words, called)),
         first=first,
         calm=() if first is not None else tuple(_no_failure(dossier, words, called)),
         blocks=tuple(_blocks(dossier, words, called)),
@@ -156,10 +156,14 @@ def _broken(held: MustHold) -> tuple[Shown, ...]:
     return tuple(sorted(seen, key=lambda one: (one.first_bad_us is None, one.first_bad_us or 0)))
 
 
-def _breaks(dossier: RunData, broken: Sequence[Shown], words: Words) -> Iterator[str]:
+def _breaks(dossier: RunData, broken: Sequence[Shown], words: Words, called: DisplayNames) -> Iterator[str]:
     """The guarantees that broke, and why the model did not promise them. The first is told in full elsewhere."""
-    if any(check.id == "same-ledger" for check in broken):
-        yield words.say("verdict.split")
+    for check in broken:
+        if check.id == "same-ledger":
+            lead = "" if check is broken[0] else _lead(dossier, check, words, called)
+            yield words.sentences(lead, words.say("verdict.split"))
+        elif check.kind == "violates" and check is not broken[0]:
+            yield words.sentences(_lead(dossier, check, words, called), words.said(check.observed))
     if broken[1:]:
         yield words.say("verdict.broke-too", count=len(broken[1:]))
     if broken and any(fault.kind == "byzantine" and fault.began_us is not None for fault in dossier.story.faults):
