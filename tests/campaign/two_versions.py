@@ -100,6 +100,7 @@ def upgrade(other, start, stop):
     assert start("US", other, "new").wait(TIMEOUT_S) == 2
     assert "unknown key 'law'" in Path("US.log").read_text()
 
+    shutil.copy(data / "life", "snapshot")  # with a lower start number, no peer would even read its frames
     shutil.rmtree(data)
     Path("snapshot").rename(data)
     start("US", other)
