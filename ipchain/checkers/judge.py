@@ -13,6 +13,7 @@ from ipchain.checkers.due_dates import DueDates
 from ipchain.checkers.ended_keys import KeysEndInTime
 from ipchain.checkers.eventually import EventuallyChecker
 from ipchain.checkers.faults_strike import FaultsStrike
+from ipchain.checkers.following import FitsChecker
 from ipchain.checkers.guarantees import GuaranteeChecker, when_of
 from ipchain.checkers.hotstuff_rules import HotStuffOrder, HotStuffRules
 from ipchain.checkers.law_expectations import ConfidentialChecker, DealChecker, LegalEffectChecker, SettlesChecker
@@ -55,6 +56,7 @@ from ipchain.scenario.expectations import (
     Power,
     is_needed,
 )
+from ipchain.scenario.following import Fits
 from ipchain.scenario.guarantees import (
     ON_SIGNATURES,
     ON_STRIKES,
@@ -290,6 +292,8 @@ def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, n
             return SettlesChecker(expectation)
         case ReadBy():
             return ConfidentialChecker(expectation)
+        case Fits():
+            return FitsChecker(expectation, scenario.whole)
         case _:
             assert_never(expectation.check)
 

@@ -6,9 +6,12 @@ Source of the rules for expiry and answers: Cosmos IBC, ICS-004 (a timeout is pr
 from collections.abc import Callable, Mapping
 from typing import Final
 
+from ipchain.checkers.following import FollowsByItsTest
+from ipchain.checkers.identities import OneIdentifier, RevokedEverywhere
 from ipchain.checkers.title import TAKES_EFFECT
 from ipchain.checkers.verdict import CheckCount, Guarantee, Record, say
 from ipchain.consensus.catalogue import MODELS
+from ipchain.interop.packets import NEVER_EXPIRES
 from ipchain.names import MINUTE, Micros, OfficeId
 from ipchain.scenario.faults import RelayFault
 from ipchain.scenario.ledgers import block_time_us
@@ -193,7 +196,8 @@ class ExpiryKept(_OverLedgers):
         assert type(event) is OnLedger
         seen = event.seen
         if type(seen) is PacketSent:
-            self._expires_at[seen.packet] = seen.ledger_time + self._links[seen.link].expires_us
+            lasts_us = NEVER_EXPIRES if seen.kind in {"key", "holder"} else self._links[seen.link].expires_us
+            self._expires_at[seen.packet] = seen.ledger_time + lasts_us
         elif type(seen) is PacketTaken and (expires_at := self._expires_at.get(seen.packet)) is not None:
             self.tally.checks += 1
             if seen.reason == TOO_LATE:
@@ -267,6 +271,16 @@ class MembersVouch(_OverLedgers):
 
 
 OVER_LEDGERS: Final[Mapping[str, Callable[[Scenario], Guarantee]]] = {
-    guarantee.name: guarantee for guarantee in (OneTitle, NothingLostBetween, TakenOnce, ExpiryKept, MembersVouch)
+    guarantee.name: guarantee
+    for guarantee in (
+        OneTitle,
+        NothingLostBetween,
+        TakenOnce,
+        ExpiryKept,
+        MembersVouch,
+        FollowsByItsTest,
+        RevokedEverywhere,
+        OneIdentifier,
+    )
 }
 """The guarantees by name, in the order of reports."""

@@ -4,16 +4,20 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Literal
 
+from ipchain.checkers.following import FitsChecker
 from ipchain.checkers.guarantees import GuaranteeChecker, when_of
+from ipchain.checkers.identities import RegistryLimit
 from ipchain.checkers.limit import LimitChecker
 from ipchain.checkers.links import OVER_LEDGERS
 from ipchain.checkers.outcome import OutcomeChecker
 from ipchain.checkers.verdict import Checker, Finding, Verdict, say
+from ipchain.metrics.identities import REGISTRY_DEFINITIONS
 from ipchain.metrics.packets import gauge_of
 from ipchain.scenario.expectations import Always, Expectation, Limit
+from ipchain.scenario.following import Fits
 from ipchain.scenario.guarantees import promises
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import is_judged_on, ledgers_of
+from ipchain.scenario.parts import is_judged_on, ledgers_of, link_guarantees
 
 
 def checkers_over_ledgers(scenario: Scenario) -> tuple[Checker, ...]:
@@ -23,7 +27,7 @@ def checkers_over_ledgers(scenario: Scenario) -> tuple[Checker, ...]:
     named = {one.check.guarantee for one in written if isinstance(one.check, Always) and when_of(one).is_always}
     # A link is as good as the ledgers at its ends.
     severity: Literal["must", "should"] = "must" if all(map(promises, ledgers_of(scenario))) else "should"
-    built_in = [make for name, make in OVER_LEDGERS.items() if scenario.built_in and name not in named]
+    built_in = [OVER_LEDGERS[name] for name in link_guarantees(scenario) if scenario.built_in and name not in named]
     return (
         *(_checker(one, scenario) for one in written),
         *(GuaranteeChecker(make(scenario), severity=severity) for make in built_in),
@@ -34,6 +38,10 @@ def _checker(expectation: Expectation, scenario: Scenario) -> Checker:
     check = expectation.check
     if isinstance(check, Always):
         return GuaranteeChecker(OVER_LEDGERS[check.guarantee](scenario), expectation)
+    if isinstance(check, Fits):
+        return FitsChecker(expectation, scenario)
+    if isinstance(check, Limit) and check.metric in REGISTRY_DEFINITIONS:
+        return RegistryLimit(expectation, scenario)
     if isinstance(check, Limit):
         return LimitChecker(expectation, gauge_of(check.metric))
     return OutcomeChecker(expectation)

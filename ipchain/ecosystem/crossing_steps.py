@@ -7,13 +7,14 @@ judged it. An extension is decided when the requesting office has all answers, b
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
+from ipchain.governance.motions import ExpelOffice, SuspendOffice
 from ipchain.interop.packets import Send
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.ledgers import link_between
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import local_part, offices_abroad
-from ipchain.scenario.steps import Extend, License, Recognise, Step
+from ipchain.scenario.steps import Extend, License, Propose, Recognise, Step
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.trace import (
     EntryExecuted,
@@ -71,7 +72,10 @@ class CrossingSteps:
         """Submit the packets of a step that is due."""
         act = step.act
         assert isinstance(act, Extend | Recognise), act
-        source = self._by_id[act.entry_of] if isinstance(act, Recognise) else step
+        source = self._by_id[act.source] if isinstance(act, Recognise) else step
+        if isinstance(source.act, Propose):
+            self._show_decision(step, act.at_office, source, now)
+            return
         assert isinstance(source.act, Extend | License), source
         right, driver = source.act.right, self._drivers[source.ledger]
         self._record(now, Requested(step.id, True, act.at_office, step.verb, right, now))
@@ -85,6 +89,20 @@ class CrossingSteps:
             self._sends[reference] = (self._crossings[step.id], office)
             driver.submit(now, source.act.at_office, reference, send, "send", right)
 
+    def _show_decision(self, step: Step, office: OfficeId, proposal: Step, now: Micros) -> None:
+        """The proposer sends it; or another member, if a motion of the file is against the proposer."""
+        assert isinstance(proposal.act, Propose), proposal
+        motions = (one.act.content for one in self._scenario.steps if isinstance(one.act, Propose))
+        accused = {one.office for one in motions if isinstance(one, SuspendOffice | ExpelOffice)}
+        members = next(one.consensus.members for one in self._scenario.ledgers if one.name == proposal.ledger)
+        sender = min((proposal.act.at_office, *members), key=accused.__contains__)
+        self._record(now, Requested(step.id, True, office, step.verb, proposal.id, now))
+        self._reached(now, step.id, "submitted")
+        send = Send(self._link(proposal.ledger, step.ledger), "decision", to_office=office, entry=proposal.id)
+        reference = f"{step.id}/to/{office}"
+        self._sends[reference] = (self._crossings[step.id], office)
+        self._drivers[proposal.ledger].submit(now, sender, reference, send, "send", "")
+
     def _entry_of(self, step: Step) -> str:
         """Empty while the step has made no entry, so that the sending ledger refuses."""
         return self._entries.get(step.id, "")
@@ -96,6 +114,7 @@ class CrossingSteps:
 
     def _link_to(self, here: str, office: OfficeId) -> str:
         theirs = [ledger.name for ledger in self._scenario.ledgers if office in ledger.offices]
+        theirs.sort(key=self._scenario.registry.__eq__)
         return next(link.id for there in theirs if (link := link_between(self._scenario.links, here, there)))
 
     def _observe(self, now: Micros, event: Event) -> None:

@@ -32,6 +32,9 @@ def links_of(ledger: str, parts: Mapping[str, Scenario], verifiers: Mapping[str,
             verifier=verifiers[peer.ledger],
             network=simulated_network(peer),
             expires_us=link.expires_us,
+            follows=link.followed_by(ledger),
+            registry=peer.registry if peer.registry in link.between else "",
+            registered=tuple(one.code for one in peer.offices if one in parts[ledger].offices),
         )
         for link in parts[ledger].whole.links
         if ledger in link.between

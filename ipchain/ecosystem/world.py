@@ -16,10 +16,12 @@ import msgspec
 from ipchain.ecosystem.crossing_steps import CrossingSteps
 from ipchain.ecosystem.ends import End, links_of
 from ipchain.ecosystem.relayer import Relayer
+from ipchain.ecosystem.shared_keys import SharedKeys
 from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.faults import Fault, RelayFault
+from ipchain.scenario.identities import HOLDER_VERBS
 from ipchain.scenario.ledgers import LedgerLink
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import delays_between
@@ -93,6 +95,8 @@ class Ecosystem:
         }
         drivers = {name: world.driver for name, world in self.worlds.items()}
         self._crossing = CrossingSteps(scenario, drivers, self.trace.record, self._reached)
+        if scenario.registry:
+            self.worlds[scenario.registry].trace.listen(SharedKeys(scenario, self.worlds, drivers).listeners)
         self._relayers: dict[str, tuple[Relayer, ...]] = {}
         for link in scenario.links:
             first, second = (
@@ -229,7 +233,11 @@ class Ecosystem:
 
     def _seen_on(self, ledger: str, now: Micros, event: Event) -> None:
         """Every office records the same; keep the first, and any that differs. The background load is left out."""
-        if type(event) is EntryExecuted and (event.verb in _AT_THE_BORDER or not self._is_named(event.right)):
+        if (
+            type(event) is EntryExecuted
+            and event.verb not in HOLDER_VERBS
+            and (event.verb in _AT_THE_BORDER or not self._is_named(event.right))
+        ):
             return
         assert isinstance(event, SeenOnLedger)
         key = (ledger, msgspec.msgpack.encode(msgspec.structs.replace(event, office=_NOBODY)))

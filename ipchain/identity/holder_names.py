@@ -22,7 +22,7 @@ _LEGAL_FORMS: Final = {
     "pty": ("proprietary limited", "pty limited", "pty ltd"),
     "llc": (
         "limited liability company", "llc", "obshchestvo s ogranichennoy otvetstvennostyu", "ooo",
-        "gesellschaft mit beschrankter haftung", "gesellschaft mit beschraenkter haftung", "gmbh",
+        "gesellschaft mit beschrankter haftung", "gesellschaft mit beschraenkter haftung", "gmbh", "gmbkh",
         "societe a responsabilite limitee", "sarl", "srl", "sp z oo",
     ),
     "jsc": (

@@ -23,7 +23,7 @@ MOST_COMPARED: Final = 64
 """A spelling is compared with the newest records under each of its keys, so that the cost of an entry has a bound."""
 
 
-class Enrol(Struct, frozen=True, array_like=True, tag=290):
+class Enrol(Struct, frozen=True, array_like=True, tag=252):
     """A new record. `party` is the holder's name in the office's own register; it has no part in the matching."""
 
     record: str
@@ -31,14 +31,14 @@ class Enrol(Struct, frozen=True, array_like=True, tag=290):
     spelling: Spelling
 
 
-class Merge(Struct, frozen=True, array_like=True, tag=291):
+class Merge(Struct, frozen=True, array_like=True, tag=253):
     """The holders of these two records are one. The older identifier stays."""
 
     first: str
     second: str
 
 
-class Split(Struct, frozen=True, array_like=True, tag=292):
+class Split(Struct, frozen=True, array_like=True, tag=254):
     """These records are not the holder that they stand under, but one of their own."""
 
     records: tuple[str, ...]

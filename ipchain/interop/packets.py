@@ -37,7 +37,7 @@ class Signers(Struct, frozen=True, array_like=True):
     keys: tuple[tuple[OfficeId, bytes], ...] = ()
 
 
-class Decision(Struct, frozen=True, array_like=True, tag=293):
+class Decision(Struct, frozen=True, array_like=True, tag=287):
     """A motion that took effect at the sender, as its `place`-th. `members` is their number when it was proposed."""
 
     motion: str
@@ -48,7 +48,7 @@ class Decision(Struct, frozen=True, array_like=True, tag=293):
     no: tuple[OfficeId, ...]
 
 
-class KeyNotice(Struct, frozen=True, array_like=True, tag=294):
+class KeyNotice(Struct, frozen=True, array_like=True, tag=288):
     """The registry's `version`-th change left the event key `valid`, and `revoked` one. Either may be empty."""
 
     office: OfficeId
@@ -57,7 +57,7 @@ class KeyNotice(Struct, frozen=True, array_like=True, tag=294):
     revoked: bytes
 
 
-class HolderNotice(Struct, frozen=True, array_like=True, tag=295):
+class HolderNotice(Struct, frozen=True, array_like=True, tag=289):
     """Records of the registry that are new, or have a new identifier."""
 
     records: tuple[HolderRecord, ...]

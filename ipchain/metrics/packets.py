@@ -8,6 +8,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.interop.layers import Family, Handed, Layer, Passed, layer_of, pass_rates
+from ipchain.metrics.identities import REGISTRY_DEFINITIONS, measure_registry
 from ipchain.metrics.metric import Cut, Figure, Measurement, MetricFold, Sample, chosen, of_samples
 from ipchain.metrics.table import DEFINITIONS, Definition
 from ipchain.names import Micros, OfficeId
@@ -106,10 +107,15 @@ def _legal_gap(one: Journey) -> int | None:
     return None if one.taken_at is None or one.sent.kind != "licence" else int(one.is_legal_gap)
 
 
+def _followed(one: Journey) -> int | None:
+    return _recognised(one) if one.sent.kind == "decision" else None
+
+
 _VALUES: Final[Mapping[str, Callable[[Journey], int | None]]] = {
     "recognised": _recognised,
     "crossing_time": _crossing_time,
     "legal_gap": _legal_gap,
+    "followed": _followed,
 }
 """What one packet adds to each metric; None for no sample."""
 
@@ -126,6 +132,12 @@ LINK_DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
             ("median", "p95", "mean", "min", "max"),
             _SOURCE,
         ),
+        "followed": Definition(
+            "Of the decisions that the other ledger answered, the share that it followed.",
+            "share",
+            ("mean",),
+            "docs/following.md",
+        ),
         "legal_gap": Definition(
             "Licences on record at the sender that the office they were shown to refused, late ones too.",
             "licences",
@@ -135,7 +147,9 @@ LINK_DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
     }
 )
 
-ANY_DEFINITION: Final[Mapping[str, Definition]] = MappingProxyType({**DEFINITIONS, **LINK_DEFINITIONS})
+ANY_DEFINITION: Final[Mapping[str, Definition]] = MappingProxyType(
+    {**DEFINITIONS, **LINK_DEFINITIONS, **REGISTRY_DEFINITIONS}
+)
 
 
 def figure_of(metric: str, journeys: Iterable[Journey], stat: str, cut: Cut) -> Figure:
@@ -154,7 +168,7 @@ def gauge_of(metric: str) -> MetricFold:
     return MetricFold(journeys, lambda stat, cut: figure_of(metric, journeys, stat, cut))
 
 
-def measure_links(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
+def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
     """The metrics of all links together. `detail` has each metric's own statistic for each direction."""
     journeys = Journeys(records)
     cut = Cut(((scenario.warm_up_us, journeys.end + 1),), journeys.end)
@@ -171,7 +185,7 @@ def measure_links(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -
         measured.append(
             Measurement(name, definition.unit, definition.sentence, definition.source, samples, stats, detail)
         )
-    return tuple(measured)
+    return (*measured, *measure_registry(scenario, records))
 
 
 @dataclass(frozen=True, slots=True)

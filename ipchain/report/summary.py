@@ -23,6 +23,7 @@ from ipchain.report.answer.compose import answer_of
 from ipchain.report.answer.ledgers import answer_of_ledgers
 from ipchain.report.answer.model import Answer
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, links_measured
+from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, fits_measured, registry_measured
 from ipchain.report.visible_text import json_visible
 from ipchain.scenario.guarantees import byzantine_offices, promises
 from ipchain.scenario.model import Scenario
@@ -187,6 +188,8 @@ class Summary(Struct, frozen=True, kw_only=True):
     answer: Annotated[Answer | None, Meta(description="what happened; null in runs of the first release")] = None
     ledgers: Annotated[tuple[LedgerRun, ...], Meta(description="empty for one ledger")] = ()
     links: Annotated[tuple[LinkMeasured, ...], Meta(description="both directions of each link between ledgers")] = ()
+    fits: Annotated[tuple[FitMeasured, ...], Meta(description="how well the constitutions of the ledgers fit")] = ()
+    registry: Annotated[RegistryMeasured | None, Meta(description="null without a registry of identities")] = None
     made_from: MadeFrom
     verdict: VerdictWord
     strict: Annotated[bool, Meta(description="true when every 'should' was judged as a 'must'")]
@@ -298,6 +301,8 @@ def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summ
         answer=answer_of_ledgers(result, answers) if answers else answer_of(result),
         ledgers=tuple(map(_ledger_run, result.parts.values())),
         links=links_measured(result),
+        fits=fits_measured(result),
+        registry=registry_measured(result),
         made_from=origin,
         verdict=WORDS[result.finding] if result.verdicts else "nothing-to-judge",
         strict=result.strict,

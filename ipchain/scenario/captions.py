@@ -40,6 +40,7 @@ from ipchain.scenario.faults import (
     TargetRole,
 )
 from ipchain.scenario.figures import decimal_text, share_text, span_text, term_text
+from ipchain.scenario.identities import Correction, Enrol
 from ipchain.scenario.steps import (
     Assign,
     Certify,
@@ -87,7 +88,11 @@ def _step(verb: str, act: StepAction, names: Names) -> Sentence:
         case Extend():
             return _say("extended", right=act.right, offices=names.of_offices(act.to))
         case Recognise():
-            return _say("recognises", office=office, step=act.entry_of)
+            return _say("recognises" if act.entry_of else "recognises-decision", office=office, step=act.source)
+        case Enrol():
+            return _say("enrols", office=office, name=act.name)
+        case Correction():
+            return _say(f"asks-{verb}", office=office, records=tuple(f'"{name}"' for name in act.enrolments))
         case Assign():
             return _say(
                 "assigns" if act.share == 1 else "assigns-share",

@@ -28,6 +28,7 @@ _SALE = "assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}
 _INVENTED = "offices:\n  EM: {}\n  RU: {}\n  AU: {}\n  QX: {name: Examplia, near: SG}\n"
 _LIE = "faults:\n  - {{at: 1 min, for: 1 min, byzantine: {{office: {office}, behaviour: censor}}}}"
 _TWO = "ledgers:\n  west: {offices: [EM, RU]}\n  east: {offices: [RU, AU]}\n"
+_REGISTRY = "ledgers:\n  west: {offices: [EM, RU]}\n  ids: {offices: [EM, RU, AU], role: registry}\n"
 _EQUIVOCATION = "faults:\n  - {at: 1 min, for: 1 min, byzantine: {office: QX, behaviour: equivocate}}"
 
 
@@ -435,6 +436,13 @@ CODES: Final[Mapping[str, Page]] = {
         "valid for longer than one block takes.",
         f"{_TWO}links: [{{between: [west, east], signatures: 3}}]",
         f"{_TWO}links: [{{between: [west, east], signatures: 2}}]",
+    ),
+    "E610": Page(
+        "a registry that cannot serve all ledgers",
+        "A ledger with 'role: registry' needs a link to every other ledger. No single office may order its entries,\n"
+        "sign for it, or decide for it.",
+        f"{_REGISTRY}links: []",
+        f"{_REGISTRY}links: [{{between: [west, ids]}}]",
     ),
     "E690": Page(
         "a word that is not available yet",

@@ -41,6 +41,7 @@ from ipchain.scenario.binding import (
 )
 from ipchain.scenario.comparison import where_of
 from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text
+from ipchain.scenario.following import FITS, Fits
 from ipchain.scenario.governance import DECISIONS, OFFICES_OR_NONE, distinct_offices
 from ipchain.scenario.law_expectations import LAW_CHECKS, LawCheck
 from ipchain.scenario.metric_words import ANY_METRIC, STATS
@@ -145,7 +146,7 @@ class Power:
 
 CheckKind = Literal[
     "always", "never", "outcome", "eventually", "at_end", "limit", "decision", "power", "violates",
-    "legal_effect", "deal", "settles", "confidential",
+    "legal_effect", "deal", "settles", "confidential", "fits",
 ]  # fmt: skip
 
 
@@ -184,7 +185,7 @@ class Expectation:
 
     id: str
     kind: CheckKind
-    check: Always | Outcome | Eventually | AtEnd | Limit | Decision | Power | LawCheck
+    check: Always | Outcome | Eventually | AtEnd | Limit | Decision | Power | Fits | LawCheck
     severity: Literal["must", "should"]
     workstream: str
     why: str
@@ -239,9 +240,12 @@ LINK_GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(
         "taken-once": "no packet is taken or settled twice",
         "expiry-kept": "nothing takes effect after its expiry, and only the receiver says that it is too late",
         "members-vouch": "a proof counts only if enough of the sender's members signed it",
+        "follows-by-its-test": "a ledger follows exactly those decisions of another that pass its test",
+        "revoked-everywhere": "a key that the registry revoked ends on every ledger that hears of it",
+        "one-identifier": "every ledger knows a holder under the registry's identifier",
     }
 )
-"""The guarantees over several ledgers. They are built in where a scenario has `ledgers`."""
+"""The guarantees over several ledgers. They are built in where a scenario has `ledgers`, and what they are about."""
 
 ANY_GUARANTEE: Final[Mapping[str, str]] = MappingProxyType({**GUARANTEES, **LINK_GUARANTEES})
 
@@ -276,7 +280,9 @@ _TIMED: Final = frozenset({"outcome", "eventually"})
 _FRAMES: Final = ("during", "after", "outside_faults")
 _NOT_BESIDE: Final[Mapping[str, tuple[str, ...]]] = {
     "eventually": ("during", "outside_faults"),
-    **dict.fromkeys(("at_end", "decision", "power", "legal_effect", "deal", "settles", "confidential"), _FRAMES),
+    **dict.fromkeys(
+        ("at_end", "decision", "power", "fits", "legal_effect", "deal", "settles", "confidential"), _FRAMES
+    ),
 }
 """The time frames that a check cannot have, because it judges one result, the end state or the whole run."""
 _OF_BEFORE: Final = re.compile(r"(\d{1,6}(?:\.\d{1,3})?\s*%)\s+of\s+before", re.ASCII)
@@ -724,6 +730,7 @@ CHECK: Final = Choice(
             Key("min_to_decide", Scalar("whole"), "fewer offices cannot decide"),
             check=_check_power,
         ),
+        FITS,
         *LAW_CHECKS,
         Key(
             "violates",

@@ -18,15 +18,16 @@ from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.scenario.comparison import Choice, describe_comparison
 from ipchain.scenario.error_pages import CODES
-from ipchain.scenario.expectations import LINK_GUARANTEES, Always, Expectation
+from ipchain.scenario.expectations import Always, Expectation
 from ipchain.scenario.faults import Fault
 from ipchain.scenario.figures import clock_text, decimal_text, joined, number_word, span_text
+from ipchain.scenario.fit_forecast import describe_fits
 from ipchain.scenario.guarantees import built_in_guarantees
 from ipchain.scenario.lexicon import LEXICON, reasons
 from ipchain.scenario.lexicon import Entry as WordEntry
 from ipchain.scenario.loader import cell_of, text_of
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import ledgers_of, link_guarantees
 from ipchain.scenario.steps import Load, Step
 from ipchain.scenario.times import earliest_moments
 from ipchain.scenario.vote_forecast import describe_ballots, describe_constitution, is_governed
@@ -61,7 +62,8 @@ def describe_votes(scenario: Scenario) -> tuple[str, ...]:
 
 def _told(scenario: Scenario) -> tuple[str, ...]:
     if scenario.ledgers:
-        return tuple(f"{part.ledger}: {sentence}" for part in ledgers_of(scenario) for sentence in _told(part))
+        own = (f"{part.ledger}: {sentence}" for part in ledgers_of(scenario) for sentence in _told(part))
+        return (*own, *describe_fits(scenario))
     return (*describe_constitution(scenario), *describe_ballots(scenario)) if is_governed(scenario) else ()
 
 
@@ -256,7 +258,7 @@ def _checks(scenario: Scenario) -> Iterator[str]:
         return
     written = [number for number, one in enumerate(scenario.expect, 1) if _is_built_in(one)]
     built_in = len({name for part in ledgers_of(scenario) for name in built_in_guarantees(part)})
-    built_in += len(LINK_GUARANTEES) if scenario.ledgers else 0
+    built_in += len(link_guarantees(scenario))
     more = built_in - len({one.check for one in scenario.expect if _is_built_in(one)})
     also = f"Also checked without being asked: {number_word(more)} more built-in guarantees"
     if not written:

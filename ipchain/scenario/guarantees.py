@@ -31,7 +31,8 @@ ON_KEYS: Final = "keys-end-in-time"
 
 
 def changes_keys(scenario: Scenario) -> bool:
-    """True when a step or a fault changes a key of an office."""
+    """True when a step or a fault changes a key of an office; with a registry, on any ledger."""
+    scenario = scenario.whole if scenario.registry else scenario
     return any(isinstance(step.act, RotateKey | NewStore) for step in scenario.steps) or any(
         isinstance(fault.what, KeyFault) for fault in scenario.faults
     )

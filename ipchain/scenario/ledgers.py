@@ -8,6 +8,8 @@ from dataclasses import dataclass, replace
 from typing import Final, Literal
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.governance.constitution import DecisionKind
+from ipchain.governance.fit import Test
 from ipchain.names import MINUTE, Micros, OfficeId
 from ipchain.scenario.binding import (
     ByForm,
@@ -23,7 +25,9 @@ from ipchain.scenario.binding import (
 )
 from ipchain.scenario.consensus import CONSENSUS, MODEL_WORDS, Consensus, consensus_lines
 from ipchain.scenario.figures import span_text
+from ipchain.scenario.following import FOLLOWS, Follows
 from ipchain.scenario.governance import GOVERNANCE, GOVERNANCE_WORDS, Governance, governance_lines
+from ipchain.scenario.identities import ROLE
 from ipchain.scenario.network import Network, delays_between
 from ipchain.scenario.offices import OfficeProfile
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport
@@ -44,6 +48,7 @@ class Ledger:
     offices: tuple[OfficeId, ...]
     consensus: Consensus
     governance: Governance
+    is_registry: bool = False
 
     @property
     def quorum(self) -> int:
@@ -62,6 +67,11 @@ class LedgerLink:
     relayers: int = 2
     expires_us: Micros = 2 * MINUTE
     line: int = 0
+    follows: tuple[Follows, ...] = ()
+
+    def followed_by(self, ledger: str) -> tuple[tuple[DecisionKind, Test], ...]:
+        """The kinds of decision of the other end that this ledger follows, each with its test."""
+        return tuple((kind, one.test) for one in self.follows if one.ledger == ledger for kind in one.decisions)
 
     def peer_of(self, ledger: str) -> str:
         """The ledger at the other end."""
@@ -95,6 +105,7 @@ LEDGER: Final = Group(
             "how its offices decide about themselves",
             default="the scenario's",
         ),
+        ROLE,
     ),
 )
 
@@ -118,6 +129,7 @@ LINK: Final = Group(
         ),
         Key("relayers", Scalar("whole"), "how many carry its packets; one that works is enough", always=True),
         Key("expires", Scalar("duration"), "how long a packet is valid, by the receiver's ledger time", always=True),
+        FOLLOWS,
     ),
     value=LedgerLink,
 )
@@ -234,6 +246,8 @@ def ledger_lines(ledgers: Iterable[Ledger], links: Sequence[LedgerLink]) -> Iter
         path = f"ledgers.{ledger.name}"
         yield Line(f"  {quoted(ledger.name)}:", path)
         yield Line(f"    offices: {flow(ledger.offices)}", f"{path}.offices")
+        if ledger.is_registry:
+            yield Line("    role: registry", f"{path}.role")
         for line in (*consensus_lines(ledger.consensus, len(ledger.offices)), *governance_lines(ledger.governance)):
             yield replace(line, text=f"    {line.text}", path=line.path and f"{path}.{line.path}")
     yield Line("links:" if links else "links: []")

@@ -35,7 +35,9 @@ from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import parse_expectations
 from ipchain.scenario.faults import check_behaviours, parse_chaos, parse_faults
 from ipchain.scenario.files import Found, NotReadable, ScenarioText, find, from_text, no_neighbour, recording
+from ipchain.scenario.following import check_following
 from ipchain.scenario.governance import parse_governance, with_observers
+from ipchain.scenario.identities import check_holder_steps, registries_in
 from ipchain.scenario.law_editions import FIRST_EDITION, InvalidLaw, UnknownEdition, installed_law, profiles_under
 from ipchain.scenario.ledgers import Ledger, block_time_us, check_links, parse_links, parse_seats
 from ipchain.scenario.limits import check_caps
@@ -47,6 +49,7 @@ from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
 from ipchain.scenario.placement import ALL_LEDGERS, SECTIONS, Placement, check_one_ledger
 from ipchain.scenario.reader import read
 from ipchain.scenario.references import check_comparison, check_references
+from ipchain.scenario.registry_rules import check_registry
 from ipchain.scenario.repair import repaired_tree
 from ipchain.scenario.requirements import requirement
 from ipchain.scenario.steps import parse_load, parse_steps
@@ -283,6 +286,7 @@ def _fetched(leaf: Leaf, found: Found, report: ProblemReport) -> bytes | None:
 
 def _scenario(top: ParsedMapping, found: Found, report: ProblemReport, *, allow_large: bool) -> Scenario:
     """Build the scenario from the valid parts of the file, and report the rest."""
+    check_holder_steps(top, report)
     if "ledgers" in top.key_positions:
         scenario = _of_several_ledgers(top, found, report)
     else:
@@ -313,6 +317,7 @@ def _of_several_ledgers(top: ParsedMapping, found: Found, report: ProblemReport)
     check_references(top, offices, report, {})
     seats = parse_seats(top, offices, report)
     links = parse_links(top, seats, Context(report, offices))
+    check_following(top, seats, report)
     if has_errors(report.problems):
         return whole
     placement = Placement(top, seats, links, report)
@@ -325,11 +330,15 @@ def _of_several_ledgers(top: ParsedMapping, found: Found, report: ProblemReport)
         if name != ALL_LEDGERS:
             advise(file, parts[name], (), own)
         report.problems.extend([problem for problem in own.problems if problem not in report.problems])
-    ledgers = {name: Ledger(name, seats[name], parts[name].consensus, parts[name].governance) for name in seats}
+    ledgers = {
+        name: Ledger(name, seats[name], parts[name].consensus, parts[name].governance, name in registries_in(top))
+        for name in seats
+    }
     if has_errors(report.problems):
         return whole
     block_times_us = {name: block_time_us(ledger, whole.offices, whole.network) for name, ledger in ledgers.items()}
     check_links(top, links, ledgers, block_times_us, report)
+    check_registry(top, ledgers, links, report)
     first, *_ = every = parts.values()
     return replace(
         whole,

@@ -93,6 +93,11 @@ class Scenario:
         return self.part_of or self
 
     @property
+    def registry(self) -> str:
+        """The ledger of the whole scenario that keeps identities; empty if none does."""
+        return next((ledger.name for ledger in self.whole.ledgers if ledger.is_registry), "")
+
+    @property
     def courts(self) -> dict[OfficeId, OfficeId]:
         """The office whose register each court binds."""
         return {office.code: office.court_of for office in self.offices if office.court_of is not None}

@@ -38,6 +38,17 @@ def refuse_several_ledgers(scenario: Scenario, what: str) -> None:
         )
 
 
+def link_guarantees(scenario: Scenario) -> tuple[str, ...]:
+    """The built-in guarantees over the ledgers of a scenario. Those on decisions and identities need their subject."""
+    has_subject = {
+        "follows-by-its-test": any(link.follows for link in scenario.links)
+        or any(isinstance(step.act, Recognise) and step.act.decision_of for step in scenario.steps),
+        "revoked-everywhere": bool(scenario.registry),
+        "one-identifier": bool(scenario.registry),
+    }
+    return tuple(name for name in LINK_GUARANTEES if scenario.ledgers and has_subject.get(name, True))
+
+
 def is_judged_on(expectation: Expectation, ledger: str) -> bool:
     """True if this ledger judges the expectation from its own trace. Outcomes are judged over all ledgers."""
     check = expectation.check

@@ -11,6 +11,7 @@ from typing import Final, TypeVar
 from ipchain.names import OfficeId
 from ipchain.scenario.expectations import LINK_GUARANTEES, Expectation
 from ipchain.scenario.faults import Chaos, Fault
+from ipchain.scenario.identities import HOLDER_VERBS, is_for_the_registry, registries_in, without_registry
 from ipchain.scenario.ledgers import LedgerLink, check_name, link_between
 from ipchain.scenario.metric_words import LINK_METRICS
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
@@ -27,7 +28,9 @@ ALL_LEDGERS: Final = ""
 
 _NOUNS: Final = {"steps": "step", "load": "load", "faults": "fault", "expect": "expectation"}
 _OFFICE_KINDS: Final = frozenset({"office", "office-or-all", "office-or-any", "selection"})
-_MAY_BE_ELSEWHERE: Final = frozenset({("extend", "to"), ("license", "territory"), ("recognise", "entry_of")})
+_MAY_BE_ELSEWHERE: Final = frozenset(
+    {("extend", "to"), ("license", "territory"), ("recognise", "entry_of"), ("recognise", "decision_of")}
+)
 """The keys of a step that may name an office or step of another ledger."""
 
 
@@ -48,7 +51,7 @@ def check_one_ledger(top: ParsedMapping, report: ProblemReport) -> None:
 def _word_about_links(block: ParsedMapping) -> str:
     limit = block.block("limit")
     words = (block.word, block.get("always", str), block.get("violates", str), limit and limit.get("metric", str))
-    about_links = {"recognise", "relay", *LINK_GUARANTEES, *LINK_METRICS}
+    about_links = {"recognise", "relay", "fits", *LINK_GUARANTEES, *LINK_METRICS}
     return next((word for word in words if isinstance(word, str) and word in about_links), "")
 
 
@@ -66,6 +69,7 @@ class Placement:
         self._seats = seats
         self._links = links
         self._report = report
+        self._registry = next(iter(registries_in(top)), "")
         self._offices = {office for seated in seats.values() for office in seated}
         self._ledger_of: dict[str, str] = {}
         """The ledger of each step and fault that is placed, by id."""
@@ -131,6 +135,12 @@ class Placement:
                 report.add("E209", block.key_positions["ledger"], f"'{word}' is not about one ledger", "take it away")
             return ALL_LEDGERS
         possible = [written.text] if written else list(self._seats)
+        if self._is_at_registry(block):
+            if self._registry not in possible:
+                said = f"the registry '{self._registry}' keeps this for all ledgers"
+                report.add("E413", block.key_positions["ledger"], said, "take 'ledger' away")
+                return None
+            possible = [self._registry]
         shared = ""
         for name, spot, ledgers in self._named(block):
             if not (left := [ledger for ledger in possible if ledger in ledgers]):
@@ -138,6 +148,7 @@ class Placement:
                 report.add("E413", spot, said, f"write one {noun} for each ledger")
                 return None
             possible, shared = left, shared or name
+        possible = without_registry(block, possible, self._registry)
         if len(possible) == 1 or block.word == "jump":  # all ledgers have one calendar
             return possible[0]
         if block.word in {"always", "never"}:
@@ -147,6 +158,13 @@ class Placement:
         note = " or ".join(f"'ledger: {ledger}'" for ledger in possible[:3])
         report.add("E413", spot, f"{shared} sits on {_quoted(possible)}, and {said}" if shared else said, f"add {note}")
         return None
+
+    def _is_at_registry(self, block: ParsedMapping) -> bool:
+        """True for an entry about a holder, or about the event key of an office of the registry."""
+        if not self._registry or not is_for_the_registry(block):
+            return False
+        offices = [code for code, _ in self._offices_in(_own_values(block))]
+        return block.word in HOLDER_VERBS or set(offices) <= set(self._seats[self._registry])
 
     def _named(self, block: ParsedMapping) -> Iterator[tuple[str, Position, Sequence[str]]]:
         """The offices and steps that tie an entry to a ledger, each with its place and its ledgers."""
@@ -194,9 +212,14 @@ class Placement:
                 if key in step.key_positions and step.get(key, str) != "office":
                     said = f"'{key}' has no meaning in a step that crosses a link"
                     report.add("E209", step.key_positions[key], said, "take it away")
-        if step.word == "recognise" and (named := details.leaf("entry_of")) and named.text in self._ledger_of:
+        named = details.leaf("entry_of") or details.leaf("decision_of")
+        if step.word == "recognise" and named is not None and named.text in self._ledger_of:
             verb, there = steps[named.text].word, self._ledger_of[named.text]
-            if verb not in RECOGNISABLE:
+            if (verb == "propose") != ("decision_of" in details.fields):
+                said = f"'{named.text}' is a step with '{verb}'"
+                note = "write 'decision_of' for a step with 'propose', and 'entry_of' for one with 'license'"
+                report.add("E404", named.spot, said, note)
+            elif verb not in {*RECOGNISABLE, "propose"}:
                 said = f"'{named.text}' is a step with '{verb}', which another ledger cannot recognise"
                 report.add("E404", named.spot, said, f"name a step with {listed(RECOGNISABLE)}")
             elif there == here:
@@ -208,6 +231,7 @@ class Placement:
             if not isinstance(leaf, Leaf) or leaf.text in self._seats[here]:
                 continue
             theirs = [name for name, seated in self._seats.items() if leaf.text in seated]
+            theirs = [name for name in theirs if name != self._registry] or theirs
             linked = [name for name in theirs if link_between(self._links, here, name)]
             if not linked:
                 self._no_link(leaf, here, theirs[0])

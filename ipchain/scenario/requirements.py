@@ -24,6 +24,7 @@ from ipchain.scenario.expectations import (
     Power,
 )
 from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text
+from ipchain.scenario.following import Fits
 from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Settles
 from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.sentences.amounts import Unit
@@ -65,6 +66,8 @@ def _clause(one: Expectation, names: Names) -> Sentence:
             return _say(f"decided-{check.outcome}", proposal=check.proposal)
         case Power():
             return _power(check, names)
+        case Fits():
+            return _fits(check)
         case LegalEffect():
             return _effect(check, names)
         case DealEnds():
@@ -201,6 +204,13 @@ def _power(check: Power, names: Names) -> Sentence:
         facts.append(_say("fewest-decide", count=check.min_to_decide))
     key = "for-every-decision" if check.decision is None else "for-decision"
     return _say(key, decision=check.decision, facts=tuple(facts))
+
+
+def _fits(check: Fits) -> Sentence:
+    low, high = (check.at_least, check.at_most) if check.exactly is None else (check.exactly, check.exactly)
+    bound = _bounds(Limit("followed", "mean", low=low, high=high))
+    fit = _say("fits", sender=check.decisions_of, receiver=check.at, bound=bound)
+    return _say("for-decision", decision=check.decision, facts=(fit,)) if check.decision else fit
 
 
 def _effect(check: LegalEffect, names: Names) -> Sentence:

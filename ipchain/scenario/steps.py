@@ -52,6 +52,7 @@ from ipchain.scenario.binding import (
 )
 from ipchain.scenario.figures import term_text
 from ipchain.scenario.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, motion, rule_from
+from ipchain.scenario.identities import ENROL, MERGE, SPLIT, Correction, Enrol, holder_request
 from ipchain.scenario.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
 
@@ -83,10 +84,19 @@ class Extend:
 
 @dataclass(frozen=True, slots=True)
 class Recognise:
-    """An office is shown the entry of a step on another ledger, and enters or refuses it by its own law."""
+    """An office is shown the entry of a step on another ledger, and enters or refuses it by its own law.
 
-    entry_of: str
+    It is shown a licence (`entry_of`) or a decision (`decision_of`).
+    """
+
     at_office: OfficeId
+    entry_of: str = ""
+    decision_of: str = ""
+
+    @property
+    def source(self) -> str:
+        """The step on the other ledger."""
+        return self.entry_of or self.decision_of
 
 
 RECOGNISABLE: Final = ("license",)
@@ -244,11 +254,13 @@ StepAction = (
     | Vote
     | RotateKey
     | NewStore
+    | Enrol
+    | Correction
 )
 Verb = Literal[
     "register", "extend", "assign", "record", "license", "renew", "surrender", "correct", "oppose",
     "freeze", "decide", "certify", "verify", "disclose", "query", "jump", "propose", "vote", "rotate-key", "new-store",
-    "recognise",
+    "recognise", "enrol", "merge", "split",
 ]  # fmt: skip
 Reaches = Literal["submitted", "accepted", "final"]
 
@@ -395,6 +407,12 @@ def _read_propose(details: ParsedMapping, context: Context) -> Propose | None:
     open_for_us = read_value(OPEN_FOR, details, context) or 0
     content = _content(details, cast("DecisionKind", kind), context.constitution, context.report)
     return Propose(OfficeId(office), content, open_for_us) if content is not None else None
+
+
+def _check_recognise(_fields: Fields, details: ParsedMapping, context: Context) -> None:
+    if not {"entry_of", "decision_of"} & set(details.key_positions):
+        note = "write 'entry_of: ...' for a licence, or 'decision_of: ...' for a proposal"
+        context.report.add("E203", details.spot, "it does not say what is shown", note)
 
 
 def _check_vote(fields: Fields, details: ParsedMapping, context: Context) -> None:
@@ -655,9 +673,12 @@ _TABLE: Final = (
         dataclass_key(
             "recognise",
             Recognise,
-            "an office is shown a licence of another ledger, and judges it by its own law",
-            Key("entry_of", Scalar("step"), "the step that entered the licence", required=True),
+            "an office judges a licence or a decision of another ledger by its own law",
+            Key("entry_of", Scalar("step"), "the step that entered the licence"),
+            Key("decision_of", Scalar("step"), "the step that proposed the decision"),
             _AT_OFFICE,
+            exclusive=(("entry_of", "decision_of"),),
+            check=_check_recognise,
         ),
         outcomes=("final", "refused"),
     ),
@@ -798,6 +819,9 @@ _TABLE: Final = (
         ),
         outcomes=("restarted",),
     ),
+    _Verb(ENROL, outcomes=("final", "refused")),
+    _Verb(MERGE),
+    _Verb(SPLIT),
     _Verb(Key("upgrade", Group("upgrade", _MEMBER), "an office gets a new version", unavailable=True)),
 )
 _VERBS: Final = {verb.word.key: verb for verb in _TABLE}
@@ -961,6 +985,8 @@ def request_of(step: Step, act: StepAction) -> Request | ConfidentialRequest:
     """The request that a step submits to its office: an action on a right, or a motion named after the step."""
     if isinstance(act, Propose):
         return Motion(step.id, act.content, act.open_for_us)
+    if isinstance(act, Enrol | Correction):
+        return holder_request(step.id, step.verb, act)
     action_of = _VERBS[step.verb].action
     assert action_of is not None, step.verb
     action, secret = action_of(act), step.confidential

@@ -23,6 +23,7 @@ from ipchain.office.queries import CertificateCheck, CertificateQuery, Question,
 from ipchain.office.state import ReadBarrier, Request
 from ipchain.rights.actions import Answer, decode_action
 from ipchain.scenario.guarantees import changes_keys
+from ipchain.scenario.identities import Correction, Enrol
 from ipchain.scenario.steps import (
     Certify,
     Disclose,
@@ -269,7 +270,7 @@ class Clients:
             return step.id
         if isinstance(act, Vote):
             return act.proposal
-        return "" if isinstance(act, Jump | RotateKey | NewStore | Recognise) else act.right
+        return "" if isinstance(act, Jump | RotateKey | NewStore | Recognise | Enrol | Correction) else act.right
 
     def _query(self, now: Micros, step: Step) -> None:
         """Run a read-only step, which one office answers from its own copy."""
@@ -359,6 +360,11 @@ class Clients:
         for dependent in self._dependents.get((step_id, milestone), ()):
             self._schedule_step(now, dependent)
         self.on_milestone(now, step_id, milestone)
+
+    def steal_key(self, office: OfficeId, key: bytes | None) -> None:
+        """A thief has got this event key on another ledger."""
+        assert self._keys is not None, office
+        self._keys.steal(office, key)
 
     def has_step(self, step_id: str) -> bool:
         """True for a step that these clients play."""

@@ -61,6 +61,10 @@ class ScenarioDriver:
             if milestone == "final":
                 self._faults.begin_after(now, step)
 
+    def steal_key(self, office: OfficeId, key: bytes | None) -> None:
+        """A thief has got this event key of the office on another ledger. None is its first."""
+        self._clients.steal_key(office, key)
+
     def submit(self, now: Micros, office: OfficeId, reference: str, request: Request, verb: str, right: str) -> None:
         """Submit a request that is no step of this ledger. It is resubmitted if it is lost."""
         self._world.record(now, Requested(reference, False, office, verb, right, now))

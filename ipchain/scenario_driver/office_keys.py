@@ -163,10 +163,8 @@ class OfficeKeys:
         office = what.office
         ring = self._world.ring(office, what.role)
         if what.event == "stolen":
-            key = self._current.get(office)
-            signer = ring.signer_for(key) if what.role is KeyRole.EVENT else None
-            if signer is not None:
-                self._thieves[office] = (key, signer)
+            if what.role is KeyRole.EVENT:
+                self.steal(office, self._current.get(office))
             self._stolen_after[fault] = self._height
         elif what.event == "lost":
             ring.lose()
@@ -230,6 +228,11 @@ class OfficeKeys:
         return signature_of(change, simulated_network(self._scenario), change.office, secret)
 
     # ---- the thief -------------------------------------------------------------------------------
+
+    def steal(self, office: OfficeId, key: bytes | None) -> None:
+        """Copy this event key for the thief, if the office holds it."""
+        if (signer := self._world.ring(office, KeyRole.EVENT).signer_for(key)) is not None:
+            self._thieves[office] = (key, signer)
 
     def forge(self, now: Micros, step: Step, office: OfficeId, request: Request) -> None:
         """Sign a request with the stolen key and send it to every running office."""

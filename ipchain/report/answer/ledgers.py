@@ -9,11 +9,13 @@ from dataclasses import replace
 
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.runner import Result
+from ipchain.metrics.identities import REGISTRY_DEFINITIONS
 from ipchain.metrics.packets import Journey, Journeys
 from ipchain.report.answer import checks
 from ipchain.report.answer.compose import facts_of, with_yes_or_no
 from ipchain.report.answer.expected import expected_of
 from ipchain.report.answer.failures import of_break
+from ipchain.report.answer.following import of_decision, of_registry
 from ipchain.report.answer.model import Answer, RegisterState, StepLine
 from ipchain.report.answer.steps import when_decided
 from ipchain.report.answer.unverified import effect_is_unverified, refusal_is_unverified
@@ -30,7 +32,7 @@ from ipchain.report.answer.words import (
     without_stop,
 )
 from ipchain.report.data.localized import in_every_language
-from ipchain.scenario.expectations import LINK_GUARANTEES, Always, Expectation, Outcome, is_needed
+from ipchain.scenario.expectations import LINK_GUARANTEES, Always, Expectation, Limit, Outcome, is_needed
 from ipchain.scenario.parts import offices_abroad
 from ipchain.scenario.steps import Extend, Recognise, Step
 from ipchain.trace import EffectShown, OnLedger, PacketTaken, Requested, TitleShown
@@ -113,6 +115,8 @@ class _Run:
         if asked is not None:
             told = self._of_check(*asked)
             told = replace(told, first=with_yes_or_no(told.first, *asked))
+        elif not self._crossing and (of_identities := of_registry(self.facts)):
+            told = of_identities
         elif self._crossing:
             told = self._of_crossing(min(self._crossing, key=lambda step: step.verb != "recognise"))
         else:
@@ -128,6 +132,8 @@ class _Run:
                 other = self._of_check(check, verdict)
                 if not check.answers and (not other.step or other.step != told.step):
                     yield other.first if other.topic == "check" else say("against-the-file", clause=other.first)
+        if told.more is not None and told.topic in {"crossing", "key"}:
+            yield told.more
         for step in self._crossing:
             if step.id != told.step and step.id in self._due and run.outcome(step.id) not in {"final", "accepted"}:
                 yield self._of_crossing(step).first
@@ -142,6 +148,10 @@ class _Run:
     def _of_check(self, check: Expectation, verdict: Verdict) -> Told:
         if isinstance(check.check, Outcome) and (step := self.facts.steps[check.check.step]) in self._crossing:
             return self._of_crossing(step)
+        metric = check.check.metric if isinstance(check.check, Limit) else ""
+        is_answer = metric in REGISTRY_DEFINITIONS and check.answers
+        if is_answer and (of_identities := of_registry(self.facts, holders_first=metric != "revocation_time")):
+            return of_identities
         if not check.ledger:
             return checks.as_observed(self.facts, check, verdict)
         part = self._parts[check.ledger]
@@ -151,6 +161,8 @@ class _Run:
 
     def _of_crossing(self, step: Step) -> Told:
         run, act = self.facts, step.act
+        if isinstance(act, Recognise) and act.decision_of:
+            return of_decision(run, step)
         source = run.steps[act.entry_of] if isinstance(act, Recognise) else step
         what = {"act": run.act(source), "ledger": source.ledger}
         abroad = offices_abroad(step, self._scenario)

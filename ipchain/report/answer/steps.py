@@ -66,6 +66,8 @@ def _became(run: RunFacts, step: Step, contested: set[str]) -> tuple[Text, Tone]
             "rejected",
             "lapsed",
         ) else "done"
+    if result.outcome == "pending" and step.verb in ("merge", "split"):
+        return say("line-second-office"), "done"
     request = run.requests.get(step.id)
     entry = request.entry if request else None
     if entry and step.verb in ("decide", "oppose", "surrender") and entry.status_after != entry.status_before:

@@ -9,12 +9,12 @@ from msgspec import Struct, json
 from ipchain.checkers.title import TAKES_EFFECT
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Result
-from ipchain.metrics.packets import Journeys
+from ipchain.metrics.packets import Journey, Journeys
 from ipchain.names import Micros
 from ipchain.report.answer.compose import facts_of
 from ipchain.report.answer.facts import RunFacts
 from ipchain.report.answer.model import StepLine
-from ipchain.report.answer.words import listed, reason, say
+from ipchain.report.answer.words import listed, plain, reason, say
 from ipchain.report.data.localized import LocalizedText, authors_text, model_promise, with_names
 from ipchain.report.data.must_hold import MustHold, gather_must_hold
 from ipchain.report.provenance import reproduce_run
@@ -212,23 +212,25 @@ def _struck(scenario: Scenario, fault: Fault) -> tuple[str, ...]:
 
 def _way(run: RunFacts, step: Step) -> tuple[str, ...]:
     if isinstance(step.act, Recognise):
-        return run.steps[step.act.entry_of].ledger, step.ledger
+        return run.steps[step.act.source].ledger, step.ledger
     abroad = set(offices_abroad(step, run.scenario))
     peers = {link.peer_of(step.ledger) for link in run.scenario.links if step.ledger in link.between}
+    peers -= {run.scenario.registry} if len(peers) > 1 else set()
     return step.ledger, *(one.name for one in run.scenario.ledgers if one.name in peers and abroad & set(one.offices))
 
 
 def _arrows(run: RunFacts, numbers: dict[str, int]) -> Iterator[Arrow]:
     links = {link.id: link for link in run.scenario.links}
     for one in Journeys(run.records):
-        if one.step not in numbers:
+        if (one.step not in numbers and not _is_revocation(one)) or one.sent.kind == "holder":
             continue
-        office = run.office(one.sent.to_office)
+        receiver = links[one.sent.link].peer_of(one.sender)
+        office = run.office(one.sent.to_office) if one.sent.to_office else plain(receiver)
         key = "mark-unanswered" if one.taken_at is None else "mark-refused-by" if one.reason else "mark-entered-by"
         yield Arrow(
-            number=numbers[one.step],
+            number=numbers.get(one.step, 0),
             sender=one.sender,
-            receiver=links[one.sent.link].peer_of(one.sender),
+            receiver=receiver,
             label=say(f"mark-packet-{one.sent.kind}"),
             result=say(key, office=office, code=one.reason),
             is_refused=bool(one.reason),
@@ -236,6 +238,10 @@ def _arrows(run: RunFacts, numbers: dict[str, int]) -> Iterator[Arrow]:
             taken_us=one.taken_at,
             settled_us=one.settled_at,
         )
+
+
+def _is_revocation(one: Journey) -> bool:
+    return one.sent.kind == "key" and one.sent.reference.endswith("/revoked")
 
 
 def _marks(run: RunFacts, numbers: dict[str, int], with_arrow: set[int]) -> Iterator[Mark]:

@@ -12,6 +12,7 @@ from ipchain.report.data.ledgers import FOLDER, LedgersData
 from ipchain.report.folder import PAGE
 from ipchain.report.link_summary import LinkMeasured
 from ipchain.report.page import must_hold
+from ipchain.report.page.following import following_parts
 from ipchain.report.page.frame import Part, Top, framed, own_in, rendered
 from ipchain.report.page.sections import Reader
 from ipchain.report.page.verdict import VERDICT_WORDS
@@ -91,6 +92,7 @@ def _parts(data: LedgersData, words: Words, reader: Reader, beside: str | None) 
         finding = words.say("ledgers.steps-finding", count=len(steps), refused=refused)
         title = words.say("ledgers.steps")
         yield Part("steps", title, finding, body("ledgers-steps.html.j2", steps), is_open=reader == "member")
+    yield from following_parts(data, words)
     if summary.links:
         sent, recognised = sum(one.sent for one in summary.links), sum(one.recognised for one in summary.links)
         finding = words.say("ledgers.links-finding", count=recognised, total=sent)

@@ -1,0 +1,184 @@
+"""The measures of a registry: how long a revoked key lives on, and how well spellings were resolved.
+
+Precision and recall count pairs of records, as usual in record linkage. The truth is the `party` of each enrolment.
+"""
+
+from collections import Counter
+from collections.abc import Hashable, Iterable, Mapping
+from dataclasses import dataclass, field
+from fractions import Fraction
+from math import comb
+from types import MappingProxyType
+from typing import Final
+
+from ipchain.identity.purposes import KeyRole
+from ipchain.metrics.metric import Cut, Figure, Measurement, MetricFold, Sample, chosen, of_samples
+from ipchain.metrics.table import Definition
+from ipchain.names import Height, Micros, OfficeId
+from ipchain.scenario.model import Scenario
+from ipchain.trace import Event, HolderNamed, KeyChanged, MembersBelieved, MembersListed, OnLedger, RunEnded
+
+
+@dataclass(frozen=True, slots=True)
+class Pairs:
+    """Pairs of records: those under one identifier, those of one holder, and those that are both."""
+
+    joined: int
+    true: int
+    right: int
+
+    @property
+    def precision(self) -> Fraction | None:
+        """None where nothing was joined."""
+        return Fraction(self.right, self.joined) if self.joined else None
+
+    @property
+    def recall(self) -> Fraction | None:
+        """None where no holder has two records."""
+        return Fraction(self.right, self.true) if self.true else None
+
+
+def pairs_of(records: Iterable[tuple[Hashable, Hashable]]) -> Pairs:
+    """Count from the identifier and the true holder of each record, in linear time."""
+    both = list(records)
+    groups = ([one[0] for one in both], [one[1] for one in both], both)
+    return Pairs(*(sum(comb(size, 2) for size in Counter[Hashable](group).values()) for group in groups))
+
+
+@dataclass(slots=True)
+class Revocation:
+    """An event key that the registry revoked at `at`. `ended` has, by ledger, when it stopped counting there.
+
+    It counts on the ledgers of its office, where it signs entries, and on their neighbours until those have the next
+    list of signers. None: it still counts.
+    """
+
+    office: OfficeId
+    key: str
+    at: Micros
+    ended: dict[str, Micros | None]
+    handovers: dict[tuple[str, str], int] = field(default_factory=dict)
+    """By link and receiver: the epoch without the key, until it is believed."""
+
+    @property
+    def counts_on(self) -> tuple[str, ...]:
+        """The ledgers on which the key still counts."""
+        waiting = {ledger for _, ledger in self.handovers}
+        return tuple(sorted(waiting.union(ledger for ledger, at in self.ended.items() if at is None)))
+
+    @property
+    def took_us(self) -> Micros | None:
+        """Until it counted nowhere; None while it does."""
+        return None if self.counts_on else max(at or 0 for at in self.ended.values()) - self.at
+
+
+class Identities:
+    """The fold of revocations, and of each ledger's newest word on each record."""
+
+    watches: Final[tuple[type[Event], ...]] = (OnLedger, RunEnded)
+
+    def __init__(self, scenario: Scenario, records: Iterable[tuple[Micros, Event]] = ()) -> None:
+        self.revocations: dict[str, Revocation] = {}
+        self.named: dict[str, dict[str, HolderNamed]] = {ledger.name: {} for ledger in scenario.ledgers}
+        self.end: Micros = 0
+        self._scenario = scenario
+        self._links = {link.id: link for link in scenario.links}
+        self._ended_in: dict[tuple[str, Height], list[Revocation]] = {}
+        self._ended_at: dict[tuple[str, str], Micros] = {}
+        """By ledger and key. A key may be replaced before it is revoked."""
+        for now, event in records:
+            self.observe(now, event)
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """One event of a ledger."""
+        if type(event) is RunEnded:
+            self.end = now
+        if type(event) is not OnLedger:
+            return
+        seen, ledger = event.seen, event.ledger
+        if type(seen) is HolderNamed:
+            self.named[ledger][seen.record] = seen
+        elif type(seen) is KeyChanged and seen.role == KeyRole.EVENT.value:
+            self._key_ended(now, ledger, seen)
+        elif type(seen) is MembersListed:
+            for one in self._ended_in.get((ledger, seen.height), ()):
+                if one.office in seen.members:
+                    one.handovers[seen.link, self._links[seen.link].peer_of(ledger)] = seen.epoch
+        elif type(seen) is MembersBelieved:
+            for one in self.revocations.values():
+                if one.handovers.get((seen.link, ledger), seen.epoch + 1) <= seen.epoch:
+                    del one.handovers[seen.link, ledger]
+                    if one.ended.get(ledger, now) is not None:
+                        one.ended[ledger] = now
+
+    def _key_ended(self, now: Micros, ledger: str, seen: KeyChanged) -> None:
+        is_first = (ledger, seen.old) not in self._ended_at
+        self._ended_at.setdefault((ledger, seen.old), now)
+        if seen.revoked and ledger == self._scenario.registry and seen.old not in self.revocations:
+            seats = (one.name for one in self._scenario.ledgers if seen.owner in one.offices)
+            ended = {name: now if (name, seen.old) in self._ended_at else None for name in seats}
+            self.revocations[seen.old] = Revocation(seen.owner, seen.old, now, ended)
+        if is_first and (one := self.revocations.get(seen.old)):
+            one.ended[ledger] = now
+            self._ended_in.setdefault((ledger, seen.height), []).append(one)
+
+    @property
+    def pairs(self) -> Pairs:
+        """How the registry's identifiers compare with the truth now."""
+        return pairs_of((one.holder, one.party) for one in self.named.get(self._scenario.registry, {}).values())
+
+    def figure(self, metric: str, stat: str, cut: Cut) -> Figure:
+        """A revocation that has not reached every ledger counts with the time until the end of the run."""
+        if metric == "revocation_time":
+            took = (
+                (one, cut.end - one.at if one.took_us is None else one.took_us) for one in self.revocations.values()
+            )
+            return of_samples(
+                stat, chosen([Sample(one.at, one.at + us, us, office=one.office) for one, us in took], cut)
+            )
+        pairs = self.pairs
+        return (pairs.precision, pairs.joined) if metric == "holder_precision" else (pairs.recall, pairs.true)
+
+    def gauge(self, metric: str) -> MetricFold:
+        """The metric for the checker of a limit."""
+        return MetricFold(self, lambda stat, cut: self.figure(metric, stat, cut))
+
+
+_SOURCE: Final = "docs/common-identity.md"
+
+REGISTRY_DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
+    {
+        "revocation_time": Definition(
+            "From a revocation on the registry until the key counts on no ledger, or until the end of the run.",
+            "us",
+            ("max", "median", "mean", "min"),
+            _SOURCE,
+        ),
+        "holder_precision": Definition(
+            "Of the pairs of spellings with one identifier at the end, the share that are one holder.",
+            "share",
+            ("mean",),
+            _SOURCE,
+        ),
+        "holder_recall": Definition(
+            "Of the pairs of spellings of one holder, the share with one identifier at the end.",
+            "share",
+            ("mean",),
+            _SOURCE,
+        ),
+    }
+)
+
+
+def measure_registry(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
+    """Nothing without a registry."""
+    if not scenario.registry:
+        return ()
+    fold = Identities(scenario, records)
+    cut = Cut(((scenario.warm_up_us, fold.end + 1),), fold.end)
+    measured = []
+    for name, one in REGISTRY_DEFINITIONS.items():
+        figures = {stat: fold.figure(name, stat, cut) for stat in one.stats}
+        stats = {stat: value for stat, (value, _) in figures.items() if value is not None}
+        measured.append(Measurement(name, one.unit, one.sentence, one.source, figures[one.stats[0]][1], stats))
+    return tuple(measured)

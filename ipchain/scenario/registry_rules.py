@@ -1,0 +1,44 @@
+"""Checks that a registry reaches every ledger, and that no single office controls it (E610)."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from ipchain.governance.constitution import KINDS, electorates_over_turns
+from ipchain.governance.game import game_of
+from ipchain.scenario.identities import registries_in
+from ipchain.scenario.ledgers import Ledger, LedgerLink, link_between
+from ipchain.scenario.parsed import ParsedMapping, ProblemReport
+
+
+def check_registry(
+    top: ParsedMapping, ledgers: Mapping[str, Ledger], links: Sequence[LedgerLink], report: ProblemReport
+) -> None:
+    """Report at the `role` of the registry."""
+    blocks, names = top.block("ledgers"), registries_in(top)
+    for name in names:
+        block = blocks.block(name) if blocks else None
+        assert block is not None, name
+        spot = block.fields["role"].spot
+        if name != names[0]:
+            report.add("E408", spot, f"'{names[0]}' is the registry already", "take one of the two roles away")
+            continue
+        for other in ledgers:
+            if other != name and link_between(links, name, other) is None:
+                said = f"no link joins the registry and '{other}', so a revoked key would stay valid there"
+                report.add("E610", spot, said, f"add '- {{between: [{name}, {other}]}}' under 'links'")
+        if control := next(_single_control(ledgers[name], links), None):
+            report.add("E610", spot, f"one office would control the registry: {control[0]}", control[1])
+
+
+def _single_control(registry: Ledger, links: Sequence[LedgerLink]) -> Iterator[tuple[str, str]]:
+    """What one office could do alone, each with its remedy."""
+    consensus, constitution = registry.consensus, registry.governance.constitution
+    if consensus.model == "hub" or registry.quorum < 2:
+        yield "it orders the entries alone", "give the registry four offices and 'consensus: pbft'"
+    for link in links:
+        if registry.name in link.between and link.signatures == 1:
+            yield f"its signature is enough on '{link.id}'", "take 'signatures' away"
+    for kind in KINDS:
+        for electorate in electorates_over_turns(constitution, kind):
+            game = game_of(electorate)
+            for office in (office for office in electorate.entitled if game.wins((office,))):
+                yield f"{office} decides alone", "give the registry 'governance: one-office-one-vote'"

@@ -1,0 +1,108 @@
+ipchain: 1
+title: Does a key revoked in a common registry end on every ledger?
+description: >
+  Two consortia share a registry of identities, which four offices keep together. A thief has the key of
+  Examplia, which sits on both. The registry revokes it while the relayers to the east are silent, so the key
+  lives on there for a while. Before that, four offices spell one company in four ways. Invented; simulated,
+  no legal effect.
+duration: 5 min
+
+offices:
+  QM: {name: Meridia,  near: EM}
+  QN: {name: Norland,  near: RU}
+  QP: {name: Pacifica, near: AU}
+  QR: {name: Rivana,   near: KR}
+  QU: {name: Ustria,   near: PL}
+  QV: {name: Valoria,  near: IT}
+  QX: {name: Examplia, near: SG}
+  QW: {name: Westria,  near: CA}
+
+parties:
+  mueller:  {name: Mueller Foods (invented),            home: DE}
+  namesake: {name: Mueller Foods of Bremen (invented),  home: DE}
+  fence:    {name: Fence Holdings (invented),           home: SG}
+
+ledgers:
+  west:     {offices: [QM, QU, QV, QX], consensus: raft}
+  registry: {offices: [QM, QN, QP, QX], consensus: pbft, role: registry}
+  east:     {offices: [QN, QP, QR, QW, QX], consensus: raft}
+
+links:
+  - {id: to-west, between: [registry, west]}
+  - {id: to-east, between: [registry, east]}
+
+steps:
+  # ---- one company at four offices; the registry sees only name, country and address
+  - id: in-meridia
+    at: 5 s
+    enrol: {party: mueller, at_office: QM, name: Müller Foods GmbH, country: DE, address: "Hafenweg 12, 20457 Hamburg"}
+  - id: in-norland                 # another script: matched
+    at: 20 s
+    enrol: {party: mueller, at_office: QN, name: Муллер Фудс ГмбХ, country: DE, address: "Хафенвег 12, 20457 Хамбург"}
+  - id: in-examplia                # another order, and no legal form: matched
+    at: 35 s
+    enrol: {party: mueller, at_office: QX, name: "FOODS, MUELLER", country: DE, address: "12 Hafenweg, Hamburg 20457"}
+  - id: namesake                   # another company, without an address: matched wrongly
+    at: 50 s
+    enrol: {party: namesake, at_office: QP, name: Mueller Foods GmbH, country: DE}
+  - id: ask-split
+    at: 65 s
+    split: {enrolments: [namesake], at_office: QP}
+  - id: confirm-split              # no office corrects the registry alone
+    split: {enrolments: [namesake], at_office: QM}
+  - id: in-pacifica                # an acronym: missed
+    at: 80 s
+    enrol: {party: mueller, at_office: QP, name: MF GmbH, country: DE, address: "Hafenweg 12, 20457 Hamburg"}
+  - id: ask-merge
+    at: 95 s
+    merge: {enrolments: [in-meridia, in-pacifica], at_office: QP}
+  - id: confirm-merge
+    merge: {enrolments: [in-meridia, in-pacifica], at_office: QN}
+
+  # ---- the key of Examplia is revoked at 2:30
+  - id: thief-in-the-west
+    at: 160 s
+    ledger: west
+    signed_by: thief
+    register: {right: west-mark, kind: trade-mark, at_office: QX, owner: fence, words: FENCE, nice_classes: [30]}
+  - id: thief-in-the-east          # the east has not heard yet
+    at: 160 s
+    ledger: east
+    signed_by: thief
+    register: {right: east-mark, kind: trade-mark, at_office: QX, owner: fence, words: FENCE, nice_classes: [30]}
+  - id: thief-again
+    at: 200 s
+    ledger: east
+    signed_by: thief
+    register: {right: late-mark, kind: trade-mark, at_office: QX, owner: fence, words: HEDGE, nice_classes: [30]}
+  - id: new-key-works
+    at: 230 s
+    ledger: east
+    register: {right: foods-mark, kind: trade-mark, at_office: QX, owner: mueller, words: MUELLER, nice_classes: [30]}
+
+faults:
+  - id: theft                      # at its end the office revokes the key, on the registry only
+    at: 2 min
+    for: 30 s
+    key: {office: QX, event: stolen}
+  - id: silent
+    at: 140 s
+    for: 40 s
+    relay: {link: to-east, what: silent}
+
+expect:
+  - limit: {metric: revocation_time, below: 1 min}
+    workstream: technical-standards
+  - outcome: {step: thief-in-the-west, is: refused, because: key-revoked}
+    workstream: technical-standards
+  - outcome: {step: thief-in-the-east, is: final}
+    workstream: regulation
+    why: A ledger can refuse a key only once it has heard of the revocation
+  - outcome: {step: thief-again, is: refused, because: key-revoked}
+    workstream: technical-standards
+  - outcome: {step: new-key-works, is: final}
+    workstream: use-cases
+  - limit: {metric: holder_precision, exactly: 100 %}
+    workstream: use-cases
+  - limit: {metric: holder_recall, exactly: 100 %}
+    workstream: use-cases
