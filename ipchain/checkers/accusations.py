@@ -16,7 +16,7 @@ from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId
-from ipchain.trace import Contradicted, Event, FaultBegan, LedgerShown
+from ipchain.trace import BlockCommitted, Contradicted, Event, FaultBegan, LedgerShown, Rejected
 from ipchain.trace.events import EvidenceHeld
 
 
@@ -64,3 +64,36 @@ class OnlyLiarsAccused:
         self.tally.break_(
             now, key, (event.office,), ((now, event),), office=event.office, against=event.against, at=now
         )
+
+
+_FORGED: Final = frozenset(("bad-signature", "bad-certificate", "bad-view-change", "wrong-new-view"))
+
+
+class HonestProofsHold:
+    """No honest office refuses a signature or certificate of another honest one.
+
+    An office that fails to verify what a liar sends passes it on, and only there is it noticed. The guarantee presumes
+    that no message is garbled and no consensus key changes, so it is not built in. Fetched decisions are left out: an
+    office that buffers them does not keep their sender.
+    """
+
+    __slots__ = ("_liars", "tally")
+    name: Final = "honest-proofs-hold"
+    watches: Final[tuple[type[Event], ...]] = (Rejected, BlockCommitted)
+
+    def __init__(self, liars: frozenset[OfficeId]) -> None:
+        self.tally = CheckCount()
+        self._liars = liars
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Check a refusal. A committed block counts as a proof that held."""
+        self.tally.checks += 1
+        if type(event) is not Rejected or event.reason not in _FORGED or event.kind == "Decided":
+            return
+        if self._liars.isdisjoint((event.office, event.sender)):
+            offices, evidence = (event.office, event.sender), ((now, event),)
+            facts = {"office": event.office, "sender": event.sender, "kind": event.kind, "reason": event.reason}
+            self.tally.break_(now, "honest-proofs.refused", offices, evidence, at=now, **facts)
+
+    def close(self, end: Micros) -> None:
+        """No final check is needed."""

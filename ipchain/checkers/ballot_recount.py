@@ -38,6 +38,7 @@ from ipchain.governance.motions import (
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
 from ipchain.interop.packets import Decision
 from ipchain.interop.proofs import notice_in
+from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import transaction_of
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.sentences.sentence import Sentence
@@ -109,7 +110,7 @@ Fact = tuple[object, ...]
 NEXT_BLOCK: Final = 1
 """A decision of block h governs from block h + 1 on. Source: docs/governance.md, what a decision does."""
 
-ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used"))
+ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used", *KEY_FAULTS))
 """Reasons for refusal that do not depend on the entry's content."""
 
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, Literal, assert_never
 
-from ipchain.checkers.accusations import OnlyLiarsAccused
+from ipchain.checkers.accusations import HonestProofsHold, OnlyLiarsAccused
 from ipchain.checkers.at_end import AtEndChecker
 from ipchain.checkers.ballot_recount import DecisionsFollowFromBallots
 from ipchain.checkers.counted_votes import votes_under
@@ -171,6 +171,7 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "registers-agree-after-faults": lambda scenario, _verifier: RegistersAgreeAfterFaults(
         entry_us=backlog_entry_us(scenario)
     ),
+    "honest-proofs-hold": lambda scenario, _verifier: HonestProofsHold(byzantine_offices(scenario)),
     "steady-leader": lambda scenario, _verifier: SteadyLeader(scenario),
     "due-dates": lambda scenario, _verifier: DueDates(
         {office.code: office.legal for office in scenario.offices}, latest_start(scenario)

@@ -225,12 +225,13 @@ GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(
         "keys-end-in-time": "no entry takes effect under a key that has ended",
         "registers-agree-after-faults": "within 60 s after the last fault the registers agree",
         "steady-leader": "no office gives up on its leader while the network is calm",
+        "honest-proofs-hold": "no honest office refuses the signature or certificate of another",
         "due-dates": "every legal period ends on its exact day",
     }
 )
 """Named guarantees and what each says; they follow "at every moment, at every office,"."""
 
-BUILT_IN: Final = tuple(name for name in GUARANTEES if name not in {"steady-leader", "due-dates"})
+BUILT_IN: Final = tuple(name for name in GUARANTEES if name not in {"steady-leader", "honest-proofs-hold", "due-dates"})
 """The guarantees that are checked unless the file says `built_in: off`."""
 
 LINK_GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(

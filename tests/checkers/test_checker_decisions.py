@@ -33,6 +33,7 @@ from ipchain.governance.voting_record import cast
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.office.state import State
 from ipchain.rights.register import Registers
+from ipchain.scenario.loader import parse
 from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided, MotionOpened
 
 A, B, C, D = OFFICES = office_codes(4)
@@ -97,6 +98,30 @@ def test_a_sound_run_holds_and_shows_what_it_should(model):
     assert {(event.reason, event.height in ends) for event in late} == {("too-late", True)}
     assert results == [("out", "adopted", "ballots"), ("tired", "lapsed", "time"), ("back", "adopted", "ballots")]
     assert verdict_of(played).checks > 100
+
+
+ROTATED = """\
+ipchain: 1
+title: A ballot is signed just before its office's new key takes effect
+duration: 20 s
+offices: [EM, JP, US]
+consensus: hub
+steps:
+  - {id: next, at: 1 s, propose: {at_office: EM, decision: upgrade, version: "2"}}
+  - {at: 5 s, rotate-key: {at_office: JP}}
+  - {at: 6 s, vote: {proposal: next, ballots: {JP: yes}}}
+load: [{register: {kind: trade-mark}, rate: 1 / s}]
+faults:
+  - {at: 5 s, for: 6 s, partition: {unheard: [EM, US], deaf: [JP]}}
+  - {at: 5 s 500 ms, for: 5 s, partition: {isolate: JP}}
+"""
+
+
+def test_a_ballot_under_a_replaced_key_is_rightly_refused():
+    played = run(parse(ROTATED, "rotated")[0])
+
+    assert ("vote", "key-replaced") in {(one.verb, one.reason) for _, one in played.trace if type(one) is EntryExecuted}
+    assert verdict_of(played).finding is Finding.HOLDS
 
 
 def test_without_motions_there_is_nothing_to_judge():

@@ -16,7 +16,7 @@ import pytest
 
 Plant = Callable[[pytest.MonkeyPatch], None]
 
-SETTLES = ("core-settles-is-final", "core-goes-on-is-final", "all-agree")
+SETTLES = ("core-settles-is-final", "core-goes-on-is-final", "all-agree", "core-answers")
 """What breaks when the healthy part of a drawn schedule no longer comes to decisions, or not all to the same."""
 
 

@@ -27,14 +27,14 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.experiment.fuzz import occasions
 from ipchain.experiment.fuzz.acts import with_acts
 from ipchain.experiment.fuzz.fault_kinds import FaultTargets, fault, silences, storm
-from ipchain.experiment.fuzz.time_bounds import agrees_us, goes_on_us, settles_us
+from ipchain.experiment.fuzz.time_bounds import GOES_ON, agrees_us, goes_on_us, settles_us
 from ipchain.experiment.fuzz.tuning import ModelName, Pace, may_be_away, pace, settings, with_other_guards
 from ipchain.experiment.fuzz.votes import least_members, with_changing_members, with_motions, without_expulsions
 from ipchain.experiment.generated_scenarios import filings, generated_scenario, uniform_network
 from ipchain.names import MILLISECOND, Micros, OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.expectations import Always, Eventually, Expectation
+from ipchain.scenario.expectations import Always, Eventually, Expectation, Outcome
 from ipchain.scenario.faults import Byzantine, Crash, Fault, FaultKind, MessageFault, Mishap, Partition, Pause, Slow
 from ipchain.scenario.guarantees import byzantine_offices
 from ipchain.scenario.model import Scenario
@@ -227,6 +227,8 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False, draw: Draw = NEWE
     if has_acts:
         scenario = with_acts(scenario, legal, speaker)
     scenario = _with_occasions(scenario, model, fault_targets, speaker)
+    if not any(one.id.startswith(OUT_OF_THE_CORE) for one in scenario.faults):
+        scenario = _with_whole_core(scenario, fault_targets.pace, RandomStream(seed, f"fuzz:{model}:whole"))
     if has_acts:
         scenario = replace(scenario, expect=(*scenario.expect, _always("due-dates")))
     if any(one.id == STEADY for one in scenario.expect) and not liars:
@@ -234,9 +236,9 @@ def drawn(model: ModelName, seed: int, *, liars: bool = False, draw: Draw = NEWE
     # A liar may force a change of leader.
     scenario = replace(scenario, expect=tuple(one for one in scenario.expect if one.id != STEADY))
     lied = sometimes_with_liars(scenario, lies)
-    if lied is not scenario:
-        return lied
-    return _with_nudged_certificates(scenario, RandomStream(seed, f"fuzz:{model}:certificates"), always=liars)
+    if lied is scenario:
+        lied = _with_nudged_certificates(scenario, RandomStream(seed, f"fuzz:{model}:certificates"), always=liars)
+    return replace(lied, expect=(*lied.expect, _always("honest-proofs-hold"))) if byzantine_offices(lied) else lied
 
 
 STEADY: Final = "steady-leader"
@@ -272,6 +274,25 @@ def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets,
         for one in healed.faults
     )
     return replace(healed, faults=faults)
+
+
+def _with_whole_core(scenario: Scenario, quick: Pace, chance: RandomStream) -> Scenario:
+    """Where every office recovers, a read must be answered too, and Raft's first leader may claim its office back."""
+    consensus = scenario.consensus
+    is_calm = any(one.id == STEADY for one in scenario.expect)
+    if isinstance(consensus.settings, RaftSettings) and not is_calm and chance.happens(1, 3):
+        settings = replace(consensus.settings, first_leader=chance.choose(consensus.members), leader_returns=True)
+        scenario = replace(scenario, consensus=replace(consensus, settings=settings))
+    if not MODELS[consensus.model].confirms:
+        return scenario
+    asked = Query(RightId("core-settles"), chance.choose(scenario.offices).code, latest=True)
+    at_us = next(step.at_us for step in scenario.steps if step.id == "core-goes-on") or 0
+    answered = Expectation(
+        "core-answers", "outcome", Outcome("core-read", "answered"), "must", "", "", "", 0,
+        within_us=GOES_ON * quick.timeout_us,
+    )  # fmt: skip
+    steps = (*scenario.steps, _step("core-read", "query", asked, at_us))
+    return replace(scenario, steps=steps, expect=(*scenario.expect, answered))
 
 
 def _calm(scenario: Scenario, model: ModelName, targets: FaultTargets, speaker: OfficeId) -> Scenario:
