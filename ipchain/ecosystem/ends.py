@@ -2,21 +2,50 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from typing import Protocol
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.keys import Verifier
 from ipchain.interop.link import Link
+from ipchain.names import Micros, OfficeId
+from ipchain.office.queries import Question
+from ipchain.office.state import Request
 from ipchain.scenario.ledgers import LedgerLink
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.host import DriverHost
+from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.office_keys import simulated_network
+
+
+class Offices(Protocol):
+    """The offices of one ledger as a client reaches them: the part of `DriverHost` that a relayer may use."""
+
+    @property
+    def scenario(self) -> Scenario:
+        """The scenario of the ledger."""
+
+    def at(self, moment: Micros, action: Action) -> None:
+        """Schedule an action."""
+
+    def is_up(self, office: OfficeId) -> bool:
+        """False between a crash and the restart."""
+
+    def is_free(self, office: OfficeId) -> bool:
+        """True if the office can be asked now."""
+
+    def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer, /) -> None:
+        """Send a query to an office that is free."""
+
+    def submit(
+        self, now: Micros, office: OfficeId, reference: str, request: Request, on: Calendar, accepted: OnAccepted, /
+    ) -> None:
+        """Submit a request to a running office."""
 
 
 @dataclass(frozen=True, slots=True)
 class End:
     """One ledger at a link: its world, and the link as its offices have it."""
 
-    world: DriverHost
+    world: Offices
     link: Link
 
 

@@ -21,6 +21,8 @@ from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.queries import Answer, LinkQuery, ProofQuery, Question
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.faults import RelayFault
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.network import delays_between
 from ipchain.scenario_driver.host import Calendar
 from ipchain.trace import Event, ProofCarried
 
@@ -102,6 +104,13 @@ class Relayer:
     def begin(self) -> None:
         """Schedule the first look."""
         self._at(self._stream.below(LOOK_EVERY_US), self._look)
+
+    def set_fault(self, name: str, fault: RelayFault | None) -> None:
+        """Begin the fault with this id, or end it."""
+        if fault is None:
+            del self.faults[name]
+        else:
+            self.faults[name] = fault
 
     def _is(self, how: str) -> bool:
         return any(fault.how == how for fault in self.faults.values())
@@ -203,3 +212,23 @@ class Relayer:
 
         late_us = sum(fault.delay_us for fault in self.faults.values() if fault.how == "slow")
         self._at(now + self._delays_us[office] + late_us, arrive)
+
+
+def relayer_of(
+    scenario: Scenario,
+    number: int,
+    ends: tuple[End, End],
+    legal_date: Calendar,
+    record: Callable[[Micros, Event], None],
+) -> Relayer:
+    """A relayer of the scenario. They stand in the cities of the offices, at the two ledgers in turn."""
+    turn, side = divmod(number - 1, 2)
+    own = ends[side].world.scenario.offices
+    home, network = own[turn % len(own)], scenario.network
+    delays_us = {
+        office.code: 0 if office.code == home.code else delays_between((home, office), network)[home.code, office.code]
+        for end in ends
+        for office in end.world.scenario.offices
+    }
+    stream = RandomStream(scenario.seed, f"relayer:{ends[0].link.id}:{number}")
+    return Relayer(number, ends, delays_us, stream, legal_date, record)

@@ -1,40 +1,39 @@
-"""The simulated world of several ledgers: one `SimulatedWorld` each, on one clock and one calendar.
+"""Several ledgers, one world each, on one clock and one calendar.
 
 Each ledger keeps its own trace. The ecosystem has one more, for what no single ledger sees: all steps and faults, what
 the relayers hand in, and each ledger's events at its border (`OnLedger`). It ends with the digest of every ledger's
 trace, so its own digest covers the whole run.
+
+Not here: how time passes (`simulated`, and `ipchain.live` for real time).
 """
 
+from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
-from contextlib import suppress
-from dataclasses import replace
+from datetime import date
 from functools import partial
-from typing import Final, get_args
+from typing import Final, Generic, Protocol, TypeVar, get_args
 
 import msgspec
 
 from ipchain.ecosystem.crossing_steps import CrossingSteps
-from ipchain.ecosystem.ends import End, links_of
-from ipchain.ecosystem.relayer import Relayer
+from ipchain.ecosystem.ends import End
+from ipchain.ecosystem.relayer import relayer_of
+from ipchain.ecosystem.setup import LedgerSetup, setups_of
 from ipchain.ecosystem.shared_keys import SharedKeys
 from ipchain.identity.keys import Verifier
-from ipchain.names import Micros, OfficeId, RightId
-from ipchain.random_streams import RandomStream
+from ipchain.names import Height, Micros, OfficeId, RightId
+from ipchain.rights.view import RightView
 from ipchain.scenario.faults import Fault, RelayFault
 from ipchain.scenario.identities import HOLDER_VERBS
 from ipchain.scenario.ledgers import LedgerLink
-from ipchain.scenario.model import Budget, Scenario
-from ipchain.scenario.network import delays_between
+from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of, models_of
 from ipchain.scenario.steps import Register
-from ipchain.scenario_driver.gc_pause import gc_disabled
-from ipchain.scenario_driver.host import Action
-from ipchain.scenario_driver.office_setup import Signatures, signers_and_verifier
-from ipchain.scenario_driver.progress import ReportProgress, watch_progress
+from ipchain.scenario_driver.driver import ScenarioDriver
+from ipchain.scenario_driver.host import Action, DriverHost
+from ipchain.scenario_driver.office_setup import Signatures
+from ipchain.scenario_driver.progress import ReportProgress
 from ipchain.scenario_driver.run_calendar import RunCalendar
-from ipchain.simulation.office_host import OfficeHost
-from ipchain.simulation.scheduler import Stop
-from ipchain.simulation.world import Noise, SimulatedWorld, scheduler_for
 from ipchain.trace import (
     CalendarJumped,
     EntryExecuted,
@@ -55,101 +54,108 @@ from ipchain.trace.events import SeenOnLedger
 
 _NOBODY: Final = OfficeId("")
 
+LedgerWatchers = Callable[[Scenario, Verifier], tuple[Listeners, ...]]
+"""Creates the listeners of one ledger's trace."""
 
-class Ecosystem:
-    """One run of a scenario with several ledgers. Call `run` once, then read `trace` and `worlds`.
 
-    `watchers` gives the listeners of one ledger's trace, and `noise` what garbles its messages.
-    """
+class Copy(Protocol):
+    """One office's copy of its ledger."""
 
-    def __init__(
-        self,
-        scenario: Scenario,
-        *,
-        watchers: Callable[[Scenario, Verifier], tuple[Listeners, ...]] = lambda *_: (),
-        signatures: Signatures = "ideal",
-        keep_messages: bool = True,
-        noise: Callable[[Scenario], Noise | None] = lambda _: None,
-    ) -> None:
+    @property
+    def height(self) -> Height:
+        """The number of its blocks."""
+
+    def view(self, right: RightId, on: date, /) -> RightView | None:
+        """What it says of a right."""
+
+
+class LedgerWorld(DriverHost, Protocol):
+    """The world of one ledger among several."""
+
+    @property
+    def driver(self) -> ScenarioDriver:
+        """Plays its steps and faults."""
+
+    @property
+    def trace(self) -> Trace:
+        """Its events in time order. Those of other processes arrive seconds later: to act on them, use `listen`."""
+
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners that get events as soon as they are known."""
+
+    def begin(self) -> None:
+        """Schedule its steps and faults."""
+
+    def copies(self) -> Mapping[OfficeId, Copy]:
+        """After the run: the copies of the offices that were up at its end."""
+
+
+class Carrier(Protocol):
+    """A relayer, in this process or in its own."""
+
+    def begin(self) -> None:
+        """Start it."""
+
+    def set_fault(self, name: str, fault: RelayFault | None) -> None:
+        """Begin the fault with this id, or end it."""
+
+
+World_co = TypeVar("World_co", bound=LedgerWorld, covariant=True)
+
+
+class Ecosystem(ABC, Generic[World_co]):
+    """One run of a scenario with several ledgers. Call `run` once, then read `trace` and `worlds`."""
+
+    def __init__(self, scenario: Scenario, signatures: Signatures, make: Callable[[LedgerSetup], World_co]) -> None:
         self.scenario = scenario
-        self.scheduler = scheduler_for(scenario)
         self.trace = Trace()
         self.parts: Final = {part.ledger: part for part in ledgers_of(scenario)}
         self._calendar = RunCalendar(scenario.calendar)
-        keys = {name: signers_and_verifier(part, signatures) for name, part in self.parts.items()}
-        verifiers = {name: verifier for name, (_, verifier) in keys.items()}
-        links = {name: links_of(name, self.parts, verifiers) for name in self.parts}
-        self.worlds: Final[Mapping[str, SimulatedWorld]] = {
-            name: SimulatedWorld(
-                # With equal seeds two ledgers would draw equal delays. The budget is that of the whole run.
-                replace(part, seed=RandomStream(scenario.seed, f"ledger:{name}").below(1 << 30), budget=Budget()),
-                watchers=partial(watchers, part),
-                keep_messages=keep_messages,
-                noise=noise(part),
-                scheduler=self.scheduler,
-                calendar=self._calendar,
-                keys=keys[name],
-                links=links[name],
-            )
-            for name, part in self.parts.items()
-        }
+        self._setups = setups_of(scenario, signatures)
+        self.worlds: Final[Mapping[str, World_co]] = {name: make(setup) for name, setup in self._setups.items()}
         drivers = {name: world.driver for name, world in self.worlds.items()}
-        self._crossing = CrossingSteps(scenario, drivers, self.trace.record, self._reached)
+        self._crossing = CrossingSteps(scenario, drivers, self.record, self._reached)
         if scenario.registry:
-            self.worlds[scenario.registry].trace.listen(SharedKeys(scenario, self.worlds, drivers).listeners)
-        self._relayers: dict[str, tuple[Relayer, ...]] = {}
-        for link in scenario.links:
-            first, second = (
-                End(self.worlds[name], next(one for one in links[name] if one.id == link.id)) for name in link.between
-            )
-            self._relayers[link.id] = tuple(self._relayer(link, one, (first, second)) for one in range(link.relayers))
+            self.worlds[scenario.registry].listen(SharedKeys(scenario, self.worlds, drivers).listeners)
+        self._relayers = {
+            link.id: tuple(self._relayer(link, number) for number in range(1, link.relayers + 1))
+            for link in scenario.links
+        }
         self._step_ids = {step.id for step in scenario.steps}
         self._rights = {step.act.right for step in scenario.steps if isinstance(step.act, Register)}
         self._waiting: dict[tuple[str, str], list[Action]] = {}
         """What waits here for a milestone of a step."""
         self._milestones: set[tuple[str, str]] = set()
         self._seen: set[tuple[str, bytes]] = set()
-        self._ended: tuple[Micros, str] | None = None
         for name, world in self.worlds.items():
             world.driver.tell_milestones(self._reached)
             world.trace.listen(dict.fromkeys(get_args(SeenOnLedger), (partial(self._seen_on, name),)))
             world.trace.listen(dict.fromkeys((Requested, StepDecided, FaultBegan, FaultEnded), (self._copy,)))
-            world.trace.listen({CalendarJumped: (partial(self._jumped, name),)})
-            world.trace.listen(self._crossing.listeners)
+            world.listen({CalendarJumped: (partial(self._jumped, name),)})
+            world.listen(self._crossing.listeners)
 
-    def _relayer(self, link: LedgerLink, place: int, ends: tuple[End, End]) -> Relayer:
-        """Relayers stand in the cities of the offices, at the two ledgers in turn."""
-        own = ends[place % 2].world.scenario.offices
-        home, network = own[place // 2 % len(own)], self.scenario.network
-        delays_us = {
-            office.code: 0 if office is home else delays_between((home, office), network)[home.code, office.code]
-            for end in ends
-            for office in end.world.scenario.offices
-        }
-        stream = RandomStream(self.scenario.seed, f"relayer:{link.id}:{place + 1}")
-        return Relayer(place + 1, ends, delays_us, stream, self._calendar.legal_date, self.trace.record)
+    def _relayer(self, link: LedgerLink, number: int) -> Carrier:
+        first, second = (End(self.worlds[name], self._setups[name].link(link.id)) for name in link.between)
+        return relayer_of(self.scenario, number, (first, second), self._calendar.legal_date, self.record)
 
     # ---- one run ---------------------------------------------------------------------------------
 
+    @abstractmethod
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the whole scenario. A KeyboardInterrupt ends the run early, and the traces say so."""
-        with suppress(KeyboardInterrupt):
-            self._begin(progress)
-            with gc_disabled():
-                self.scheduler.run(OfficeHost.carry_out)
-        self._end()
+        """Play the whole scenario, from `_begin` to `_end`. An interrupt ends the run early, and the traces say so."""
 
+    @abstractmethod
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
-        self.scheduler.at(moment, action)
 
-    def _begin(self, progress: ReportProgress | None) -> None:
+    def record(self, now: Micros, event: Event) -> None:
+        """Add an event to the ecosystem's own trace."""
+        self.trace.record(now, event)
+
+    def _begin(self) -> None:
         scenario = self.scenario
         offices = tuple(sorted(office.code for office in scenario.offices))
         self.trace.record(0, RunStarted(scenario.name, scenario.seed, models_of(scenario), offices))
-        self.at(scenario.duration_us, lambda _now: self._stop("completed"))
-        if progress is not None or scenario.budget.events is not None:
-            watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop)
         for fault in scenario.faults:
             if isinstance(fault.what, RelayFault):
                 self._plan(fault.from_us, fault.after, "final", partial(self._begin_fault, fault, fault.what))
@@ -161,23 +167,18 @@ class Ecosystem:
             for relayer in relayers:
                 relayer.begin()
 
-    def _stop(self, why: str) -> None:
-        self._ended = (self.scheduler.now, why)
-        raise Stop
-
-    def _end(self) -> None:
-        now, why = self._ended or (self.scheduler.now, "interrupted")
+    def _end(self, now: Micros, why: str) -> None:
+        """Call it when every world has ended."""
         for name, world in self.worlds.items():
-            world.end((now, why))
             self._show_titles(now, name, world)
             self.trace.record(now, LedgerEnded(name, world.trace.digest()))
             for kind, count in world.trace.counts.items():
                 self.trace.counts[kind] = self.trace.counts.get(kind, 0) + count
         self.trace.record(now, RunEnded(why))
 
-    def _show_titles(self, now: Micros, ledger: str, world: SimulatedWorld) -> None:
+    def _show_titles(self, now: Micros, ledger: str, world: LedgerWorld) -> None:
         """What the running office with the longest ledger says of each title."""
-        running = [(host.office.height, code, host.office) for code, host in world.hosts.items() if host.office]
+        running = [(office.height, code, office) for code, office in world.copies().items()]
         if not running:
             return
         height, code, office = max(running, key=lambda one: one[0])
@@ -207,13 +208,13 @@ class Ecosystem:
         struck = self._relayers[what.link][: what.relayers]
 
         def end(then: Micros) -> None:
-            self.trace.record(then, FaultEnded(fault.id))
+            self.record(then, FaultEnded(fault.id))
             for relayer in struck:
-                del relayer.faults[fault.id]
+                relayer.set_fault(fault.id, None)
 
-        self.trace.record(now, FaultBegan(fault.id, fault.kind, ()))
+        self.record(now, FaultBegan(fault.id, fault.kind, ()))
         for relayer in struck:
-            relayer.faults[fault.id] = what
+            relayer.set_fault(fault.id, what)
         self.at(now + fault.for_us, end)
 
     # ---- what the ledgers record -----------------------------------------------------------------
@@ -222,14 +223,16 @@ class Ecosystem:
         """Copy faults, and the steps of the file."""
         step = event.request if type(event) is Requested else event.step if type(event) is StepDecided else None
         if step is None or step in self._step_ids:
-            self.trace.record(now, event)
+            self.record(now, event)
 
     def _jumped(self, ledger: str, now: Micros, event: Event) -> None:
         """The calendar is shared, so every trace has its jumps. They are steps of the first ledger that sees them."""
         assert type(event) is CalendarJumped
         if any(step.id == event.step for step in self.parts[ledger].steps):
-            for trace in (self.trace, *(world.trace for name, world in self.worlds.items() if name != ledger)):
-                trace.record(now, event)
+            self.record(now, event)
+            for name, world in self.worlds.items():
+                if name != ledger:
+                    world.record(now, event)
 
     def _seen_on(self, ledger: str, now: Micros, event: Event) -> None:
         """Every office records the same; keep the first, and any that differs. The background load is left out."""
@@ -243,7 +246,7 @@ class Ecosystem:
         key = (ledger, msgspec.msgpack.encode(msgspec.structs.replace(event, office=_NOBODY)))
         if key not in self._seen:
             self._seen.add(key)
-            self.trace.record(now, OnLedger(ledger, event))
+            self.record(now, OnLedger(ledger, event))
 
     def _is_named(self, right: str) -> bool:
         """True for a right of the file, or one that was split off it."""

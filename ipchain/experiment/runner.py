@@ -225,7 +225,7 @@ def _run_ledgers(
     measured: bool,
 ) -> Result:
     """Run a scenario with several ledgers. Each is judged as if it stood alone, and then all together."""
-    from ipchain.ecosystem.world import Ecosystem  # noqa: PLC0415 - reading a stored run needs no world
+    from ipchain.ecosystem.simulated import SimulatedEcosystem  # noqa: PLC0415 - reading a stored run needs no world
 
     checkers: dict[str, tuple[Checker, ...]] = {}
 
@@ -233,7 +233,7 @@ def _run_ledgers(
         checkers[part.ledger] = checkers_for(part, verifier)
         return (watcher(checkers[part.ledger]), counter.listeners)
 
-    ecosystem = Ecosystem(
+    ecosystem = SimulatedEcosystem(
         played, watchers=watchers, signatures=signatures, keep_messages=keep_messages, noise=noise_for
     )
     own = checkers_over_ledgers(played)

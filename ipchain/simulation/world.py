@@ -180,6 +180,14 @@ class SimulatedWorld:
         """The blocks on each office's disk, with their proofs."""
         return {office: blocks_of(host.disk.durable) for office, host in self.hosts.items()}
 
+    def copies(self) -> Mapping[OfficeId, Office]:
+        """The offices that are up."""
+        return {code: host.office for code, host in self.hosts.items() if host.office is not None}
+
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners to the trace."""
+        self.trace.listen(listeners)
+
     @property
     def lateness(self) -> None:
         """Virtual time is never late."""

@@ -8,7 +8,7 @@ from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, outcomes, played, scen
 import ipchain
 from ipchain.checkers.verdict import Finding
 from ipchain.ecosystem.relayer import Relayer
-from ipchain.ecosystem.world import Ecosystem
+from ipchain.ecosystem.simulated import SimulatedEcosystem
 from ipchain.errors import UsageError
 from ipchain.experiment.runner import run
 from ipchain.identity.purposes import KeyRole
@@ -65,7 +65,7 @@ def test_real_signatures_give_the_same_outcomes():
 
 def test_an_office_on_two_ledgers_has_one_key_and_signs_for_two_networks():
     shared = "ledgers: {west: {offices: [EM, MT, EE]}, east: {offices: [JP, KR, SG, MT]}}"
-    ecosystem = Ecosystem(scenario_of(shared))
+    ecosystem = SimulatedEcosystem(scenario_of(shared))
     west, east = (world.scenario for world in ecosystem.worlds.values())
 
     assert west.seed != east.seed

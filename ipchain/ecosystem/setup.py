@@ -1,0 +1,44 @@
+"""What each of several ledgers begins with. Every process of a run derives the same from the scenario."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from ipchain.ecosystem.ends import links_of
+from ipchain.identity.keys import Signer, Verifier
+from ipchain.interop.link import Link
+from ipchain.names import OfficeId
+from ipchain.random_streams import RandomStream
+from ipchain.scenario.model import Budget, Scenario
+from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario_driver.office_setup import Signatures, signers_and_verifier
+
+
+@dataclass(frozen=True, slots=True)
+class LedgerSetup:
+    """The scenario that one ledger plays, the keys of its offices, and its ends of the links."""
+
+    scenario: Scenario
+    keys: tuple[Mapping[OfficeId, Signer], Verifier]
+    links: tuple[Link, ...]
+
+    def link(self, name: str) -> Link:
+        """This ledger's end of a link."""
+        return next(link for link in self.links if link.id == name)
+
+
+def setups_of(scenario: Scenario, signatures: Signatures) -> dict[str, LedgerSetup]:
+    """The setup of every ledger by its name. The one ledger of a scenario without `ledgers` has the empty name."""
+    if not scenario.ledgers:
+        return {"": LedgerSetup(scenario, signers_and_verifier(scenario, signatures), ())}
+    parts = {part.ledger: part for part in ledgers_of(scenario)}
+    keys = {name: signers_and_verifier(part, signatures) for name, part in parts.items()}
+    verifiers = {name: verifier for name, (_, verifier) in keys.items()}
+    return {
+        name: LedgerSetup(
+            # With equal seeds two ledgers would draw equal delays. The budget is that of the whole run.
+            replace(part, seed=RandomStream(scenario.seed, f"ledger:{name}").below(1 << 30), budget=Budget()),
+            keys[name],
+            links_of(name, parts, verifiers),
+        )
+        for name, part in parts.items()
+    }

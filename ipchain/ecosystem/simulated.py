@@ -1,0 +1,73 @@
+"""Several ledgers in virtual time: one `SimulatedWorld` each, on one scheduler."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+
+from ipchain.ecosystem.setup import LedgerSetup
+from ipchain.ecosystem.world import Ecosystem, LedgerWatchers
+from ipchain.names import Micros
+from ipchain.scenario.model import Scenario
+from ipchain.scenario_driver.gc_pause import gc_disabled
+from ipchain.scenario_driver.host import Action
+from ipchain.scenario_driver.office_setup import Signatures
+from ipchain.scenario_driver.progress import ReportProgress, watch_progress
+from ipchain.simulation.office_host import OfficeHost
+from ipchain.simulation.scheduler import Stop
+from ipchain.simulation.world import Noise, SimulatedWorld, scheduler_for
+
+
+class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
+    """`watchers` gives the listeners of one ledger's trace, and `noise` what garbles its messages."""
+
+    lateness = None
+    """Virtual time is never late."""
+
+    def __init__(
+        self,
+        scenario: Scenario,
+        *,
+        watchers: LedgerWatchers = lambda *_: (),
+        signatures: Signatures = "ideal",
+        keep_messages: bool = True,
+        noise: Callable[[Scenario], Noise | None] = lambda _: None,
+    ) -> None:
+        self.scheduler = scheduler_for(scenario)
+        self._ended: tuple[Micros, str] | None = None
+
+        def world(setup: LedgerSetup) -> SimulatedWorld:
+            part = self.parts[setup.scenario.ledger]
+            return SimulatedWorld(
+                setup.scenario,
+                watchers=partial(watchers, part),
+                keep_messages=keep_messages,
+                noise=noise(part),
+                scheduler=self.scheduler,
+                calendar=self._calendar,
+                keys=setup.keys,
+                links=setup.links,
+            )
+
+        super().__init__(scenario, signatures, world)
+
+    def run(self, progress: ReportProgress | None = None) -> None:
+        """Play the whole scenario. A KeyboardInterrupt ends the run early, and the traces say so."""
+        with suppress(KeyboardInterrupt):
+            self.at(self.scenario.duration_us, lambda _now: self._stop("completed"))
+            if progress is not None or self.scenario.budget.events is not None:
+                watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop)
+            self._begin()
+            with gc_disabled():
+                self.scheduler.run(OfficeHost.carry_out)
+        now, why = self._ended or (self.scheduler.now, "interrupted")
+        for world in self.worlds.values():
+            world.end((now, why))
+        self._end(now, why)
+
+    def at(self, moment: Micros, action: Action) -> None:
+        """Schedule an action. Actions for the same moment run in the order of scheduling."""
+        self.scheduler.at(moment, action)
+
+    def _stop(self, why: str) -> None:
+        self._ended = (self.scheduler.now, why)
+        raise Stop
