@@ -116,6 +116,16 @@ def test_a_file_with_both_orders_settles_nothing_until_the_user_does():
     assert [one.row for one in read(text, dates="day-first").refused] == [4]
 
 
+def test_two_classes_that_look_like_a_decimal_are_refused_where_the_other_lists_have_zeros():
+    assert read(table({"classes": "3,4"}, {"classes": "3,9,35"})).taken[0].classes == (3, 4)
+    assert [one.row for one in read(table({"classes": "3,4"}, {"classes": "03,09,35"})).refused] == [2]
+
+
+def test_a_right_with_an_end_and_no_status_is_not_taken_for_a_live_one():
+    reading = read("Number,Owner,Expires,Cancellation date\n7,A,2030-01-01,\n8,A,2030-01-01,2024-01-01\n")
+    assert ([one.state for one in reading.taken], [one.row for one in reading.refused]) == (["registered"], [3])
+
+
 def test_a_check_digit_is_not_taken_for_a_decimal():
     assert [one.number for one in read(table({"number": "39512345.0"}, {"number": "39512346.8"})).taken] == [
         "39512345.0",

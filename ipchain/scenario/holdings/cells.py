@@ -28,6 +28,7 @@ _WHOLE: Final = re.compile(r"([\d ,.]+)[.,]0{1,2}")
 _PLAIN_SPACE: Final = {0: None, 0xA0: " ", 0x202F: " "}
 _AS_TEXT: Final = "a spreadsheet has changed it: export the register again, with this column as text"
 
+PADDED_CLASSES: Final = re.compile(r"(?<!\d)0\d,\d")
 _CLASS_WORD: Final = re.compile(r"(?:nice|class(?:es?|i)?|cl|klassen?|kl|clases?|классы?|and|et|und|y|第|类|類)\.?")
 _CLASS_WITH_GOODS: Final = re.compile(r"(?:^|[;\n|]) *(?:class )?(\d{1,3}) *[-:\u2013\u2014] *[^\W\d]")
 _YES: Final = frozenset(
@@ -101,27 +102,30 @@ def text_in(name: str, text: str) -> str:
 
 
 @lru_cache(maxsize=4096)
-def classes_in(text: str) -> tuple[int, ...]:
-    """Nice classes: `09,35`, `9; 35`, `Class 9`, `28,0`, `09 - computers; 35 - advertising`."""
+def classes_in(text: str, *, is_padded: bool = False) -> tuple[int, ...]:
+    """Nice classes: `09,35`, `9; 35`, `Class 9`, `28,0`, `09 - computers; 35 - advertising`.
+
+    `is_padded`: the register writes its lists as `03,04`, so that `3,4` has been through a spreadsheet.
+    """
     found: set[int] = set()
     for part in text.split(AND):
         plain = normalize("NFKC", part).casefold()
         if is_blank(plain):
             continue
-        numbers = _CLASS_WITH_GOODS.findall(plain) or _listed_classes(part, plain)
+        numbers = _CLASS_WITH_GOODS.findall(plain) or _listed_classes(part, plain, is_padded=is_padded)
         if not all(len(one) < 4 and 1 <= int(one) <= 45 for one in numbers):
             raise InvalidField("classes", part, "Nice classes go from 1 to 45", "correct the class")
         found.update(map(int, numbers))
     return tuple(sorted(found))
 
 
-def _listed_classes(text: str, plain: str) -> list[str]:
+def _listed_classes(text: str, plain: str, *, is_padded: bool) -> list[str]:
     remedy = "write each class, with ';' between them"
     if whole := re.fullmatch(r"(\d+)[.,]00?", plain):
         return [whole[1]]
     # As a decimal number, `09,30` becomes `9,3`. Offices list classes in rising order, with commas.
     decimal = re.fullmatch(r"([1-9]\d?)([.,])([1-4])", plain)
-    if decimal and (decimal[2] == "." or int(decimal[3]) <= int(decimal[1])):
+    if decimal and (is_padded or decimal[2] == "." or int(decimal[3]) <= int(decimal[1])):
         raise InvalidField("classes", text, f"the second class may be {decimal[3]} or {decimal[3]}0", remedy)
     if re.search(r"\d ?[-\u2013] ?\d", plain) and not re.fullmatch(r"\d+(?:-\d+){2,}", plain):
         raise InvalidField("classes", text, "this may be a range, or two classes", remedy)

@@ -186,6 +186,9 @@ class _RecordReader:
         self._hints, self._law, self._today, self._office = hints, law, today, office
         self._fields = {field for sheet in sheets for field in sheet.columns.values()}
         self._has_licences = not self._fields.isdisjoint(("exclusive", *DATES[5:]))
+        self._pads_classes = any(
+            cells.PADDED_CLASSES.search(row.fields.get("classes", "")) for sheet in sheets for row in sheet.rows[:2000]
+        )
         self._mapped = {folded(word) or word: state for word, state in hints.statuses}
         self._states: dict[tuple[str, str], str] = {}
         self._notes: dict[str, None] = {}
@@ -222,6 +225,8 @@ class _RecordReader:
         days = {name: self._dates[files[name]].read(name, own[name]) for name in DATES[:5] if name in own}
         filed, registered, expires = days.get("filed"), days.get("registered"), days.get("expires")
         state = state_for(kind, self._state(own, is_granted=bool(registered or expires)))
+        if days.get("ended") and not own.get("status") and PHASE[State(state)] is not Phase.ENDED:
+            raise InvalidField("ended", own["ended"], "the right has ended, but no status says how", "write its status")
         has_ended = PHASE[State(state)] is Phase.ENDED
         expires = (days.get("ended") or expires) if has_ended else (expires or days.get("ended"))
         self._check_dates(own, filed, registered, expires)
@@ -327,7 +332,7 @@ class _RecordReader:
 
     def _classes(self, parts: Sequence[tuple[str, Fields]]) -> tuple[int, ...]:
         found = [
-            cells.classes_in(part["classes"])
+            cells.classes_in(part["classes"], is_padded=self._pads_classes)
             for _, part in parts
             if "classes" in part and _folded(part.get("class_system", "nice")) in _NICE
         ]
