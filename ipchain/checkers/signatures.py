@@ -12,7 +12,7 @@ from ipchain.checkers.verdict import CheckCount, say
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
-from ipchain.interop.certificate import NOT_PROVEN, VOUCHER_WRONG
+from ipchain.interop.certificate import ENTRY_NOT_SIGNED, ISSUER_NOT_SIGNED, NOT_PROVEN, VOUCHER_WRONG
 from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import (
@@ -107,10 +107,11 @@ class CertificatesVerify:
     """An issued certificate verifies at every office that checks it; any other does not.
 
     `certificate_of` maps each verifying step to the issuing step. If the issuer has changed its key since, either
-    result is allowed. So it is if the vouchers are found wanting after members or their keys have changed.
+    result is allowed. So it is if the vouchers are found wanting after members or their keys have changed, or a
+    signature is refused by an office whose ledger lacks a change of keys.
     """
 
-    __slots__ = ("_certificate_of", "_issued", "_loose", "_on_ledger", "_vouchers_changed", "tally")
+    __slots__ = ("_certificate_of", "_issued", "_keys", "_loose", "_on_ledger", "_vouchers_changed", "tally")
     name: Final = "certificates-verify"
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted,
@@ -126,6 +127,8 @@ class CertificatesVerify:
         self._issued: dict[str, tuple[Micros, CertificateIssued]] = {}
         self._loose: set[str] = set()
         self._vouchers_changed = False
+        self._keys: dict[tuple[OfficeId, int], set[OfficeId]] = {}
+        """For each change of an event key, by owner and height: the offices that know of it."""
         self._on_ledger: dict[tuple[OfficeId, int], tuple[str, ...]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -138,6 +141,7 @@ class CertificatesVerify:
         elif type(event) is CertificateChecked:
             self._checks(now, event)
         elif type(event) is KeyChanged and event.role == KeyRole.EVENT.value:
+            self._keys.setdefault((event.owner, event.height), set()).add(event.office)
             self._loose.update(step for step, (_, one) in self._issued.items() if one.office == event.owner)
             self._vouchers_changed = True
         elif type(event) is DecisionEnacted and event.kind in {"admit-office", "expel-office"}:
@@ -164,6 +168,9 @@ class CertificatesVerify:
         if self._certificate_of.get(event.step) in self._loose:
             return
         if self._vouchers_changed and event.reason in {NOT_PROVEN, VOUCHER_WRONG}:
+            return
+        is_behind = any(event.office not in known for known in self._keys.values())
+        if is_behind and event.reason in {ISSUER_NOT_SIGNED, ENTRY_NOT_SIGNED}:
             return
         self.tally.checks += 1
         issued = self._issued.get(self._certificate_of.get(event.step, ""))

@@ -68,7 +68,7 @@ class Search:
         tuple[str, ...], flag("--where", help="Only these cells of a comparison: --where consensus=raft. Repeatable.")
     ] = ()
     liars: Annotated[
-        bool, flag("--liars", help="Add liars to every schedule, not to two in five. Byzantine models only.")
+        bool, flag("--liars", help="Add liars to every schedule, not to a third. Byzantine models only.")
     ] = False
     guided: Annotated[
         bool, flag("--guided", help="Replace half of the schedules by variants of those that reached something rare.")

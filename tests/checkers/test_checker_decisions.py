@@ -105,15 +105,12 @@ ipchain: 1
 title: A ballot is signed just before its office's new key takes effect
 duration: 20 s
 offices: [EM, JP, US]
-consensus: hub
+consensus: {model: raft, block_interval: 0 s}
 steps:
   - {id: next, at: 1 s, propose: {at_office: EM, decision: upgrade, version: "2"}}
   - {at: 5 s, rotate-key: {at_office: JP}}
-  - {at: 6 s, vote: {proposal: next, ballots: {JP: yes}}}
-load: [{register: {kind: trade-mark}, rate: 1 / s}]
-faults:
-  - {at: 5 s, for: 6 s, partition: {unheard: [EM, US], deaf: [JP]}}
-  - {at: 5 s 500 ms, for: 5 s, partition: {isolate: JP}}
+  - {at: 5 s 5 ms, vote: {proposal: next, ballots: {JP: yes}}}
+network: {delay: 10 ms, jitter: 0 ms}
 """
 
 

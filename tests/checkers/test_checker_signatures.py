@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from ipchain.checkers.signatures import CertificatesVerify, SignedByItsOffice
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.ledger.transaction import PURPOSE
-from ipchain.trace import CertificateChecked, CertificateIssued
+from ipchain.trace import CertificateChecked, CertificateIssued, KeyChanged
 
 FILED = executed(filing(), AURORA)
 
@@ -84,6 +84,12 @@ def certificates():
 
 
 class TestCertificatesVerify:
+    def test_only_an_office_that_has_not_seen_the_issuers_new_key_may_refuse_it(self):
+        at_issuer, at_checker = (KeyChanged(office, 1, "RU", "event", "old", "new", False) for office in ("RU", "AU"))
+        refused = CertificateChecked("check", "AU", "mark", False, "issuer-signature-wrong")
+        assert tally_of(certificates(), at_issuer, ISSUED, refused).breach is None
+        assert tally_of(certificates(), at_issuer, at_checker, ISSUED, refused).breach is not None
+
     def test_an_issued_certificate_that_verifies_holds(self):
         tally = tally_of(certificates(), block("RU", 1, entries=("e1",)), ISSUED, VALID)
         assert tally.breach is None

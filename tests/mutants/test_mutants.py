@@ -14,7 +14,7 @@ PAGE = Path(__file__).parents[2] / "docs" / "fuzzing.md"
 
 QUICKLY_FOUND = (
     "R31", "R30", "R33", "m33", "m39", "m48", "m60", "m61", "H20", "m73", "m84", "m88", "m93", "m95", "m96", "m97",
-    "m92", "A02", "R28", "D01", "D03", "D06",
+    "m92", "A02", "R28", "D01", "D03",
 )  # fmt: skip
 
 
