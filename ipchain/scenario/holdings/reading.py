@@ -127,7 +127,8 @@ def read_register(
 def _sheets(files: Sequence[File], hints: Hints, notes: list[str]) -> list[Sheet]:
     """The tables and XML records of all files. A file that is no register is noted, unless all are none."""
     sheets: list[Sheet] = []
-    xml, others, rows, cells_left = XmlReader(hints), [], 0, MOST_CELLS
+    others: list[NoHeader] = []
+    xml, rows, cells_left = XmlReader(hints), 0, MOST_CELLS
     for name, content in Unpacker().files(files):
         for title, table in sheets_of(name, content) if isinstance(content, dict) else ((name, content),):
             try:
