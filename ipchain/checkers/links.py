@@ -8,16 +8,15 @@ from typing import Final
 
 from ipchain.checkers.following import FollowsByItsTest
 from ipchain.checkers.identities import OneIdentifier, RevokedEverywhere
-from ipchain.checkers.title import TAKES_EFFECT
+from ipchain.checkers.one_title import OneTitle
 from ipchain.checkers.verdict import CheckCount, Guarantee, Record, say
-from ipchain.consensus.catalogue import MODELS
 from ipchain.interop.packets import NEVER_EXPIRES
 from ipchain.names import MINUTE, Micros, OfficeId
 from ipchain.scenario.faults import RelayFault
 from ipchain.scenario.ledgers import block_time_us
 from ipchain.scenario.model import Scenario
 from ipchain.trace import (
-    EntryExecuted,
+    BorderEvent,
     Event,
     FaultBegan,
     FaultEnded,
@@ -28,14 +27,15 @@ from ipchain.trace import (
     PacketSettled,
     PacketTaken,
     ProofCarried,
-    TitleShown,
+    ProofRefused,
 )
 
 TOO_LATE: Final = "too-late"
+RELEASED: Final = "released"
 
 
 class _OverLedgers:
-    """What the five have in common: a count, and a breach that names its ledger."""
+    """What four of them have in common: a count, and a breach that names its ledger."""
 
     watches: tuple[type[Event], ...] = (OnLedger,)
 
@@ -46,45 +46,20 @@ class _OverLedgers:
     def close(self, end: Micros) -> None:
         """No final check is needed."""
 
+    def _is_locked(self, seen: PacketSent | PacketTaken | PacketSettled) -> bool:
+        """True for a title that moves by a hash lock: without proofs, and home by the clock."""
+        return seen.kind == "title" and self._links[seen.link].proof == "hash-lock"
+
     def _break(self, now: Micros, key: str, event: OnLedger, *earlier: Record, **facts: object) -> None:
         evidence = (*earlier, (now, event))
         self.tally.break_(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, **facts)
-
-
-class OneTitle(_OverLedgers):
-    """The title lies where the right was filed. Only that ledger enters a sale, and only it claims the title."""
-
-    name: Final = "one-title"
-    watches = (OnLedger, TitleShown)
-
-    def __init__(self, scenario: Scenario) -> None:
-        super().__init__(scenario)
-        self._holder: dict[str, str] = {}
-
-    def observe(self, now: Micros, event: Event) -> None:
-        """A filing or a sale, or what a ledger says of a title at the end."""
-        if type(event) is TitleShown:
-            holder = self._holder.get(event.right)
-            self.tally.checks += 1
-            if (event.title == "here") != (event.ledger == holder):
-                key = "one-title.none" if event.ledger == holder else "one-title.two"
-                facts = {"right": event.right, "ledger": event.ledger, "holder": holder or "", "at": now}
-                self.tally.break_(now, key, (event.office,), ((now, event),), **facts)
-            return
-        assert type(event) is OnLedger
-        seen = event.seen
-        if type(seen) is EntryExecuted and seen.verb in {"register", "assign"} and seen.outcome in TAKES_EFFECT:
-            self.tally.checks += 1
-            # A right that was split off another has its title where that one has it.
-            holder = self._holder.setdefault(seen.right.partition("/")[0], event.ledger)
-            if holder != event.ledger:
-                self._break(now, "one-title.two", event, right=seen.right, holder=holder)
 
 
 class NothingLostBetween(_OverLedgers):
     """What is taken was sent, what is settled was answered so, and no packet waits through a whole quiet span.
 
     A link is quiet while neither ledger has a fault and one relayer works. The span is a minute and ten blocks.
+    A link that has stopped, or may be asleep, is not quiet; and a hash lock may hold until it lapses.
     """
 
     name: Final = "nothing-lost-between"
@@ -100,7 +75,10 @@ class NothingLostBetween(_OverLedgers):
         self._quiet_since: dict[str, Micros | None] = dict.fromkeys(self._links, 0)
         self._in_force: set[str] = set()
         self._sent: dict[str, PacketSent] = {}
-        self._answers: dict[str, str] = {}
+        self._answers: dict[str, PacketTaken] = {}
+        self._stopped: set[tuple[str, str]] = set()
+        self._heard_at = {(link.id, name): 0 for link in scenario.links for name in link.between}
+        """By link and ledger: it has heard of the other's ledger time up to this, at least."""
         self._open: dict[str, tuple[Micros, OnLedger]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -115,11 +93,13 @@ class NothingLostBetween(_OverLedgers):
         seen = event.seen
         if type(seen) is PacketSent:
             self._sent[seen.packet] = seen
-            self._open[seen.packet] = (now, event)
+            if seen.kind != "heartbeat":
+                self._open[seen.packet] = (now, event)
         elif type(seen) is PacketTaken:
             self.tally.checks += 1
-            self._answers.setdefault(seen.packet, seen.reason)
+            self._answers.setdefault(seen.packet, seen)
             sent = self._sent.get(seen.packet)
+            self._hear(seen.link, event.ledger, sent)
             fields = ("link", "number", "kind", "right", "to_office", "expires_at")
             if sent is None or any(getattr(sent, name) != getattr(seen, name) for name in fields):
                 self._break(now, "nothing-lost-between.not-sent", event, right=seen.right)
@@ -127,8 +107,24 @@ class NothingLostBetween(_OverLedgers):
             self.tally.checks += 1
             if (waiting := self._open.pop(seen.packet, None)) is not None:
                 self._check_wait(now, *waiting)
-            if self._answers.get(seen.packet) != seen.reason:
+            answer = self._answers.get(seen.packet)
+            if seen.reason == RELEASED or (seen.reason and self._is_locked(seen)):
+                return  # given up without an answer
+            self._hear(seen.link, event.ledger, answer)
+            if answer is None or answer.reason != seen.reason:
                 self._break(now, "nothing-lost-between.other-answer", event, right=seen.right)
+        elif type(seen) is ProofRefused and seen.reason == "two-stories":
+            self._check_open(now)
+            self._stopped.add((seen.link, event.ledger))
+            self._quiet_since[seen.link] = None
+        elif type(seen) is MembersBelieved and not seen.signers:
+            self._stopped.discard((seen.link, event.ledger))
+            self._heard_at[seen.link, event.ledger] = seen.ledger_time
+            self._quiet_since[seen.link] = now if self._is_quiet(seen.link) else None
+
+    def _hear(self, link: str, ledger: str, of: PacketSent | PacketTaken | None) -> None:
+        if of is not None and not self._is_locked(of):
+            self._heard_at[link, ledger] = max(self._heard_at[link, ledger], of.ledger_time)
 
     def close(self, end: Micros) -> None:
         """Packets without an answer at the end break it only if they have waited long enough."""
@@ -139,7 +135,7 @@ class NothingLostBetween(_OverLedgers):
     def _is_quiet(self, link: str) -> bool:
         faults = [self._faults[name] for name in self._in_force]
         ends, relayers = self._links[link].between, self._links[link].relayers
-        return not any(
+        return self._stopped.isdisjoint((link, name) for name in ends) and not any(
             fault.what.link == link and fault.what.how != "repeating" and fault.what.relayers in {None, relayers}
             if isinstance(fault.what, RelayFault)
             else fault.ledger in ends
@@ -154,7 +150,10 @@ class NothingLostBetween(_OverLedgers):
         sent = event.seen
         assert type(sent) is PacketSent
         since, allowed_us = self._quiet_since[sent.link], self._allowed_us[sent.link]
-        if since is not None and (due := max(since, sent_at) + allowed_us) < now:
+        link = self._links[sent.link]
+        due = max(since or 0, sent_at + 2 * link.expires_us * self._is_locked(sent)) + allowed_us
+        heard_at = min(self._heard_at[link.id, name] for name in link.between)
+        if since is not None and due < now and not 0 < link.heard_within_us < due - heard_at:
             self.tally.checks += 1
             facts = {"right": sent.right, "ledger": event.ledger, "sent": sent_at, "allowed": allowed_us}
             self.tally.break_(due, "nothing-lost-between.no-answer", (sent.from_office,), ((sent_at, event),), **facts)
@@ -182,7 +181,10 @@ class TakenOnce(_OverLedgers):
 
 
 class ExpiryKept(_OverLedgers):
-    """A packet is too late exactly from its expiry on, by the receiver's ledger time, and only on its answer."""
+    """A packet is too late exactly from its expiry on, by the receiver's ledger time, and only on its answer.
+
+    A hash lock lapses at the sender after twice that time, not before, and its secret opens it no longer.
+    """
 
     name: Final = "expiry-kept"
 
@@ -205,6 +207,12 @@ class ExpiryKept(_OverLedgers):
             if (seen.reason == TOO_LATE) != (seen.ledger_time >= expires_at):
                 key = "expiry-kept.early" if seen.reason == TOO_LATE else "expiry-kept.late"
                 self._break(now, key, event, right=seen.right, time=seen.ledger_time, expiry=expires_at)
+        elif type(seen) is PacketSettled and self._is_locked(seen):
+            self.tally.checks += 1
+            lapses_at = self._expires_at[seen.packet] + self._links[seen.link].expires_us
+            if bool(seen.reason) != (seen.ledger_time >= lapses_at):
+                key = "expiry-kept.early" if seen.reason else "expiry-kept.late"
+                self._break(now, key, event, right=seen.right, time=seen.ledger_time, expiry=lapses_at)
         elif type(seen) is PacketSettled and seen.reason == TOO_LATE:
             self.tally.checks += 1
             if seen.packet not in self._late:
@@ -214,7 +222,8 @@ class ExpiryKept(_OverLedgers):
 class MembersVouch(_OverLedgers):
     """A proof that counts has enough signers, all of the newest members that the receiver knows, and is not forged.
 
-    The members of each epoch come from the sender's events, and their number from the scenario.
+    The members of each epoch come from the sender's events, and their number from the scenario. Under
+    `heard_within`, members who have handed over are believed no longer than that.
     """
 
     name: Final = "members-vouch"
@@ -224,36 +233,42 @@ class MembersVouch(_OverLedgers):
         super().__init__(scenario)
         self._ledgers = {ledger.name: ledger for ledger in scenario.ledgers}
         self._members: dict[tuple[str, str, int], tuple[OfficeId, ...]] = {
-            (link.id, name, 0): self._ledgers[name].consensus.members
+            (link.id, name, 0): link.signers_of(self._ledgers[name])
             for link in scenario.links
             for name in link.between
         }
         """By link, sender and epoch."""
         self._known: dict[tuple[str, str], int] = {}
         """By link and sender: the newest epoch that the receiver has entered."""
+        self._named_at: dict[tuple[str, str, int], Micros] = {}
+        """By link, sender and epoch: the ledger time of the handover to it."""
+        self._reopened_at: dict[tuple[str, str], Micros] = {}
         self._forged: dict[tuple[str, str], Record] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """A proof was handed in or counted, or the members changed."""
         if type(event) is ProofCarried:
-            if event.how not in {"true", "repeated"}:
+            if event.how not in {"true", "repeated", "second-story"}:
                 self._forged[event.ledger, event.reference] = (now, event)
             return
         assert type(event) is OnLedger
         seen = event.seen
         if type(seen) is MembersListed:
             self._members[seen.link, event.ledger, seen.epoch] = seen.members
+            self._named_at[seen.link, event.ledger, seen.epoch] = seen.ledger_time
         elif type(seen) is MembersBelieved:
             sender = self._links[seen.link].peer_of(event.ledger)
             if not seen.signers:  # named by the receiver's own motion
                 self._members[seen.link, sender, seen.epoch] = seen.members
+                self._reopened_at[seen.link, sender] = seen.ledger_time
             elif self._check(now, event, seen.link, seen.epoch - 1, seen.signers) and set(seen.members) != set(
                 self._members.get((seen.link, sender, seen.epoch), ())
             ):
                 self._break(now, "members-vouch.other-members", event, sender=sender)
             self._known[seen.link, sender] = seen.epoch
         elif isinstance(seen, PacketTaken | PacketSettled):
-            is_vouched = self._check(now, event, seen.link, seen.epoch, seen.signers)
+            needs_none = self._is_locked(seen) or seen.reason == RELEASED
+            is_vouched = needs_none or self._check(now, event, seen.link, seen.epoch, seen.signers)
             if is_vouched and (forged := self._forged.get((event.ledger, seen.reference))):
                 self._break(now, "members-vouch.forged", event, forged)
 
@@ -261,10 +276,18 @@ class MembersVouch(_OverLedgers):
         self.tally.checks += 1
         sender = self._links[link].peer_of(event.ledger)
         members = self._members.get((link, sender, epoch), ())
-        quorum = MODELS[self._ledgers[sender].consensus.model].quorum
-        needed, count = self._links[link].signatures or quorum(max(1, len(members))), len(set(signers) & set(members))
+        needed = self._links[link].needed(self._ledgers[sender].consensus.model, max(1, len(members)))
+        count, within_us = len(set(signers) & set(members)), self._links[link].heard_within_us
+        ended_at = self._named_at.get((link, sender, epoch + 1))
+        assert isinstance(event.seen, BorderEvent)
         if epoch < self._known.get((link, sender), 0):
             self._break(now, "members-vouch.old", event, sender=sender, signers=signers)
+        elif (
+            within_us
+            and ended_at is not None
+            and event.seen.ledger_time > max(ended_at, self._reopened_at.get((link, sender), 0)) + within_us
+        ):
+            self._break(now, "members-vouch.unheard", event, sender=sender, signers=signers, ended=ended_at)
         elif count < needed:
             self._break(now, "members-vouch.few", event, sender=sender, count=count, needed=needed)
         return self.tally.breach is None

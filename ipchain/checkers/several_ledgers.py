@@ -15,7 +15,7 @@ from ipchain.metrics.identities import REGISTRY_DEFINITIONS
 from ipchain.metrics.packets import gauge_of
 from ipchain.scenario.expectations import Always, Expectation, Limit
 from ipchain.scenario.following import Fits
-from ipchain.scenario.guarantees import promises
+from ipchain.scenario.guarantees import links_promise, promises
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import is_judged_on, ledgers_of, link_guarantees
 
@@ -25,8 +25,9 @@ def checkers_over_ledgers(scenario: Scenario) -> tuple[Checker, ...]:
     names = [ledger.name for ledger in scenario.ledgers]
     written = [one for one in scenario.expect if not any(is_judged_on(one, name) for name in names)]
     named = {one.check.guarantee for one in written if isinstance(one.check, Always) and when_of(one).is_always}
-    # A link is as good as the ledgers at its ends.
-    severity: Literal["must", "should"] = "must" if all(map(promises, ledgers_of(scenario))) else "should"
+    # A link is as good as the ledgers at its ends, and as its signers.
+    is_promised = all(map(promises, ledgers_of(scenario))) and links_promise(scenario)
+    severity: Literal["must", "should"] = "must" if is_promised else "should"
     built_in = [OVER_LEDGERS[name] for name in link_guarantees(scenario) if scenario.built_in and name not in named]
     return (
         *(_checker(one, scenario) for one in written),

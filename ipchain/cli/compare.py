@@ -24,7 +24,7 @@ from ipchain.report.run_folder import read_summary
 from ipchain.report.terminal import Voice
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.comparison import Compared
-from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.scenario.scalars import metric_name
 from ipchain.scenario.yaml.suggestions import did_you_mean
 from ipchain.scenario.yaml.values import InvalidValue
@@ -91,7 +91,7 @@ def _figures(metrics: str, known: Sequence[str]) -> tuple[Compared, ...]:
         if isinstance(read, InvalidValue):
             raise UsageError(f"--metrics {text}: {read.message}; {read.note or _there_is(text, known)}")
         metric, _, stat = read.partition(".")
-        figure = Compared(metric, stat or METRICS[metric].stat)
+        figure = Compared(metric, stat or ANY_METRIC[metric].stat)
         if figure.name not in known:
             hint = did_you_mean(figure.name, known) or _there_is(text, known)
             raise UsageError(f"--metrics {text}: no run here has {figure.name}; {hint}")

@@ -1,20 +1,22 @@
-"""Plays the steps that cross a link: `recognise`, and `extend` to an office of another ledger.
+"""Plays the steps that cross a link: `recognise`, `move`, and `extend` to an office of another ledger.
 
 Such a step is one `send` for each office abroad. A recognition is decided when the office that is shown the licence has
 judged it. An extension is decided when the requesting office has all answers, because only then can it license there.
+A move is decided when its office has the answer, or has taken the title back.
 """
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
 from ipchain.governance.motions import ExpelOffice, SuspendOffice
+from ipchain.ecosystem.lock_owner import LockOwner
 from ipchain.interop.packets import Send
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.ledgers import link_between
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import local_part, offices_abroad
-from ipchain.scenario.steps import Extend, License, Propose, Recognise, Step
+from ipchain.scenario.steps import Extend, License, Move, Propose, Recognise, Step
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.trace import (
     EntryExecuted,
@@ -39,7 +41,10 @@ class _Crossing:
 
 
 class CrossingSteps:
-    """All such steps of one run. `reached` tells every ledger that a step has reached a milestone."""
+    """All such steps of one run. `reached` tells every ledger that a step has reached a milestone.
+
+    `owner_of` gives, for a step, its ledger and a link, who plays the hash lock; None for a link with proofs.
+    """
 
     def __init__(
         self,
@@ -47,7 +52,10 @@ class CrossingSteps:
         drivers: Mapping[str, ScenarioDriver],
         record: Callable[[Micros, Event], None],
         reached: Callable[[Micros, str, str], None],
+        owner_of: Callable[[str, str, str], LockOwner | None],
     ) -> None:
+        self._owner_of = owner_of
+        self._owners: dict[str, LockOwner] = {}
         self._scenario = scenario
         self._drivers = drivers
         self._record = record
@@ -71,18 +79,23 @@ class CrossingSteps:
     def run(self, step: Step, now: Micros) -> None:
         """Submit the packets of a step that is due."""
         act = step.act
-        assert isinstance(act, Extend | Recognise), act
+        assert isinstance(act, Extend | Recognise | Move), act
         source = self._by_id[act.source] if isinstance(act, Recognise) else step
         if isinstance(source.act, Propose):
             self._show_decision(step, act.at_office, source, now)
             return
-        assert isinstance(source.act, Extend | License), source
+        assert isinstance(source.act, Extend | License | Move), source
         right, driver = source.act.right, self._drivers[source.ledger]
         self._record(now, Requested(step.id, True, act.at_office, step.verb, right, now))
         self._reached(now, step.id, "submitted")
         for office in offices_abroad(step, self._scenario):
             if isinstance(act, Recognise):
                 send = Send(self._link(source.ledger, step.ledger), "licence", right, office, self._entry_of(source))
+            elif isinstance(act, Move):
+                link = self._link_to(step.ledger, office)
+                if owner := self._owner_of(step.id, step.ledger, link):
+                    self._owners[step.id] = owner
+                send = Send(link, "title", right, office, hashlock=owner.hashlock if owner else b"")
             else:
                 send = Send(self._link_to(step.ledger, office), "extension", right, office)
             reference = f"{step.id}/to/{office}"
@@ -125,13 +138,21 @@ class CrossingSteps:
             if sent := self._sends.get(event.reference):
                 self._packets[event.packet] = sent
                 self._reached(now, sent[0].step.id, "accepted")
+                self._reached(now, sent[0].step.id, "sent")
+                if owner := self._owners.get(sent[0].step.id):
+                    owner.begin(now, event)
         elif isinstance(event, PacketTaken | PacketSettled):
             if (sent := self._packets.get(event.packet)) is None:
                 return
             act = sent[0].step.act
-            assert isinstance(act, Extend | Recognise), act
-            if event.office == act.at_office and isinstance(act, Recognise) == isinstance(event, PacketTaken):
-                self._answered(now, *sent, event.reason)
+            assert isinstance(act, Extend | Recognise | Move), act
+            is_taken, owner = isinstance(event, PacketTaken), self._owners.get(sent[0].step.id)
+            if is_taken:
+                self._reached(now, sent[0].step.id, "taken")
+            if owner is not None:
+                owner.advance("settled" if not is_taken else "declined" if event.reason else "opened")
+            if event.office == act.at_office and isinstance(act, Recognise) == is_taken:
+                self._answered(now, *sent, (owner and owner.declined) or event.reason)
         elif type(event) is StepDecided and event.step in self._local:
             crossing = self._crossings[self._local[event.step]]
             abroad = offices_abroad(crossing.step, self._scenario)
@@ -142,6 +163,8 @@ class CrossingSteps:
     def _executed(self, now: Micros, event: EntryExecuted) -> None:
         if event.verb == "license":
             self._entries[event.reference] = event.entry
+        elif event.verb == "lock" and (owner := self._owners.get(event.reference.partition("/")[0])):
+            owner.lock_executed(event)
         elif event.verb == "send" and event.outcome == "refused" and event.reference in self._sends:
             self._answered(now, *self._sends[event.reference], event.reason)
 
@@ -157,7 +180,7 @@ class CrossingSteps:
         step, words = crossing.step, set(crossing.answers.values())
         outcome = words.pop() if len(words) == 1 else "partly"
         reason = crossing.reason if outcome == "refused" else ""
-        if isinstance(step.act, Recognise):
+        if isinstance(step.act, Recognise | Move):
             self._record(now, StepDecided(step.id, "refused" if reason else "final", reason, ()))
         else:
             self._record(now, StepDecided(step.id, outcome, reason, tuple(sorted(crossing.answers.items()))))
@@ -167,5 +190,7 @@ class CrossingSteps:
 
 def _asked(step: Step) -> frozenset[OfficeId]:
     act = step.act
-    assert isinstance(act, Extend | Recognise), act
+    assert isinstance(act, Extend | Recognise | Move), act
+    if isinstance(act, Move):
+        return frozenset({act.to_office})
     return frozenset(act.to if isinstance(act, Extend) else (act.at_office,))

@@ -16,6 +16,7 @@ from ipchain.errors import ComputerError
 from ipchain.experiment.finished_runs import Finding, FinishedRun, Word, key_of
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.transports import Speed, Transport
+from ipchain.metrics.packets import ANY_DEFINITION, gauge_of, measure_links
 from ipchain.metrics.table import DEFINITIONS, GAUGES, measure
 from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, settling_of
 from ipchain.names import Micros
@@ -28,6 +29,7 @@ from ipchain.sentences.sentence import packed
 from ipchain.version import code_sha256
 
 KNOWN_CELLS: Final = 64
+_MORE_IS_BETTER: Final = frozenset({"throughput", "availability", "final_entries", "participation"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +90,10 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
 
 def kept(result: Result, task: Task) -> FinishedRun:
     """The record of a run. A live run that fell behind real time has no figures."""
-    settling = settling_of(result.scenario, result.trace) if task.find_warm_up else NOTHING_TO_SETTLE
+    settlings = (settling_of(one.scenario, one.trace) for one in result.parts.values() or (result,))
+    settling = NOTHING_TO_SETTLE
+    if task.find_warm_up:
+        settling = max(settlings, key=lambda one: (not one.settled, one.warm_up_us))
     warm_up_us = settling.warm_up_us if task.find_warm_up else result.scenario.warm_up_us
     was_late = result.live is not None and result.live.lateness.is_too_much
     return FinishedRun(
@@ -133,15 +138,23 @@ def _finding(verdict: Verdict) -> Finding:
 
 
 def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) -> dict[str, Fraction]:
-    """Every figure of the tables, and those asked for besides, where the run had samples for them."""
-    measurements = result.measurements
+    """Every figure of the tables, and those asked for besides, where the run had samples for them.
+
+    Of several ledgers, a figure of single ledgers is that of the one that fares worst.
+    """
+    measurements, scenario = result.measurements, replace(result.scenario, warm_up_us=warm_up_us)
     if warm_up_us != result.scenario.warm_up_us:
-        measurements = measure(replace(result.scenario, warm_up_us=warm_up_us), result.trace.compact)
+        measurements = (measure_links if result.parts else measure)(scenario, result.trace.compact)
     found = {f"{one.name}.{stat}": value for one in measurements for stat, value in one.stats.items()}
+    of_ledgers = [_figures(part, asked, warm_up_us) for part in result.parts.values()]
+    for name in {name for figures in of_ledgers for name in figures}:
+        worst = min if name.partition(".")[0] in _MORE_IS_BETTER else max
+        found[name] = worst(figures[name] for figures in of_ledgers if name in figures)
     for figure in asked:
-        if figure.stat in DEFINITIONS[figure.metric].stats:
+        is_of_links = figure.metric not in DEFINITIONS
+        if figure.stat in ANY_DEFINITION[figure.metric].stats or is_of_links != bool(result.parts):
             continue
-        gauge = GAUGES[figure.metric]()
+        gauge = gauge_of(figure.metric) if is_of_links else GAUGES[figure.metric]()
         for now, event in result.trace.compact:
             if type(event) in gauge.watches:
                 gauge.observe(now, event)

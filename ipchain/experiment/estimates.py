@@ -17,7 +17,7 @@ from ipchain.metrics.bootstrap import CONFIDENCE, RESAMPLES, Estimate, Precision
 from ipchain.metrics.paired_difference import Comparison as Paired
 from ipchain.metrics.paired_difference import holm, judged, pairs
 from ipchain.metrics.statistics import NoAnswer, Number, Summary, summary
-from ipchain.metrics.table import DEFINITIONS
+from ipchain.metrics.packets import ANY_DEFINITION
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.comparison import Compared
 
@@ -127,7 +127,7 @@ def figures_of(runs: Iterable[FinishedRun]) -> tuple[str, ...]:
 
 def unit_of(figure: Compared) -> str:
     """The unit that the numbers of this figure are in."""
-    return DEFINITIONS[figure.metric].unit
+    return ANY_DEFINITION[figure.metric].unit
 
 
 def _of_cells(

@@ -111,6 +111,7 @@ class LinkEnd:
             state=inbox.state(at),
             missing=inbox.missing,
             entered=tuple(sorted(inbox.entered)),
+            latest=inbox.latest,
         )
 
 

@@ -5,6 +5,8 @@ time, so an expelled office is believed no longer than that. It stops when two b
 Either way it waits for a motion of this ledger that names the signers anew.
 """
 
+from typing import Final
+
 from ipchain.encoding import digest_of
 from ipchain.interop import proofs
 from ipchain.interop.link import Link, LinkState
@@ -12,17 +14,20 @@ from ipchain.interop.packets import Reply, Signers
 from ipchain.interop.proofs import Proof
 from ipchain.names import Digest, Micros
 
+LATEST_SHOWN: Final = 64
+
 
 class Inbox:
     """One office's replica. The peer's items below `missing` are entered, and those in `entered`. All are read-only."""
 
-    __slots__ = ("_heard_at", "_is_stopped", "_link", "_said", "believed", "entered", "missing")
+    __slots__ = ("_heard_at", "_is_stopped", "_link", "_said", "believed", "entered", "latest", "missing")
 
     def __init__(self, link: Link) -> None:
         self._link = link
         self.believed = Signers(0, tuple(sorted(link.members)))
         self.missing = 0
         self.entered: set[int] = set()
+        self.latest: tuple[tuple[int, Digest], ...] = ()
         self._heard_at = link.since_us
         self._is_stopped = False
         self._said: dict[tuple[str, int], Digest] = {}
@@ -51,6 +56,7 @@ class Inbox:
         if self.was_entered(proof.item.number):
             return "taken-before"
         self.entered.add(proof.item.number)
+        self.latest = (*self.latest[1 - LATEST_SHOWN :], (proof.item.number, digest_of(proof.item)))
         while self.missing in self.entered:
             self.entered.remove(self.missing)
             self.missing += 1
@@ -79,3 +85,4 @@ class Inbox:
         """Believe these signers from now on. What was entered stays entered."""
         self.believed, self._heard_at, self._is_stopped = signers, at, False
         self._said.clear()
+        self.latest = ()

@@ -11,7 +11,7 @@ from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import Test
 from ipchain.identity.keys import Verifier
 from ipchain.interop.packets import Item, Signers
-from ipchain.names import Micros, OfficeId
+from ipchain.names import Digest, Micros, OfficeId
 
 LinkState = Literal["open", "asleep", "stopped"]
 
@@ -55,7 +55,8 @@ class LinkView(Struct, frozen=True, array_like=True):
     """One office's copy of a link.
 
     `size` items have left, and `items` are some of them. `needed` of `believed` must sign what comes. Of the peer's
-    list, all items below `missing` are entered here, and those in `entered`.
+    list, all items below `missing` are entered here, and those in `entered`. `latest` has the number and digest of
+    the last ones, so that anybody can see whether the peer has told this ledger another story.
     """
 
     size: int
@@ -65,6 +66,7 @@ class LinkView(Struct, frozen=True, array_like=True):
     state: LinkState
     missing: int
     entered: tuple[int, ...]
+    latest: tuple[tuple[int, Digest], ...] = ()
 
 
 _NAMING: Final = re.compile(r"link (\S+) epoch ([0-9]{1,9})((?: [A-Z0-9]{2,3}(?::(?:[0-9a-f]{64})?)?)+)")

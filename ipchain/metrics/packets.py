@@ -33,6 +33,14 @@ class Journey:
     settled_at: Micros | None = None
     reason: str = ""
     signers: tuple[OfficeId, ...] = ()
+    settled_as: str = ""
+    """The reason that the sender entered. It differs from `reason` after a lapse, a release or a lie."""
+
+    @property
+    def arrived_at(self) -> Micros | None:
+        """When a title was on a ledger again, there or at home; None while it is on its way."""
+        moments = (self.taken_at if self.has_effect else None, self.settled_at if self.settled_as else None)
+        return min((moment for moment in moments if moment is not None), default=None)
 
     @property
     def step(self) -> str:
@@ -92,18 +100,22 @@ class Journeys:
                 if type(seen) is PacketTaken and one.taken_at is None:
                     one.carried_at, one.taken_at, one.reason, one.signers = carried_at, now, seen.reason, seen.signers
                 elif type(seen) is PacketSettled and one.settled_at is None:
-                    one.carried_back_at, one.settled_at = carried_at, now
+                    one.carried_back_at, one.settled_at, one.settled_as = carried_at, now, seen.reason
 
 
-def _recognised(one: Journey) -> int | None:
+def _recognised(one: Journey, _end: Micros) -> int | None:
     return None if one.taken_at is None else int(one.has_effect)
 
 
-def _crossing_time(one: Journey) -> int | None:
+def _crossing_time(one: Journey, _end: Micros) -> int | None:
     return None if one.settled_at is None else one.settled_at - one.sent_at
 
 
-def _legal_gap(one: Journey) -> int | None:
+def _transit_time(one: Journey, end: Micros) -> int | None:
+    return (one.arrived_at or end) - one.sent_at if one.sent.kind == "title" else None
+
+
+def _legal_gap(one: Journey, _end: Micros) -> int | None:
     return None if one.taken_at is None or one.sent.kind != "licence" else int(one.is_legal_gap)
 
 
@@ -111,9 +123,10 @@ def _followed(one: Journey) -> int | None:
     return _recognised(one) if one.sent.kind == "decision" else None
 
 
-_VALUES: Final[Mapping[str, Callable[[Journey], int | None]]] = {
+_VALUES: Final[Mapping[str, Callable[[Journey, Micros], int | None]]] = {
     "recognised": _recognised,
     "crossing_time": _crossing_time,
+    "transit_time": _transit_time,
     "legal_gap": _legal_gap,
     "followed": _followed,
 }
@@ -138,6 +151,12 @@ LINK_DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
             ("mean",),
             "docs/following.md",
         ),
+        "transit_time": Definition(
+            "From sending a title until a ledger has it again, or the run ends. Meanwhile nobody can deal in it.",
+            "us",
+            ("max", "median", "p95", "mean", "min"),
+            _SOURCE,
+        ),
         "legal_gap": Definition(
             "Licences on record at the sender that the office they were shown to refused, late ones too.",
             "licences",
@@ -157,7 +176,7 @@ def figure_of(metric: str, journeys: Iterable[Journey], stat: str, cut: Cut) -> 
     samples = [
         Sample(one.sent_at, one.settled_at or cut.end, value, office=one.sent.to_office)
         for one in journeys
-        if (value := _VALUES[metric](one)) is not None
+        if (value := _VALUES[metric](one, cut.end)) is not None
     ]
     return of_samples(stat, chosen(samples, cut))
 
@@ -211,17 +230,17 @@ class Direction:
     @property
     def fewest_to_lie(self) -> int:
         """The fewest members of the sender whose common lie the receiver would enter, by the first members."""
-        return self.link.signatures or self.sender.quorum
+        return self.link.needed(self.sender.consensus.model, len(self.link.signers_of(self.sender)))
 
     @property
     def fewest_to_stop(self) -> int:
         """The fewest offices of one ledger whose silence stops the link: it needs blocks and signatures of both."""
-        return min(
-            len(one.consensus.members) + 1 - max(one.quorum, self.link.signatures or 0)
-            if MODELS[one.consensus.model].tolerated(len(one.consensus.members))
-            else 1
-            for one in (self.sender, self.receiver)
-        )
+        counts = []
+        for one in (self.sender, self.receiver):
+            model, members, signers = one.consensus.model, len(one.consensus.members), len(self.link.signers_of(one))
+            counts.append(members + 1 - one.quorum if MODELS[model].tolerated(members) else 1)
+            counts.append(signers + 1 - self.link.needed(model, signers))
+        return min(counts)
 
 
 def directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Direction, ...]:

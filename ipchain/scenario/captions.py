@@ -41,6 +41,7 @@ from ipchain.scenario.faults import (
 )
 from ipchain.scenario.figures import decimal_text, share_text, span_text, term_text
 from ipchain.scenario.identities import Correction, Enrol
+from ipchain.scenario.link_motions import drafted
 from ipchain.scenario.steps import (
     Assign,
     Certify,
@@ -49,6 +50,7 @@ from ipchain.scenario.steps import (
     Extend,
     Jump,
     License,
+    Move,
     NewStore,
     Propose,
     Query,
@@ -93,6 +95,8 @@ def _step(verb: str, act: StepAction, names: Names) -> Sentence:
             return _say("enrols", office=office, name=act.name)
         case Correction():
             return _say(f"asks-{verb}", office=office, records=tuple(f'"{name}"' for name in act.enrolments))
+        case Move():
+            return _say("moves", office=office, right=act.right, receiver=names.office(act.to_office))
         case Assign():
             return _say(
                 "assigns" if act.share == 1 else "assigns-share",
@@ -158,7 +162,8 @@ def purpose_of(content: Content, names: Names) -> Sentence:
         case ChangeRules(decision):
             return _say("rule", decision=decision) if decision else _say("rule-of-all")
         case Upgrade(version):
-            return _say("version", version=version)
+            key, name = drafted(content)
+            return _say(key, name=name) if key else _say("version", version=version)
         case RevokeEntry():
             return _say("revoke")
         case _:
@@ -203,6 +208,9 @@ def _fault(fault: Fault, names: Names) -> Sentence:
             return _say("dishonest", office=names.office(what.office), ways=ways)
         case RelayFault():
             who = _say("some-relayers" if what.relayers else "all-relayers", count=what.relayers, link=what.link)
+            if what.signers:
+                offices = names.of_offices(what.signers)
+                return _say("relay-lying-with", who=who, number=what.relayers or 2, offices=offices)
             return _say(f"relay-{what.how}", who=who, number=what.relayers or 2, time=span_text(what.delay_us))
         case KeyFault():
             return _say(f"key-{what.event}", office=names.office(what.office), which=what.role.value)

@@ -16,7 +16,7 @@ from typing import Final
 from ipchain.names import Micros
 from ipchain.scenario.binding import ByForm, Group, Items, Key, Keyed, Scalar
 from ipchain.scenario.figures import joined, share_text, span_text
-from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value
 from ipchain.scenario.steps import generated_id
 from ipchain.scenario.yaml.problems import shortened
@@ -440,14 +440,14 @@ def _seeds(block: ParsedMapping, report: ProblemReport) -> tuple[int, ...]:
 
 def _figures(block: ParsedMapping, report: ProblemReport) -> tuple[Compared, ...]:
     if "metrics" not in block.fields:
-        return tuple(Compared(name, METRICS[name].stat) for name in DEFAULT_FIGURES)
+        return tuple(Compared(name, ANY_METRIC[name].stat) for name in DEFAULT_FIGURES)
     figures: dict[Compared, None] = {}
     for item in block.items("metrics"):
         if not isinstance(item, Leaf) or not isinstance(item.value, str):
             continue
         metric, _, stat = item.value.partition(".")
-        own = METRICS[metric].stat
-        if METRICS[metric].unavailable:
+        own = ANY_METRIC[metric].stat
+        if ANY_METRIC[metric].unavailable:
             report.add("E693", item.spot, f"the metric '{metric}' is not available yet")
         elif stat and stat != own and metric in ONE_STATISTIC:
             said = f"'{metric}' is one figure for each run and has no '{stat}'"

@@ -37,7 +37,7 @@ from ipchain.scenario.network import link_key
 from ipchain.scenario.offices import INVENTED_CODES
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Random, Slowing
-from ipchain.scenario.steps import KEY_ROLE, ON_LEDGER, with_ids
+from ipchain.scenario.steps import KEY_ROLE, ON_LEDGER, REACHES, Reaches, with_ids
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
 
@@ -222,17 +222,21 @@ class Byzantine:
     behaviours: tuple[str, ...]
 
 
-RelayTrouble = Literal["silent", "slow", "repeating", "forging"]
+RelayTrouble = Literal["silent", "slow", "repeating", "forging", "lying"]
 
 
 @dataclass(frozen=True, slots=True)
 class RelayFault:
-    """The first `relayers` of a link between ledgers misbehave; None means all. A slow one adds `delay_us`."""
+    """The first `relayers` of a link between ledgers misbehave; None means all. A slow one adds `delay_us`.
+
+    A lying one has its false list signed by the offices `signers`, and with every event key that is stolen.
+    """
 
     link: str
     how: RelayTrouble
     relayers: int | None = None
     delay_us: Micros = 30 * SECOND
+    signers: tuple[OfficeId, ...] = ()
 
 
 FaultKind = Literal[
@@ -261,7 +265,7 @@ Mishap = _OfOffices | _OfLines | Insist | RelayFault
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """A fault that lasts `for_us`. It begins at `from_us`, or when the step `after` is decided."""
+    """A fault that lasts `for_us`. It begins at `from_us`, or when the step `after` has reached `reaches`."""
 
     id: str
     kind: FaultKind
@@ -272,6 +276,7 @@ class Fault:
     say: str
     line: int
     ledger: str = ""
+    reaches: Reaches = "final"
 
     @property
     def can_miss(self) -> bool:
@@ -445,6 +450,13 @@ def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None
     if "delay" in block.key_positions and fields.get("how", "slow") != "slow":
         said = "'delay' is about slow relayers"
         context.report.add("E209", block.key_positions["delay"], said, "write 'what: slow', or take it away")
+    if "signers" in block.key_positions and fields.get("how", "lying") != "lying":
+        said = "'signers' is about lying relayers"
+        context.report.add("E209", block.key_positions["signers"], said, "write 'what: lying', or take it away")
+    for leaf in block.items("signers"):
+        if isinstance(leaf, Leaf) and leaf.text not in INVENTED_CODES:
+            said = f"{leaf.text} is a real office, and no real office is shown lying"
+            context.report.add("E605", leaf.spot, said, "let an invented one lie, or let its key be stolen")
 
 
 def _disk_fault(target: Target, how: DiskTrouble | Literal["full"]) -> FullDisk | DiskFault:
@@ -557,6 +569,7 @@ FAULT: Final = Choice(
         Key("id", Scalar("name"), "the name other places use for this fault", default="its number"),
         Key("at", Scalar("duration"), "when it begins, counted from the start", attribute="from_us"),
         Key("after", Scalar("step"), "it begins when this step is decided"),
+        replace(REACHES, meaning="what that step must have reached"),
         Key("for", Scalar("duration"), "how long it lasts"),
         Key("until", Scalar("duration"), "when it ends, counted from the start", attribute=()),
         ON_LEDGER,
@@ -745,6 +758,7 @@ FAULT: Final = Choice(
                         "slow": "they hand everything in late",
                         "repeating": "they hand in again what has arrived",
                         "forging": "they hand in changed proofs in place of the true ones",
+                        "lying": "they hand in a false list, signed by 'signers' and with every stolen event key",
                     },
                 ),
                 "what they do",
@@ -763,6 +777,12 @@ FAULT: Final = Choice(
                 Scalar("duration"),
                 "how late slow ones are",
                 above=Above(0, "a fault that delays nothing is none", "write '30 s'"),
+            ),
+            Key(
+                "signers",
+                Items(Scalar("office"), unique=True),
+                "the invented offices that sign the false list of lying ones",
+                default="none",
             ),
             check=_check_relay,
         ),
@@ -792,7 +812,11 @@ def parse_faults(top: ParsedMapping, duration_us: Micros, context: Context) -> t
             if what is not None:
                 kind, say = cast("FaultKind", block.word), block.get("say", str) or ""
                 ledger = block.get("ledger", str) or ""
-                faults.append(Fault(name, kind, what, from_us, after, for_us, say, block.spot.line, ledger))
+                reaches = cast("Reaches", after and block.get("reaches", str)) or "final"
+                faults.append(Fault(name, kind, what, from_us, after, for_us, say, block.spot.line, ledger, reaches))
+        if "reaches" in block.key_positions and "after" not in block.key_positions:
+            said = "'reaches' has no meaning without 'after'"
+            context.report.add("E209", block.key_positions["reaches"], said, "write 'after: ...' in place of 'at'")
     return tuple(faults)
 
 
@@ -800,7 +824,7 @@ def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
     """The valid `chaos` entries in file order."""
     found = []
     for name, block in with_ids([one for one in top.blocks("faults") if one.word == "chaos"], "chaos"):
-        for key in ("at", "after", "for", "until"):
+        for key in ("at", "after", "reaches", "for", "until"):
             if key in block.key_positions:
                 said = f"'{key}' has no meaning beside 'chaos'"
                 context.report.add("E209", block.key_positions[key], said, "write 'between: [1 min, 8 min]' in it")

@@ -235,6 +235,8 @@ PROPOSE: Final = Group(
         ),
         Key("becomes", Group("becomes", _inherited_rule("as before")), "for change-rules: what the rule becomes"),
         Key("version", Scalar("text"), "for upgrade: the version"),
+        Key("reopens", Scalar("link"), "for upgrade, in place of a version: believe the other ledger's signers anew"),
+        Key("releases", Scalar("step"), "for upgrade, in place of a version: take back the title of this 'move'"),
         Key("entry", Scalar("step"), "for revoke-entry: the step that made the entry"),
         replace(OPEN_FOR, default="as the rule says"),
     ),

@@ -9,7 +9,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import OfficeId
 from ipchain.scenario.expectations import BUILT_IN
-from ipchain.scenario.faults import Byzantine, KeyFault
+from ipchain.scenario.faults import Byzantine, KeyFault, RelayFault
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.steps import NewStore, Propose, Query, RotateKey
 
@@ -49,6 +49,20 @@ def promises(scenario: Scenario) -> bool:
     model, liars = MODELS[consensus.model], byzantine_offices(scenario)
     lying = sum(consensus.power_of(office) for office in scenario.offices if office.code in liars)
     return not lying or (model.trust == "may lie" and lying <= model.tolerated(sum(scenario.powers)))
+
+
+def links_promise(scenario: Scenario) -> bool:
+    """False if lying relayers have as many keys of one ledger's first signers as its link needs."""
+    faults = [fault.what for fault in scenario.faults]
+    stolen = {one.office for one in faults if isinstance(one, KeyFault) and one.event == "stolen"}
+    for link in scenario.links:
+        lies = [one for one in faults if isinstance(one, RelayFault) and one.link == link.id and one.how == "lying"]
+        held = {office for lie in lies for office in (*lie.signers, *stolen)}
+        for sender in (ledger for ledger in scenario.ledgers if ledger.name in link.between):
+            signers = link.signers_of(sender)
+            if len(held.intersection(signers)) >= link.needed(sender.consensus.model, len(signers)):
+                return False
+    return True
 
 
 def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:

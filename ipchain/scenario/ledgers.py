@@ -10,7 +10,7 @@ from typing import Final, Literal
 from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import Test
-from ipchain.names import MINUTE, Micros, OfficeId
+from ipchain.names import MINUTE, SECOND, Micros, OfficeId
 from ipchain.scenario.binding import (
     ByForm,
     Context,
@@ -38,6 +38,8 @@ from ipchain.scenario.yaml.writing import Line, entry_lines, flow, quoted
 
 MOST_LEDGERS: Final = 32
 MOST_RELAYERS: Final = 16
+LEAST_HEARD_WITHIN_US: Final[Micros] = 15 * SECOND
+"""Beside the blocks: the first elections, and the relayers' looks."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,15 +60,28 @@ class Ledger:
 
 @dataclass(frozen=True, slots=True)
 class LedgerLink:
-    """Two ledgers that take each other's packets. `signatures` is None for the quorum of the sending ledger."""
+    """Two ledgers that take each other's packets. `signatures` is None for the default of `needed`.
+
+    `notaries` are those of both ledgers; each signs for the ledgers that it sits on.
+    """
 
     id: str
     between: tuple[str, ...]
-    proof: Literal["members"] = "members"
+    proof: Literal["members", "notaries", "hash-lock"] = "members"
     signatures: int | None = None
     relayers: int = 2
     expires_us: Micros = 2 * MINUTE
     line: int = 0
+    notaries: tuple[OfficeId, ...] = ()
+    heard_within_us: Micros = 0
+
+    def signers_of(self, sender: Ledger) -> tuple[OfficeId, ...]:
+        """Who signs for this ledger at the start, in the order of their codes."""
+        return tuple(sorted({*self.notaries} & {*sender.offices} if self.notaries else sender.consensus.members))
+
+    def needed(self, model: str, signers: int) -> int:
+        """How many of so many signers must sign for a ledger with this consensus model."""
+        return self.signatures or (signers // 2 + 1 if self.notaries else MODELS[model].quorum(signers))
     follows: tuple[Follows, ...] = ()
 
     def followed_by(self, ledger: str) -> tuple[tuple[DecisionKind, Test], ...]:
@@ -117,18 +132,32 @@ LINK: Final = Group(
         Key("between", Items(Scalar("ledger"), least=2), "the two ledgers", required=True),
         Key(
             "proof",
-            OneOf("kind of proof", {"members": "enough members of the sending ledger have signed"}),
+            OneOf(
+                "kind of proof",
+                {
+                    "members": "enough members of the sending ledger have signed",
+                    "notaries": "enough of the sending ledger's 'notaries' have signed",
+                    "hash-lock": "titles move by a secret and the clock, and can double; all else as under 'members'",
+                },
+            ),
             "what the receiving ledger believes",
             always=True,
         ),
+        Key("notaries", Items(Scalar("office"), unique=True), "the offices of both ledgers that sign", default="none"),
         Key(
             "signatures",
             Scalar("whole"),
-            "how many members of the sending ledger must sign",
-            default="the quorum of its consensus",
+            "how many members or notaries of the sending ledger must sign",
+            default="the quorum of its consensus; most of its notaries",
         ),
         Key("relayers", Scalar("whole"), "how many carry its packets; one that works is enough", always=True),
         Key("expires", Scalar("duration"), "how long a packet is valid, by the receiver's ledger time", always=True),
+        Key(
+            "heard_within",
+            Scalar("duration"),
+            "a link that hears nothing for so long sleeps, until a motion reopens it",
+            default="never",
+        ),
         FOLLOWS,
     ),
     value=LedgerLink,
@@ -220,11 +249,13 @@ def check_links(
 ) -> None:
     """Report a link over which nothing can cross (E609)."""
     for link, block in zip(links, top.blocks("links"), strict=True):
-        smallest = min(link.between, key=lambda name: len(ledgers[name].consensus.members))
-        members = len(ledgers[smallest].consensus.members)
-        if link.signatures is not None and not 1 <= link.signatures <= members:
+        smallest = min(link.between, key=lambda name: len(link.signers_of(ledgers[name])))
+        members = len(link.signers_of(ledgers[smallest]))
+        _check_notaries(block, link, ledgers, report)
+        if members and link.signatures is not None and not 1 <= link.signatures <= members:
+            who = "notaries" if link.notaries else "members"
             said = (
-                f"the proof asks for {link.signatures} signatures, and '{smallest}' has {members} members"
+                f"the proof asks for {link.signatures} signatures, and '{smallest}' has {members} {who}"
                 if link.signatures
                 else "a proof without a signature proves nothing"
             )
@@ -237,6 +268,34 @@ def check_links(
             said = f"packets expire after {span_text(link.expires_us)}, and one block of '{slowest}' takes "
             note = f"write 'expires: {span_text(max(2 * MINUTE, 10 * block_us))}'"
             report.add("E609", spot, said + span_text(block_us), note)
+        least_us = LEAST_HEARD_WITHIN_US + 4 * block_us
+        if "heard_within" in block.fields and link.heard_within_us < least_us:
+            said = f"the link would sleep without any fault: a heartbeat and its answer can take {span_text(least_us)}"
+            report.add("E609", block.fields["heard_within"].spot, said, f"write at least '{span_text(least_us)}'")
+
+
+def _check_notaries(
+    block: ParsedMapping, link: LedgerLink, ledgers: Mapping[str, Ledger], report: ProblemReport
+) -> None:
+    """A link has notaries exactly under `proof: notaries`, on both its ledgers and on no other."""
+    ends = [ledgers[name] for name in link.between]
+    if link.proof != "notaries":
+        if link.notaries:
+            said = f"'notaries' has no meaning under 'proof: {link.proof}'"
+            report.add("E209", block.key_positions["notaries"], said, "write 'proof: notaries', or take it away")
+        return
+    if not link.notaries:
+        note = f"write 'notaries: {flow(dict.fromkeys(office for end in ends for office in end.offices[:3]))}'"
+        report.add("E203", block.fields["proof"].spot, "the link does not say who its notaries are", note)
+        return
+    for leaf in block.items("notaries"):
+        if isinstance(leaf, Leaf) and not any(leaf.text in end.offices for end in ends):
+            said = f"{leaf.text} sits on neither ledger of the link, so it cannot see what leaves"
+            report.add("E413", leaf.spot, said, f"name an office of '{ends[0].name}' or '{ends[1].name}'")
+    for end in ends:
+        if not link.signers_of(end):
+            said = f"no notary sits on '{end.name}', so nobody can sign its packets and answers"
+            report.add("E609", block.fields["notaries"].spot, said, f"add {end.offices[0]}")
 
 
 def ledger_lines(ledgers: Iterable[Ledger], links: Sequence[LedgerLink]) -> Iterator[Line]:

@@ -310,7 +310,7 @@ def _of_several_ledgers(top: ParsedMapping, found: Found, report: ProblemReport)
     fields = {key: value for key, value in top.fields.items() if key not in of_ledgers}
     whole = _of_one_ledger(replace(top, fields=fields), found, duration_us, report)
     offices = _codes(top, whole)
-    for key in {"holdings", "compare"} & set(top.key_positions):
+    for key in {"holdings"} & set(top.key_positions):
         said = f"'{key}' is not available yet with several ledgers"
         report.add("E690", top.key_positions[key], said, f"take '{key}' or 'ledgers' away")
         return whole

@@ -65,6 +65,7 @@ LINK_METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
     {
         "recognised": Metric("share of the answered packets that took effect", "share", "mean", by_office=True),
         "crossing_time": Metric("from sending a packet until its answer is back", "time", "median", by_office=True),
+        "transit_time": Metric("how long a title is on its way between ledgers", "time", "max", by_office=True),
         "legal_gap": Metric("licences on record for an office that refused them", "count", "total", by_office=True),
         "followed": Metric("share of the answered decisions that were followed", "share", "mean", by_office=True),
         "revocation_time": Metric("from a revocation on the registry until the key counts nowhere", "time", "max"),

@@ -8,7 +8,7 @@ from ipchain.names import OfficeId
 from ipchain.scenario.expectations import LINK_GUARANTEES, Always, Expectation, Outcome
 from ipchain.scenario.ledgers import Ledger
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.steps import Extend, Recognise, Step
+from ipchain.scenario.steps import Extend, Move, Recognise, Step
 
 
 def ledgers_of(scenario: Scenario) -> tuple[Scenario, ...]:
@@ -61,6 +61,8 @@ def offices_abroad(step: Step, whole: Scenario) -> tuple[OfficeId, ...]:
     """The offices of other ledgers to which a step sends a packet; empty for a step that stays on its ledger."""
     if isinstance(step.act, Recognise):
         return (step.act.at_office,)
+    if isinstance(step.act, Move):
+        return (step.act.to_office,)
     if not isinstance(step.act, Extend):
         return ()
     here = next(ledger.offices for ledger in whole.ledgers if ledger.name == step.ledger)

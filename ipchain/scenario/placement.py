@@ -13,6 +13,7 @@ from ipchain.scenario.expectations import LINK_GUARANTEES, Expectation
 from ipchain.scenario.faults import Chaos, Fault
 from ipchain.scenario.identities import HOLDER_VERBS, is_for_the_registry, registries_in, without_registry
 from ipchain.scenario.ledgers import LedgerLink, check_name, link_between
+from ipchain.scenario.link_motions import ABOUT_A_LINK
 from ipchain.scenario.metric_words import LINK_METRICS
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Moment
@@ -26,11 +27,15 @@ SECTIONS: Final = ("steps", "load", "faults", "expect")
 ALL_LEDGERS: Final = ""
 """The ledger of an entry that belongs to no single one: a relay fault, or a check over all ledgers."""
 
+_ON_THE_WAY: Final = ("sent", "taken")
 _NOUNS: Final = {"steps": "step", "load": "load", "faults": "fault", "expect": "expectation"}
 _OFFICE_KINDS: Final = frozenset({"office", "office-or-all", "office-or-any", "selection"})
 _MAY_BE_ELSEWHERE: Final = frozenset(
-    {("extend", "to"), ("license", "territory"), ("recognise", "entry_of"), ("recognise", "decision_of")}
-)
+    {
+        ("extend", "to"), ("move", "to_office"), ("license", "territory"), ("recognise", "entry_of"),
+        ("recognise", "decision_of"),
+    }
+)  # fmt: skip
 """The keys of a step that may name an office or step of another ledger."""
 
 
@@ -41,7 +46,7 @@ def check_one_ledger(top: ParsedMapping, report: ProblemReport) -> None:
         for block in top.blocks(section):
             if "ledger" in block.key_positions:
                 found.append(("ledger", block.key_positions["ledger"]))
-            if word := _word_about_links(block):
+            if word := _word_about_links(block) or _step_about_links(block):
                 found.append((word, block.spot))
     for word, spot in found:
         note = "write 'ledgers: {west: {offices: [...]}, east: {offices: [...]}}', or take it away"
@@ -53,6 +58,13 @@ def _word_about_links(block: ParsedMapping) -> str:
     words = (block.word, block.get("always", str), block.get("violates", str), limit and limit.get("metric", str))
     about_links = {"recognise", "relay", "fits", *LINK_GUARANTEES, *LINK_METRICS}
     return next((word for word in words if isinstance(word, str) and word in about_links), "")
+
+
+def _step_about_links(block: ParsedMapping) -> str:
+    """The word of an entry that belongs to one ledger, and has no meaning without another."""
+    motion = block.block("propose")
+    words = (block.word, block.get("reaches", str), *(motion.key_positions if motion else ()))
+    return next((word for word in words if word in {"move", *_ON_THE_WAY, *ABOUT_A_LINK}), None) or ""
 
 
 class Placement:
@@ -82,6 +94,9 @@ class Placement:
         steps = {_id(step): step for step in self.entries["steps"]}
         for step in steps.values():
             self._check_crossing(step, steps)
+        for entry in (*steps.values(), *self.entries["faults"]):
+            self._check_moment(entry)
+            self._check_link_motion(entry, steps)
         for check in self.entries["expect"]:
             self._check_window(check)
         for fault in self.entries["faults"]:
@@ -204,11 +219,11 @@ class Placement:
         here, details, report = step.get("ledger", str), step.block(step.word), self._report
         if here is None or details is None:
             return
-        if step.word == "recognise" or (
+        if step.word in {"recognise", "move"} or (
             step.word == "extend" and not set(details.values("to", str)) <= set(self._seats[here])
         ):
             self._crossing.add(_id(step))
-            for key in ("confidential", "signed_by") if step.word == "extend" else ():
+            for key in ("confidential", "signed_by") if step.word != "recognise" else ():
                 if key in step.key_positions and step.get(key, str) != "office":
                     said = f"'{key}' has no meaning in a step that crosses a link"
                     report.add("E209", step.key_positions[key], said, "take it away")
@@ -227,7 +242,11 @@ class Placement:
                 report.add("E413", named.spot, said, "name an office of another ledger under 'at_office'")
             elif link_between(self._links, here, there) is None:
                 self._no_link(named, here, there)
-        for leaf in details.items("to") if step.word == "extend" else ():
+        receiver = details.leaf("to_office") if step.word == "move" else None
+        if receiver is not None and receiver.text in self._seats[here]:
+            said = f"{receiver.text} sits on '{here}', which has the title already"
+            report.add("E413", receiver.spot, said, "name an office that sits only on other ledgers")
+        for leaf in details.items("to") if step.word == "extend" else filter(None, (receiver,)):
             if not isinstance(leaf, Leaf) or leaf.text in self._seats[here]:
                 continue
             theirs = [name for name, seated in self._seats.items() if leaf.text in seated]
@@ -239,6 +258,34 @@ class Placement:
                 said = f"{leaf.text} sits on {_quoted(linked)}, and a link leads from '{here}' to each"
                 report.add("E413", leaf.spot, said, f"take one of the links away, or seat {leaf.text} on '{here}'")
 
+    def _check_moment(self, entry: ParsedMapping) -> None:
+        """Only a step that crosses a link is sent and taken."""
+        moment, after = entry.leaf("reaches"), entry.get("after", str)
+        if moment is not None and moment.text in _ON_THE_WAY and after is not None and after not in self._crossing:
+            said = f"'{after}' crosses no link, so it is never {moment.text}"
+            self._report.add("E404", moment.spot, said, "wait for a step with 'move', or write 'reaches: final'")
+
+    def _check_link_motion(self, step: ParsedMapping, steps: Mapping[str, ParsedMapping]) -> None:
+        """A ledger reopens a link of its own, and releases a title that it sent with a proof."""
+        motion, here, report = step.block("propose"), step.get("ledger", str), self._report
+        if motion is None or here is None:
+            return
+        links, named = {link.id: link for link in self._links}, motion.leaf("reopens")
+        if named and check_name(named, "link", links, report) and here not in links[named.text].between:
+            said = f"'{named.text}' does not lead to '{here}'"
+            report.add("E413", named.spot, said, f"propose it on {_quoted(links[named.text].between)}")
+        if (named := motion.leaf("releases")) is None or named.text not in steps:
+            return
+        if (move := steps[named.text].block("move")) is None:
+            report.add("E404", named.spot, f"'{named.text}' moves no title", "name a step with 'move'")
+        elif any(
+            link.proof == "hash-lock" and move.get("to_office", str) in self._seats[link.peer_of(here)]
+            for link in self._links
+            if here in link.between
+        ):
+            said = "a title under a hash lock comes back by the clock, and no motion releases it"
+            report.add("E209", named.spot, said, "take the step away")
+
     def _no_link(self, leaf: Leaf, here: str, there: str) -> None:
         note = f"add '- {{between: [{here}, {there}]}}' under 'links'"
         self._report.add("E412", leaf.spot, f"no link joins '{here}' and '{there}'", note)
@@ -249,7 +296,17 @@ class Placement:
         named = details.leaf("link") if details else None
         if details is None or named is None or not check_name(named, "link", links, self._report):
             return
-        there = links[named.text].relayers
+        link = links[named.text]
+        for leaf in details.items("signers"):
+            if isinstance(leaf, Leaf) and not any(leaf.text in self._seats[name] for name in link.between):
+                said = f"{leaf.text} sits on neither ledger of '{link.id}'"
+                self._report.add("E413", leaf.spot, said, f"name an office of {_quoted(link.between)}")
+        keys = [key for one in self.entries["faults"] if (key := one.block("key"))]
+        has_keys = "signers" in details.key_positions or any(key.get("event", str) == "stolen" for key in keys)
+        if details.get("what", str) == "lying" and not has_keys:
+            note = "add 'signers: [...]', or a fault 'key' with 'event: stolen', or write 'what: forging'"
+            self._report.add("E203", details.fields["what"].spot, "nobody signs the false list", note)
+        there = link.relayers
         if (count := details.get("relayers", int) or 0) > there:
             said = f"{count} relayers cannot fail: '{named.text}' has {there}"
             self._report.add("E302", details.fields["relayers"].spot, said, f"write at most {there}")

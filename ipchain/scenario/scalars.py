@@ -12,7 +12,7 @@ from typing import Any, Final, Literal, NamedTuple
 
 from ipchain.names import DAY, Micros
 from ipchain.scenario.figures import decimal_text, rate_text, share_text, span_text, term_text
-from ipchain.scenario.metric_words import METRICS, STATS
+from ipchain.scenario.metric_words import ANY_METRIC, STATS
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean
@@ -222,7 +222,7 @@ def drift(text: str) -> int | InvalidValue:
 def metric_name(text: str) -> str | InvalidValue:
     """`throughput`, or with a statistic: `time_to_final.p95`."""
     metric, dot, stat = text.strip().partition(".")
-    for word, known, noun in ((metric, METRICS, "metric"), (stat, STATS, "statistic")):
+    for word, known, noun in ((metric, ANY_METRIC, "metric"), (stat, STATS, "statistic")):
         if word not in known and (dot or noun == "metric"):
             return InvalidValue("E205", f"'{shortened(word)}' is not a {noun}", did_you_mean(word, known))
     return text.strip()

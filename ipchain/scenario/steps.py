@@ -53,6 +53,7 @@ from ipchain.scenario.binding import (
 from ipchain.scenario.figures import term_text
 from ipchain.scenario.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, motion, rule_from
 from ipchain.scenario.identities import ENROL, MERGE, SPLIT, Correction, Enrol, holder_request
+from ipchain.scenario.link_motions import ABOUT_A_LINK, draft
 from ipchain.scenario.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
 
@@ -97,6 +98,15 @@ class Recognise:
     def source(self) -> str:
         """The step on the other ledger."""
         return self.entry_of or self.decision_of
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """The record of title to a right goes to an office of another ledger."""
+
+    right: RightId
+    at_office: OfficeId
+    to_office: OfficeId
 
 
 RECOGNISABLE: Final = ("license",)
@@ -241,6 +251,7 @@ StepAction = (
     Register
     | Extend
     | Recognise
+    | Move
     | Assign
     | License
     | Decide
@@ -260,9 +271,9 @@ StepAction = (
 Verb = Literal[
     "register", "extend", "assign", "record", "license", "renew", "surrender", "correct", "oppose",
     "freeze", "decide", "certify", "verify", "disclose", "query", "jump", "propose", "vote", "rotate-key", "new-store",
-    "recognise", "enrol", "merge", "split",
+    "recognise", "move", "enrol", "merge", "split",
 ]  # fmt: skip
-Reaches = Literal["submitted", "accepted", "final"]
+Reaches = Literal["submitted", "accepted", "final", "sent", "taken"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -403,7 +414,12 @@ def _read_propose(details: ParsedMapping, context: Context) -> Propose | None:
     if office is None or kind is None:
         return None
     assert context.constitution is not None
-    _keys(details, kind, context.report)
+    if about := [key for key in ABOUT_A_LINK if key in details.key_positions and kind == "upgrade"]:
+        name = details.get(about[0], str)
+        _keys(details, kind, about[:1], context.report)
+        period_us = read_value(OPEN_FOR, details, context) or 0
+        return None if name is None else Propose(OfficeId(office), draft(about[0], name), period_us)
+    _keys(details, kind, _NEEDED[kind], context.report)
     open_for_us = read_value(OPEN_FOR, details, context) or 0
     content = _content(details, cast("DecisionKind", kind), context.constitution, context.report)
     return Propose(OfficeId(office), content, open_for_us) if content is not None else None
@@ -425,15 +441,15 @@ def _check_vote(fields: Fields, details: ParsedMapping, context: Context) -> Non
         fields.pop("ballots", None)
 
 
-def _keys(details: ParsedMapping, kind: str, report: ProblemReport) -> None:
+def _keys(details: ParsedMapping, kind: str, needed: Sequence[str], report: ProblemReport) -> None:
     """Report missing and irrelevant keys of a motion."""
-    for key in _NEEDED[kind]:
+    for key in needed:
         if key not in details.key_positions:
             field = PROPOSE.field(key)
             meaning = field.meaning.removeprefix(f"for {kind}: ") if field else ""
             report.add("E203", details.fields["decision"].spot, f"'{kind}' needs the key '{key}': {meaning}")
     for key, head in details.key_positions.items():
-        if key not in (*_OF_ANY, *_NEEDED[kind], *_ALSO.get(kind, ())):
+        if key not in (*_OF_ANY, *needed, *_ALSO.get(kind, ())):
             report.add("E209", head, f"'{key}' says nothing about '{kind}'", "take it away")
 
 
@@ -684,6 +700,17 @@ _TABLE: Final = (
     ),
     _Verb(
         dataclass_key(
+            "move",
+            Move,
+            "the record of title goes to an office of another ledger; on its way nobody can deal in the right",
+            _RIGHT,
+            Key("at_office", Scalar("office"), "the office that gives it up", required=True),
+            Key("to_office", Scalar("office"), "the office that is to keep it", required=True),
+        ),
+        outcomes=("final", "refused"),
+    ),
+    _Verb(
+        dataclass_key(
             "record",
             Simple,
             "an office notes in its own register who bought a right at another office",
@@ -831,6 +858,22 @@ OUTCOMES: Final[Mapping[str, tuple[str, ...]]] = {
 }
 """How a step with this verb can end."""
 
+REACHES: Final = Key(
+    "reaches",
+    OneOf(
+        "mark of a step",
+        {
+            "submitted": "the earlier step was submitted",
+            "accepted": "the office took the earlier step in",
+            "final": "the earlier step is decided",
+            "sent": "its packet is on the way to another ledger",
+            "taken": "the other ledger has judged its packet, and the sender has not heard of it",
+        },
+    ),
+    "what the earlier step must have reached",
+    default="final",
+)
+
 STEP: Final = Choice(
     "step",
     "action",
@@ -839,19 +882,7 @@ STEP: Final = Choice(
         Key("id", Scalar("name"), "the name other places use for this step", default="its number"),
         Key("at", Scalar("duration"), "when it is due, counted from the start"),
         Key("after", Scalar("step"), "the step it waits for", default="the step before"),
-        Key(
-            "reaches",
-            OneOf(
-                "mark of a step",
-                {
-                    "submitted": "the earlier step was submitted",
-                    "accepted": "the office took the earlier step in",
-                    "final": "the earlier step is decided",
-                },
-            ),
-            "what the earlier step must have reached",
-            default="final",
-        ),
+        REACHES,
         ON_LEDGER,
         Key("say", Scalar("text"), "the caption in the report", default="a generated sentence"),
         Key(

@@ -154,6 +154,7 @@ class Clients:
                 self._dependents.setdefault((step.after, step.reaches), []).append(step)
         self._milestones: set[tuple[str, str]] = set()
         self.on_milestone: Callable[[Micros, str, str], None] = lambda *_: None
+        self.complete_motion: Callable[[Step, Propose], Propose] = lambda _, act: act
         self._open: dict[OfficeId, dict[str, Request | ConfidentialRequest]] = {
             office.code: {} for office in scenario.offices
         }
@@ -227,7 +228,7 @@ class Clients:
     def _run_step(self, now: Micros, step: Step, due: Micros) -> None:
         if self._imports.holds_back(step, lambda then: self._run_step(then, step, due)):
             return
-        act = step.act
+        act = self.complete_motion(step, step.act) if isinstance(step.act, Propose) else step.act
         if isinstance(act, Jump):
             self._calendar.jump(act.by)
             self._world.record(now, CalendarJumped(step.id, self.legal_date(now).isoformat()))

@@ -5,6 +5,7 @@ from typing import Final
 
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import Request
+from ipchain.scenario.steps import Propose, Step
 from ipchain.scenario_driver.clients import Clients
 from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.faults import Faults
@@ -22,6 +23,13 @@ class ScenarioDriver:
         self._world = world
         self._clients = Clients(world, self.calendar, self.restart_if_free)
         self._faults = Faults(world, topology)
+        self._clients.on_milestone = self._reached
+        self._tell: Callable[[Micros, str, str], None] = lambda *_: None
+
+    def _reached(self, now: Micros, step: str, milestone: str) -> None:
+        if milestone != "final":  # the faults see a decision themselves
+            self._faults.begin_after(now, step, milestone)
+        self._tell(now, step, milestone)
 
     @property
     def listeners(self) -> Listeners:
@@ -52,7 +60,11 @@ class ScenarioDriver:
 
     def tell_milestones(self, reached: Callable[[Micros, str, str], None]) -> None:
         """Call `reached` with the id of each step of this ledger and each milestone that it reaches."""
-        self._clients.on_milestone = reached
+        self._tell = reached
+
+    def complete_motions(self, complete: Callable[[Step, Propose], Propose]) -> None:
+        """Pass each motion through `complete` when it is proposed."""
+        self._clients.complete_motion = complete
 
     def reached_elsewhere(self, now: Micros, step: str, milestone: str) -> None:
         """Start the steps and faults that wait for a step of another ledger."""

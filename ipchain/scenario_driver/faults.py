@@ -103,10 +103,10 @@ class Faults:
         if type(event) is StepDecided:
             self.begin_after(now, event.step)
 
-    def begin_after(self, now: Micros, step: str) -> None:
-        """Begin the faults that wait for this step."""
+    def begin_after(self, now: Micros, step: str, milestone: str = "final") -> None:
+        """Begin the faults that wait for this milestone of a step."""
         for fault in self._world.scenario.faults:
-            if fault.after == step:
+            if fault.after == step and fault.reaches == milestone:
                 self._world.at(now, partial(self._begin, fault=fault))
 
     def close(self, now: Micros) -> None:

@@ -15,7 +15,7 @@ from ipchain.experiment.tally import Check, InCell
 from ipchain.metrics.binomial import Count, bounds, sentence
 from ipchain.metrics.bootstrap import Estimate, Precision
 from ipchain.metrics.statistics import NoAnswer
-from ipchain.metrics.table import DEFINITIONS
+from ipchain.metrics.packets import ANY_DEFINITION
 from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.summary import (
     FORMAT,
@@ -108,9 +108,9 @@ def figures_told(weighed: Weighed) -> tuple[FigureTold, ...]:
             name=figure.name,
             metric=figure.metric,
             stat=figure.stat,
-            unit=DEFINITIONS[figure.metric].unit,
-            definition=DEFINITIONS[figure.metric].sentence,
-            source=DEFINITIONS[figure.metric].source,
+            unit=ANY_DEFINITION[figure.metric].unit,
+            definition=ANY_DEFINITION[figure.metric].sentence,
+            source=ANY_DEFINITION[figure.metric].source,
             cells=tuple(_figure(one) for one in weighed.by_cell if one.figure == figure),
             differences=tuple(_difference(one) for one in weighed.differences if one.figure == figure),
         )
