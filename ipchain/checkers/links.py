@@ -233,9 +233,7 @@ class MembersVouch(_OverLedgers):
         super().__init__(scenario)
         self._ledgers = {ledger.name: ledger for ledger in scenario.ledgers}
         self._members: dict[tuple[str, str, int], tuple[OfficeId, ...]] = {
-            (link.id, name, 0): link.signers_of(self._ledgers[name])
-            for link in scenario.links
-            for name in link.between
+            (link.id, name, 0): link.signers_of(self._ledgers[name]) for link in scenario.links for name in link.between
         }
         """By link, sender and epoch."""
         self._known: dict[tuple[str, str], int] = {}

@@ -8,8 +8,8 @@ A move is decided when its office has the answer, or has taken the title back.
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
-from ipchain.governance.motions import ExpelOffice, SuspendOffice
 from ipchain.ecosystem.lock_owner import LockOwner
+from ipchain.governance.motions import ExpelOffice, SuspendOffice
 from ipchain.interop.packets import Send
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import Micros, OfficeId

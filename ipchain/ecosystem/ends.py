@@ -1,10 +1,10 @@
 """The two ends of each link, as the offices are configured with them and as outsiders reach them."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import partial
 from typing import Protocol
 
-from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.keys import Verifier
 from ipchain.interop.link import Link
 from ipchain.names import Micros, OfficeId
@@ -48,6 +48,12 @@ class End:
     world: Offices
     link: Link
 
+    def free_office(self, turn: int) -> OfficeId | None:
+        """The offices that can be asked now take turns."""
+        offices = self.world.scenario.offices
+        in_turn = (offices[(turn + step) % len(offices)].code for step in range(len(offices)))
+        return next(filter(self.world.is_free, in_turn), None)
+
 
 def links_of(ledger: str, parts: Mapping[str, Scenario], verifiers: Mapping[str, Verifier]) -> tuple[Link, ...]:
     """The links of one ledger, each with what it must know of its peer."""
@@ -56,11 +62,14 @@ def links_of(ledger: str, parts: Mapping[str, Scenario], verifiers: Mapping[str,
             id=link.id,
             here=ledger,
             peer=peer.ledger,
-            members=tuple(sorted(peer.governance.constitution.members)),
-            needed=_needed(link, peer),
+            members=_notaries(link, peer) or tuple(sorted(peer.governance.constitution.members)),
+            needed=partial(link.needed, peer.consensus.model),
             verifier=verifiers[peer.ledger],
             network=simulated_network(peer),
             expires_us=link.expires_us,
+            heard_within_us=link.heard_within_us,
+            notaries=_notaries(link, parts[ledger]),
+            hash_lock=link.proof == "hash-lock",
             follows=link.followed_by(ledger),
             registry=peer.registry if peer.registry in link.between else "",
             registered=tuple(one.code for one in peer.offices if one in parts[ledger].offices),
@@ -71,6 +80,5 @@ def links_of(ledger: str, parts: Mapping[str, Scenario], verifiers: Mapping[str,
     )
 
 
-def _needed(link: LedgerLink, sender: Scenario) -> Callable[[int], int]:
-    quorum = MODELS[sender.consensus.model].quorum
-    return lambda members: link.signatures or quorum(members)
+def _notaries(link: LedgerLink, sender: Scenario) -> tuple[OfficeId, ...]:
+    return tuple(sorted(office.code for office in sender.offices if office.code in link.notaries))

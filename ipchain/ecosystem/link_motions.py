@@ -42,7 +42,7 @@ class LinkMotions:
             peer = end.link.peer
             listed = self._listed.get((name, peer))
             epoch, members = (listed.epoch, listed.members) if listed else (0, end.link.members)
-            keys = [(one, bytes.fromhex(key.new)) for one in members if (key := self._keys.get((peer, one)))]
+            keys = [(one, bytes.fromhex(last.new)) for one in members if (last := self._keys.get((peer, one)))]
             return replace(act, content=Upgrade(naming(name, epoch, members, keys)))
         return act
 

@@ -113,7 +113,9 @@ class LockOwner:
             late_us = sum(fault.delay_us for fault in faults.values() if fault.how == "slow")
             if troubles & {"forging", "lying"}:
                 if isinstance(act, Open):
-                    self._carry(now + late_us, number, end, office, replace(act, secret=act.secret[::-1]), "wrong-secret")
+                    self._carry(
+                        now + late_us, number, end, office, replace(act, secret=act.secret[::-1]), "wrong-secret"
+                    )
             elif "silent" not in troubles:
                 self._carry(now + late_us, number, end, office, act, "true")
                 if "repeating" in troubles:

@@ -4,7 +4,10 @@ It is a client of both ledgers and nobody trusts it. Its questions take the time
 reaches every office that runs, also one that is cut off from its peers. The relayers of a link take turns, so that
 usually one of them carries an item and the others find it entered.
 
-Not here: what a forger makes of a proof (`forgery`).
+It reads the list at every office. An item that differs from what the other ledger entered under its number is carried
+too, so that two signed stories come to light.
+
+Not here: what a forger or a liar makes of a proof (`forgery`, `second_story`).
 """
 
 from collections.abc import Callable, Mapping
@@ -14,10 +17,12 @@ from typing import Final
 
 from ipchain.ecosystem.ends import End
 from ipchain.ecosystem.forgery import FORGERIES
+from ipchain.ecosystem.second_story import FalseSigners
+from ipchain.encoding import digest_of
 from ipchain.interop.link import LinkView
-from ipchain.interop.packets import Handover, Item, Signers
+from ipchain.interop.packets import Handover, Item, Packet, Signers
 from ipchain.interop.proofs import Collector, Proof, request_for
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.names import SECOND, Digest, Micros, OfficeId
 from ipchain.office.queries import Answer, LinkQuery, ProofQuery, Question
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.faults import RelayFault
@@ -50,12 +55,15 @@ class _Side:
 
     end: End
     offices: tuple[OfficeId, ...]
-    believed: Signers
-    """Whom this ledger believes."""
+    believed: list[Signers]
+    """Whom this ledger has believed, the newest last."""
     is_open: bool = True
-    size: int = 0
-    """How many items of this ledger's list were read."""
-    waiting: dict[int, _Waiting] = field(default_factory=dict)
+    sizes: dict[OfficeId, int] = field(default_factory=dict)
+    """How many items of each office's list were read."""
+    read: set[Item] = field(default_factory=set)
+    waiting: dict[Digest, _Waiting] = field(default_factory=dict)
+    latest: dict[int, Digest] = field(default_factory=dict)
+    """The digests of the last items that this ledger entered."""
     arrived: list[Proof] = field(default_factory=list)
     """The last proofs that this relayer handed in here."""
     missing: int = 0
@@ -66,12 +74,6 @@ class _Side:
     def has_entered(self, number: int) -> bool:
         """True if this ledger is known to have entered the other's item."""
         return number < self.missing or number in self.entered
-
-    def free_office(self, turn: int) -> OfficeId | None:
-        """The offices that can be asked now take turns."""
-        offices = self.offices
-        in_turn = (offices[(turn + step) % len(offices)] for step in range(len(offices)))
-        return next(filter(self.end.world.is_free, in_turn), None)
 
 
 class Relayer:
@@ -85,6 +87,7 @@ class Relayer:
         stream: RandomStream,
         legal_date: Calendar,
         record: Callable[[Micros, Event], None],
+        liars: FalseSigners | None,
     ) -> None:
         self.faults: Final[dict[str, RelayFault]] = {}
         """The faults in force, by id."""
@@ -92,13 +95,14 @@ class Relayer:
         self._link = ends[0].link.id
         self._at = ends[0].world.at
         self._sides = tuple(
-            _Side(end, tuple(one.code for one in end.world.scenario.offices), Signers(0, end.link.members))
+            _Side(end, tuple(one.code for one in end.world.scenario.offices), [Signers(0, end.link.members)])
             for end in ends
         )
         self._delays_us = delays_us
         self._stream = stream
         self._legal_date = legal_date
         self._record = record
+        self._liars = liars
         self._repeats_at: Micros = 0
 
     def begin(self) -> None:
@@ -137,45 +141,56 @@ class Relayer:
             return
         for side, other in (self._sides, self._sides[::-1]):
             side.looks += 1
-            if office := side.free_office(side.looks + self._number):
-                self._ask(now, side, office, LinkQuery(self._link, side.size), partial(self._read, side, other))
+            if office := side.end.free_office(side.looks + self._number):
+                question = LinkQuery(self._link, side.sizes.get(office, 0))
+                self._ask(now, side, office, question, partial(self._read, side, other, office))
         if now >= self._repeats_at and self._is("repeating"):
             self._repeats_at = now + RETRY_AFTER_US
             for side in self._sides:
                 if side.arrived:
                     self._hand_in(now, side, self._stream.choose(side.arrived), "repeated")
 
-    def _read(self, side: _Side, other: _Side, now: Micros, answer: Answer) -> None:
+    def _read(self, side: _Side, other: _Side, office: OfficeId, now: Micros, answer: Answer) -> None:
         view: LinkView | None = answer.link
         if view is None:
             return
         side.is_open = view.state == "open"
-        side.believed = max(side.believed, view.believed, key=lambda signers: signers.epoch)
+        if view.believed.epoch > side.believed[-1].epoch:
+            side.believed.append(view.believed)
+        if view.missing >= side.missing and side.entered.issubset((*view.entered, *range(side.missing, view.missing))):
+            side.latest = dict(view.latest)
         side.missing = max(side.missing, view.missing)
         side.entered = {number for number in (*side.entered, *view.entered) if number >= side.missing}
         for item in view.items:
-            if item.number == side.size:
-                side.size += 1
-                side.waiting[item.number] = _Waiting(item, now + (self._number - 1) * TURN_US)
-        for number, waiting in tuple(side.waiting.items()):
-            if other.has_entered(number):
-                del side.waiting[number]
-            elif now >= waiting.next_try_at and other.is_open:
+            side.sizes[office] = item.number + 1
+            if item not in side.read and not (isinstance(item, Packet) and item.hashlock):
+                side.read.add(item)
+                side.waiting[digest_of(item)] = _Waiting(item, now + (self._number - 1) * TURN_US)
+        for digest, waiting in tuple(side.waiting.items()):
+            is_entered = other.has_entered(number := waiting.item.number)
+            if is_entered and other.latest.get(number, digest) == digest:
+                del side.waiting[digest]
+            elif now >= waiting.next_try_at and other.is_open and not (is_entered and self._is("lying")):
                 self._gather(now, side, other, waiting)
 
     # ---- carrying --------------------------------------------------------------------------------
 
     def _gather(self, now: Micros, sender: _Side, receiver: _Side, waiting: _Waiting) -> None:
         """Ask every believed member to sign. Where too few do, the next look asks again."""
-        believed = receiver.believed
+        believed = receiver.believed[-1]
         collector = Collector(receiver.end.link, believed)
 
         def signed(then: Micros, answer: Answer) -> None:
-            if then < waiting.next_try_at or answer.proof is None or (proof := collector.add(answer.proof)) is None:
+            if then < waiting.next_try_at or answer.proof is None or answer.proof.item != waiting.item:
+                return
+            if (proof := collector.add(answer.proof)) is None:
                 return
             waiting.next_try_at = then + (RETRY_AFTER_US << min(waiting.tries, 2))
             waiting.tries += 1
-            if self._is("forging") and not isinstance(waiting.item, Handover):
+            if lie := self._lie(receiver, proof):
+                waiting.next_try_at = then + RETRY_AFTER_US
+                self._hand_in(then, receiver, *lie)
+            elif self._is("forging") and not isinstance(waiting.item, Handover):
                 waiting.next_try_at = then + RETRY_AFTER_US
                 self._forge(then, sender, receiver, waiting, proof)
             else:
@@ -186,6 +201,12 @@ class Relayer:
         for office in believed.offices:
             if office in sender.offices:
                 self._ask(now, sender, office, question, signed)
+
+    def _lie(self, receiver: _Side, proof: Proof) -> tuple[Proof, str] | None:
+        if self._liars is None or not self._is("lying"):
+            return None
+        dishonest = {office for fault in self.faults.values() for office in fault.signers}
+        return self._liars.false_proof(proof, receiver.end.link, receiver.believed, dishonest, self._stream)
 
     def _forge(self, now: Micros, sender: _Side, receiver: _Side, waiting: _Waiting, proof: Proof) -> None:
         """A forger carries changes of members truly, so that the proofs it kept back become those of old members."""
@@ -199,7 +220,7 @@ class Relayer:
 
     def _hand_in(self, now: Micros, side: _Side, proof: Proof, how: str) -> None:
         side.handed_in += 1
-        office = side.free_office(side.handed_in + self._number)
+        office = side.end.free_office(side.handed_in + self._number)
         if office is None:
             return
         world, reference = side.end.world, f"{self._link}/relayer-{self._number}/{side.handed_in}"
@@ -220,8 +241,12 @@ def relayer_of(
     ends: tuple[End, End],
     legal_date: Calendar,
     record: Callable[[Micros, Event], None],
+    liars: FalseSigners | None = None,
 ) -> Relayer:
-    """A relayer of the scenario. They stand in the cities of the offices, at the two ledgers in turn."""
+    """A relayer of the scenario. They stand in the cities of the offices, at the two ledgers in turn.
+
+    Without `liars` it has no keys to lie with.
+    """
     turn, side = divmod(number - 1, 2)
     own = ends[side].world.scenario.offices
     home, network = own[turn % len(own)], scenario.network
@@ -231,4 +256,4 @@ def relayer_of(
         for office in end.world.scenario.offices
     }
     stream = RandomStream(scenario.seed, f"relayer:{ends[0].link.id}:{number}")
-    return Relayer(number, ends, delays_us, stream, legal_date, record)
+    return Relayer(number, ends, delays_us, stream, legal_date, record, liars)

@@ -41,7 +41,7 @@ class FalseSigners:
             for fault in scenario.faults
             if isinstance(what := fault.what, KeyFault) and what.event == "stolen" and what.role is KeyRole.EVENT
         }
-        self._current: dict[tuple[str, OfficeId], bytes] = {}
+        self._current: dict[tuple[str, OfficeId], KeyChanged] = {}
         self._stolen: dict[tuple[str, OfficeId, bytes | None], Signer | None] = {}
 
     def listeners(self, ledger: str) -> Listeners:
@@ -51,13 +51,19 @@ class FalseSigners:
     def _observe(self, ledger: str, _now: Micros, event: Event) -> None:
         if type(event) is FaultBegan:
             for theft in self._thefts.get(event.fault, ()):
-                key = self._current.get(theft)
+                key = bytes.fromhex(self._current[theft].new) if theft in self._current else None
                 self._stolen[*theft, key] = self._ring(*theft).signer_for(key)
         elif type(event) is KeyChanged and event.role == KeyRole.EVENT.value:
-            self._current[ledger, event.owner] = bytes.fromhex(event.new)
+            known = self._current.get((ledger, event.owner), event)
+            self._current[ledger, event.owner] = max(event, known, key=lambda one: one.height)  # an office may lag
 
     def false_proof(
-        self, true: Proof, link: Link, believed: Sequence[Signers], dishonest: Collection[OfficeId], stream: RandomStream
+        self,
+        true: Proof,
+        link: Link,
+        believed: Sequence[Signers],
+        dishonest: Collection[OfficeId],
+        stream: RandomStream,
     ) -> tuple[Proof, str] | None:
         """The best lie to the end `link`, which has believed these signers in turn, and its word in `ProofCarried`.
 

@@ -17,13 +17,21 @@ import msgspec
 
 from ipchain.ecosystem.crossing_steps import CrossingSteps
 from ipchain.ecosystem.ends import End
+from ipchain.ecosystem.heartbeats import beat
+from ipchain.ecosystem.link_motions import LinkMotions
+from ipchain.ecosystem.lock_owner import LockOwner
 from ipchain.ecosystem.relayer import relayer_of
+from ipchain.ecosystem.second_story import FalseSigners
 from ipchain.ecosystem.setup import LedgerSetup, setups_of
 from ipchain.ecosystem.shared_keys import SharedKeys
+from ipchain.encoding import digest_of
+from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier
+from ipchain.identity.purposes import KeyRole
 from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.rights.view import RightView
 from ipchain.scenario.faults import Fault, RelayFault
+from ipchain.scenario.guarantees import changes_keys
 from ipchain.scenario.identities import HOLDER_VERBS
 from ipchain.scenario.ledgers import LedgerLink
 from ipchain.scenario.model import Scenario
@@ -114,7 +122,18 @@ class Ecosystem(ABC, Generic[World_co]):
         self._setups = setups_of(scenario, signatures)
         self.worlds: Final[Mapping[str, World_co]] = {name: make(setup) for name, setup in self._setups.items()}
         drivers = {name: world.driver for name, world in self.worlds.items()}
-        self._crossing = CrossingSteps(scenario, drivers, self.record, self._reached)
+        self._crossing = CrossingSteps(scenario, drivers, self.record, self._reached, self._lock_owner)
+        self._ends = {
+            (link.id, name): End(self.worlds[name], self._setups[name].link(link.id))
+            for link in scenario.links
+            for name in link.between
+        }
+        self._relay_faults: dict[str, list[dict[str, RelayFault]]] = {
+            link.id: [{} for _ in range(link.relayers)] for link in scenario.links
+        }
+        """By link and relayer: the faults in force."""
+        self._liars = FalseSigners(scenario, self._ring)
+        motions = LinkMotions(self._ends, drivers)
         if scenario.registry:
             self.worlds[scenario.registry].listen(SharedKeys(scenario, self.worlds, drivers).listeners)
         self._relayers = {
@@ -133,10 +152,25 @@ class Ecosystem(ABC, Generic[World_co]):
             world.trace.listen(dict.fromkeys((Requested, StepDecided, FaultBegan, FaultEnded), (self._copy,)))
             world.listen({CalendarJumped: (partial(self._jumped, name),)})
             world.listen(self._crossing.listeners)
+            world.listen(self._liars.listeners(name))
+            world.listen(motions.listeners(name))
+            world.driver.complete_motions(motions.complete)
 
     def _relayer(self, link: LedgerLink, number: int) -> Carrier:
-        first, second = (End(self.worlds[name], self._setups[name].link(link.id)) for name in link.between)
-        return relayer_of(self.scenario, number, (first, second), self._calendar.legal_date, self.record)
+        first, second = (self._ends[link.id, name] for name in link.between)
+        return relayer_of(self.scenario, number, (first, second), self._calendar.legal_date, self.record, self._liars)
+
+    def _lock_owner(self, step: str, ledger: str, link: str) -> LockOwner | None:
+        sender = self._ends[link, ledger]
+        if not sender.link.hash_lock:
+            return None
+        secret, ends = digest_of((self.scenario.seed, "secret", step)), (sender, self._ends[link, sender.link.peer])
+        return LockOwner(step, secret, ends, self._relay_faults[link], self._calendar.legal_date, self.record)
+
+    def _ring(self, ledger: str, office: OfficeId) -> KeyRing:
+        if changes_keys(self.parts[ledger]):
+            return self.worlds[ledger].ring(office, KeyRole.EVENT)
+        return KeyRing(self._setups[ledger].keys[0][office])
 
     # ---- one run ---------------------------------------------------------------------------------
 
@@ -158,7 +192,7 @@ class Ecosystem(ABC, Generic[World_co]):
         self.trace.record(0, RunStarted(scenario.name, scenario.seed, models_of(scenario), offices))
         for fault in scenario.faults:
             if isinstance(fault.what, RelayFault):
-                self._plan(fault.from_us, fault.after, "final", partial(self._begin_fault, fault, fault.what))
+                self._plan(fault.from_us, fault.after, fault.reaches, partial(self._begin_fault, fault, fault.what))
         for world in self.worlds.values():
             world.begin()
         for step in self._crossing.steps:
@@ -166,6 +200,9 @@ class Ecosystem(ABC, Generic[World_co]):
         for relayers in self._relayers.values():
             for relayer in relayers:
                 relayer.begin()
+        for link in scenario.links:
+            if link.heard_within_us:
+                self.at(0, partial(beat, self._ends[link.id, link.between[0]], self._calendar.legal_date, 0))
 
     def _end(self, now: Micros, why: str) -> None:
         """Call it when every world has ended."""
@@ -205,16 +242,18 @@ class Ecosystem(ABC, Generic[World_co]):
             world.driver.reached_elsewhere(now, step, milestone)
 
     def _begin_fault(self, fault: Fault, what: RelayFault, now: Micros) -> None:
-        struck = self._relayers[what.link][: what.relayers]
+        struck = list(zip(self._relayers[what.link], self._relay_faults[what.link], strict=True))[: what.relayers]
 
         def end(then: Micros) -> None:
             self.record(then, FaultEnded(fault.id))
-            for relayer in struck:
+            for relayer, in_force in struck:
                 relayer.set_fault(fault.id, None)
+                del in_force[fault.id]
 
         self.record(now, FaultBegan(fault.id, fault.kind, ()))
-        for relayer in struck:
+        for relayer, in_force in struck:
             relayer.set_fault(fault.id, what)
+            in_force[fault.id] = what
         self.at(now + fault.for_us, end)
 
     # ---- what the ledgers record -----------------------------------------------------------------
@@ -253,5 +292,5 @@ class Ecosystem(ABC, Generic[World_co]):
         return RightId(right.partition("/")[0]) in self._rights
 
 
-_AT_THE_BORDER: Final = frozenset({"send", "take", "settle"})
+_AT_THE_BORDER: Final = frozenset({"send", "take", "settle", "open", "release"})
 """These entries have events of their own."""

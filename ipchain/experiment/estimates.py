@@ -14,10 +14,10 @@ from typing import Final
 
 from ipchain.experiment.finished_runs import FinishedRun
 from ipchain.metrics.bootstrap import CONFIDENCE, RESAMPLES, Estimate, Precision, estimates, precision
+from ipchain.metrics.packets import ANY_DEFINITION
 from ipchain.metrics.paired_difference import Comparison as Paired
 from ipchain.metrics.paired_difference import holm, judged, pairs
 from ipchain.metrics.statistics import NoAnswer, Number, Summary, summary
-from ipchain.metrics.packets import ANY_DEFINITION
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.comparison import Compared
 

@@ -119,8 +119,8 @@ def _legal_gap(one: Journey, _end: Micros) -> int | None:
     return None if one.taken_at is None or one.sent.kind != "licence" else int(one.is_legal_gap)
 
 
-def _followed(one: Journey) -> int | None:
-    return _recognised(one) if one.sent.kind == "decision" else None
+def _followed(one: Journey, end: Micros) -> int | None:
+    return _recognised(one, end) if one.sent.kind == "decision" else None
 
 
 _VALUES: Final[Mapping[str, Callable[[Journey, Micros], int | None]]] = {

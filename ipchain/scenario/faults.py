@@ -812,7 +812,7 @@ def parse_faults(top: ParsedMapping, duration_us: Micros, context: Context) -> t
             if what is not None:
                 kind, say = cast("FaultKind", block.word), block.get("say", str) or ""
                 ledger = block.get("ledger", str) or ""
-                reaches = cast("Reaches", after and block.get("reaches", str)) or "final"
+                reaches = cast("Reaches", (after and block.get("reaches", str)) or "final")
                 faults.append(Fault(name, kind, what, from_us, after, for_us, say, block.spot.line, ledger, reaches))
         if "reaches" in block.key_positions and "after" not in block.key_positions:
             said = "'reaches' has no meaning without 'after'"

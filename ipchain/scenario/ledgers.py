@@ -82,6 +82,7 @@ class LedgerLink:
     def needed(self, model: str, signers: int) -> int:
         """How many of so many signers must sign for a ledger with this consensus model."""
         return self.signatures or (signers // 2 + 1 if self.notaries else MODELS[model].quorum(signers))
+
     follows: tuple[Follows, ...] = ()
 
     def followed_by(self, ledger: str) -> tuple[tuple[DecisionKind, Test], ...]:
@@ -285,7 +286,7 @@ def _check_notaries(
             report.add("E209", block.key_positions["notaries"], said, "write 'proof: notaries', or take it away")
         return
     if not link.notaries:
-        note = f"write 'notaries: {flow(dict.fromkeys(office for end in ends for office in end.offices[:3]))}'"
+        note = f"write 'notaries: {flow(sorted({office for end in ends for office in end.offices[:3]}))}'"
         report.add("E203", block.fields["proof"].spot, "the link does not say who its notaries are", note)
         return
     for leaf in block.items("notaries"):

@@ -35,8 +35,10 @@ def _single_control(registry: Ledger, links: Sequence[LedgerLink]) -> Iterator[t
     if consensus.model == "hub" or registry.quorum < 2:
         yield "it orders the entries alone", "give the registry four offices and 'consensus: pbft'"
     for link in links:
-        if registry.name in link.between and link.signatures == 1:
-            yield f"its signature is enough on '{link.id}'", "take 'signatures' away"
+        needed = link.needed(consensus.model, len(link.signers_of(registry)))
+        if registry.name in link.between and (link.signatures or link.notaries) and needed == 1:
+            note = "take 'signatures' away" if link.signatures else "name three of its offices under 'notaries'"
+            yield f"its signature is enough on '{link.id}'", note
     for kind in KINDS:
         for electorate in electorates_over_turns(constitution, kind):
             game = game_of(electorate)

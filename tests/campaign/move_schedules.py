@@ -30,6 +30,7 @@ PROOFS = ("members", "notaries", "hash-lock")
 MOMENTS = ("submitted", "sent", "taken", "final")
 SHORT_S, LONG_S = 55, 300
 MOST_SEEDS_FOR_A_MISTAKE = 3000
+INVENTED = {"QM": "{name: Meridia, near: EM}", "QN": "{name: Nordia, near: JP}"}
 HOLE = "one-title.lock"
 
 HEAD = """\
@@ -37,7 +38,7 @@ ipchain: 1
 title: Drawn move {seed}
 seed: {seed}
 duration: {duration} s
-offices: [{offices}]
+offices: {{{offices}}}
 network: {{delay: 10 ms}}
 parties: {{ann: {{name: Ann, home: EM}}, ben: {{name: Ben, home: JP}}}}
 ledgers:
@@ -91,7 +92,7 @@ def drawn(seed, proof=None, duration=LONG_S):
     head = HEAD.format(
         seed=seed,
         duration=duration,
-        offices=", ".join((*seats["west"], *seats["east"])),
+        offices=", ".join(f"{code}: {INVENTED.get(code, '{}')}" for offices in seats.values() for code in offices),
         west=", ".join(seats["west"]),
         east=", ".join(seats["east"]),
         west_model=models["west"],
@@ -104,7 +105,9 @@ def drawn(seed, proof=None, duration=LONG_S):
 
 def _moves(chance):
     """The title goes east and may come back. Somebody tries to send it twice, to sell it, or to have it frozen."""
-    steps = ["id: file, at: 2 s, register: {right: mark, kind: trade-mark, at_office: EM, owner: ann, nice_classes: [9]}"]
+    steps = [
+        "id: file, at: 2 s, register: {right: mark, kind: trade-mark, at_office: EM, owner: ann, nice_classes: [9]}"
+    ]
     if chance.happens(1, 8):
         steps += ["extend: {right: mark, at_office: EM, to: [JP]}", "freeze: {right: mark, at_office: JP}"]
     steps.append("id: out, move: {right: mark, at_office: EM, to_office: JP}")
@@ -218,7 +221,9 @@ def _struck(result, journey):
         for at, event in result.trace.compact
         if type(event) is FaultBegan and at < lapses_at and ended.get(event.fault, lapses_at) > journey.sent_at
     }
-    return "the sender" if journey.sender in ledgers else "the relayers" if "" in ledgers else ledgers and "the receiver"
+    return (
+        "the sender" if journey.sender in ledgers else "the relayers" if "" in ledgers else ledgers and "the receiver"
+    )
 
 
 def exercised(result):

@@ -14,8 +14,8 @@ from ipchain.experiment.finished_runs import FinishedRun, record_sha256
 from ipchain.experiment.tally import Check, InCell
 from ipchain.metrics.binomial import Count, bounds, sentence
 from ipchain.metrics.bootstrap import Estimate, Precision
-from ipchain.metrics.statistics import NoAnswer
 from ipchain.metrics.packets import ANY_DEFINITION
+from ipchain.metrics.statistics import NoAnswer
 from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.summary import (
     FORMAT,
