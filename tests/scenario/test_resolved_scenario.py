@@ -17,7 +17,7 @@ def bare(scenario):
     """The scenario without its source, path and line numbers."""
     sections = {
         key: tuple(replace(one, line=0) for one in getattr(scenario, key))
-        for key in ("steps", "load", "faults", "chaos", "expect")
+        for key in ("steps", "load", "faults", "chaos", "expect", "links")
     }
     sections["steps"] = tuple(_withheld(one) for one in sections["steps"])
     return replace(scenario, name="", path="", source=b"", overrides=(), **sections)
