@@ -46,6 +46,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import (
     AGREE_AFTER_FAULTS,
+    LINK_GUARANTEES,
     Always,
     AtEnd,
     Decision,
@@ -299,7 +300,12 @@ def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, n
             assert_never(expectation.check)
 
 
-AT_ANY_TIMING: Final = frozenset(GUARANTEES) - {"registers-agree-after-faults", "steady-leader"}
+AT_ANY_TIMING: Final = frozenset({*GUARANTEES, *LINK_GUARANTEES}) - {
+    "registers-agree-after-faults",
+    "steady-leader",
+    "nothing-lost-between",
+    "revoked-everywhere",
+}
 """Guarantees that must hold whatever the timing."""
 
 

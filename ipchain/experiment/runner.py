@@ -11,6 +11,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
+from functools import partial
 from pathlib import Path
 from typing import Literal
 
@@ -22,12 +23,13 @@ from ipchain.experiment.spill_file import SpillFile
 from ipchain.experiment.transports import (
     BY_PROCESSES,
     LiveRun,
+    PlayedEcosystem,
     PlayedWorld,
     Speed,
     Transport,
     budget_us,
     check_plays_live,
-    noise_for,
+    ecosystem_for,
     world_for,
 )
 from ipchain.identity.keys import Verifier
@@ -38,7 +40,6 @@ from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import refuse_several_ledgers
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.scenario_driver.host import StopRun
 from ipchain.scenario_driver.random_faults import with_chaos
@@ -141,23 +142,27 @@ def run(
         raise UsageError(f"'{played.name}' compares several cells: play it with 'compare', or choose one of its cells")
     if played.part_of is not None:
         raise UsageError(f"'{played.ledger}' is one ledger of '{played.name}' and cannot run alone; run the whole")
-    if played.ledgers:
-        if transport != "simulated":
-            refuse_several_ledgers(played, f"the transport '{transport}'")
-        counter = _Counter(played.duration_us, is_live=False)
-        most_us = budget_us(played, transport, speed) if wall_time_us is None else wall_time_us
-        look = (
-            _looking(counter, progress, most_us, lambda: None, Fraction(1)) if progress or most_us is not None else None
-        )
-        return _run_ledgers(
-            played, signatures, counter, look, strict=strict, keep_messages=keep_messages, measured=measured
-        )
     if transport != "simulated":
         check_plays_live(played, has_bytes=transport in BY_PROCESSES)
     if transport in BY_PROCESSES:
         signatures = "ed25519"  # ideal signatures need shared memory
-    checkers: list[Checker] = []
     counter = _Counter(played.duration_us, is_live=transport != "simulated")
+    most_us = budget_us(played, transport, speed) if wall_time_us is None else wall_time_us
+
+    def play(world: PlayedWorld | PlayedEcosystem) -> LiveRun | None:
+        if transport == "simulated" and progress is None and most_us is None:
+            world.run()
+        else:
+            pace = Fraction(1) if speed == "max" else speed
+            world.run(_looking(counter, progress, most_us, lambda: world.lateness, pace))
+        return None if world.lateness is None else LiveRun(transport, speed, world.lateness)
+
+    if played.ledgers:
+        make = partial(
+            ecosystem_for, transport, played, signatures=signatures, keep_messages=keep_messages, speed=speed
+        )
+        return _run_ledgers(played, make, play, signatures, counter, strict=strict, measured=measured)
+    checkers: list[Checker] = []
 
     def watchers(verifier: Verifier) -> tuple[Listeners, ...]:
         checkers.extend(checkers_for(played, verifier))
@@ -167,13 +172,7 @@ def run(
         transport, played, watchers=watchers, signatures=signatures, keep_messages=keep_messages, speed=speed
     )
     world.trace.store = SpillFile().store
-    most_us = budget_us(played, transport, speed) if wall_time_us is None else wall_time_us
-    if transport == "simulated" and progress is None and most_us is None:
-        world.run()
-    else:
-        pace = Fraction(1) if speed == "max" else speed
-        world.run(_looking(counter, progress, most_us, lambda: world.lateness, pace))
-    live = None if world.lateness is None else LiveRun(transport, speed, world.lateness)
+    live = play(world)
     return _judged(played, world, checkers, signatures, live, strict=strict, measured=measured)
 
 
@@ -216,38 +215,37 @@ def _judged(
 
 def _run_ledgers(
     played: Scenario,
+    make: Callable[..., PlayedEcosystem],
+    play: Callable[[PlayedEcosystem], LiveRun | None],
     signatures: Signatures,
     counter: "_Counter",
-    look: Callable[[Micros], None] | None,
     *,
     strict: bool,
-    keep_messages: bool,
     measured: bool,
 ) -> Result:
     """Run a scenario with several ledgers. Each is judged as if it stood alone, and then all together."""
-    from ipchain.ecosystem.simulated import SimulatedEcosystem  # noqa: PLC0415 - reading a stored run needs no world
-
     checkers: dict[str, tuple[Checker, ...]] = {}
 
     def watchers(part: Scenario, verifier: Verifier) -> tuple[Listeners, ...]:
         checkers[part.ledger] = checkers_for(part, verifier)
         return (watcher(checkers[part.ledger]), counter.listeners)
 
-    ecosystem = SimulatedEcosystem(
-        played, watchers=watchers, signatures=signatures, keep_messages=keep_messages, noise=noise_for
-    )
+    ecosystem = make(watchers=watchers)
     own = checkers_over_ledgers(played)
     ecosystem.trace.listen(watcher(own))
     for world in ecosystem.worlds.values():
         world.trace.store = SpillFile().store
-    ecosystem.run(look)
+    live = play(ecosystem)
     parts = {
-        name: _judged(ecosystem.parts[name], world, checkers[name], signatures, None, strict=strict, measured=measured)
+        name: _judged(ecosystem.parts[name], world, checkers[name], signatures, live, strict=strict, measured=measured)
         for name, world in ecosystem.worlds.items()
     }
     ended_at_us, ended = _end_of(ecosystem.trace)
     of_ledgers = {name: part.verdicts for name, part in parts.items()}
-    verdicts = joined_verdicts(played, [checker.verdict(ended_at_us) for checker in own], of_ledgers)
+    between = tuple(checker.verdict(ended_at_us) for checker in own)
+    if live is not None:
+        between = judged_in_time(played, between, live.lateness)
+    verdicts = joined_verdicts(played, between, of_ledgers)
     return Result(
         scenario=played,
         signatures=signatures,
@@ -256,10 +254,11 @@ def _run_ledgers(
         finding=overall(verdicts, strict=strict),
         measurements=measure_links(played, ecosystem.trace.compact) if measured else (),
         trace=ecosystem.trace,
-        digest=ecosystem.trace.digest(),
+        digest="" if live is not None else ecosystem.trace.digest(),
         ended=ended,
         ended_at_us=ended_at_us,
         ledgers={},
+        live=live,
         parts=parts,
     )
 

@@ -24,6 +24,7 @@ from ipchain.trace import Listeners, Trace
 from ipchain.trace.lateness import Lateness
 
 if TYPE_CHECKING:
+    from ipchain.ecosystem.world import LedgerWatchers
     from ipchain.simulation.world import Noise
 
 Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
@@ -70,6 +71,29 @@ class PlayedWorld(Protocol):
         ...
 
 
+class PlayedEcosystem(Protocol):
+    """One run of a scenario with several ledgers."""
+
+    @property
+    def trace(self) -> Trace:
+        """What happened between the ledgers."""
+
+    @property
+    def parts(self) -> Mapping[str, Scenario]:
+        """The scenario of each ledger."""
+
+    @property
+    def worlds(self) -> Mapping[str, PlayedWorld]:
+        """The world of each ledger."""
+
+    @property
+    def lateness(self) -> Lateness | None:
+        """How late the run was so far; None for a simulated one."""
+
+    def run(self, progress: Callable[[Micros], None] | None = None) -> None:
+        """Play it once, to its end or until it is interrupted. `progress` may raise StopRun."""
+
+
 def budget_us(scenario: Scenario, transport: Transport, speed: Speed) -> Micros | None:
     """The real-time limit of a run: the scenario's budget, plus the waiting time of a live run."""
     own = scenario.budget.wall_time_us
@@ -88,8 +112,7 @@ def world_for(
     speed: Speed,
 ) -> PlayedWorld:
     """The world for this transport. `speed` applies to live worlds, where processing costs are real."""
-    if transport != "simulated":
-        scenario = replace(scenario, network=replace(scenario.network, handling_us=0, processing_us=0))
+    scenario = _as_played(scenario, transport)
     match transport:
         case "simulated":
             from ipchain.simulation.world import SimulatedWorld  # noqa: PLC0415 - reading a stored run needs no world
@@ -113,18 +136,71 @@ def world_for(
         case "mqtt" | "mqtts":
             from ipchain.live.processes.world import ProcessWorld  # noqa: PLC0415 - the same
 
-            if speed == "max":
-                raise UsageError("separate processes cannot skip idle time; let the speed be a number")
-            if changes_keys(scenario):
-                raise UsageError(
-                    "offices that are processes keep their keys to themselves, so no scenario can change them there; "
-                    "play it with '--transport simulated' or 'memory'"
-                )
+            speed = _speed_of_processes(scenario, speed)
             return ProcessWorld(
                 scenario, watchers=watchers, keep_messages=keep_messages, speed=speed, secured=transport == "mqtts"
             )
         case _:
             assert_never(transport)
+
+
+def ecosystem_for(
+    transport: Transport,
+    scenario: Scenario,
+    *,
+    watchers: "LedgerWatchers",
+    signatures: Signatures,
+    keep_messages: bool,
+    speed: Speed,
+) -> PlayedEcosystem:
+    """`world_for` a scenario with several ledgers."""
+    scenario = _as_played(scenario, transport)
+    match transport:
+        case "simulated":
+            from ipchain.ecosystem.simulated import SimulatedEcosystem  # noqa: PLC0415 - as in `world_for`
+
+            return SimulatedEcosystem(
+                scenario, watchers=watchers, signatures=signatures, keep_messages=keep_messages, noise=noise_for
+            )
+        case "memory":
+            from ipchain.live.in_process.ecosystem import InProcessEcosystem  # noqa: PLC0415 - the same
+            from ipchain.live.in_process.event_loop import RunTimeLoop  # noqa: PLC0415 - the same
+
+            return InProcessEcosystem(
+                scenario,
+                watchers=watchers,
+                signatures=signatures,
+                keep_messages=keep_messages,
+                speed=Fraction(1) if speed == "max" else speed,
+                new_loop=partial(RunTimeLoop, skipping=speed == "max"),
+            )
+        case "mqtt" | "mqtts":
+            from ipchain.live.processes.ecosystem import ProcessEcosystem  # noqa: PLC0415 - the same
+
+            speed = _speed_of_processes(scenario, speed)
+            return ProcessEcosystem(
+                scenario, watchers=watchers, keep_messages=keep_messages, speed=speed, secured=transport == "mqtts"
+            )
+        case _:
+            assert_never(transport)
+
+
+def _as_played(scenario: Scenario, transport: Transport) -> Scenario:
+    if transport == "simulated":
+        return scenario
+    return replace(scenario, network=replace(scenario.network, handling_us=0, processing_us=0))
+
+
+def _speed_of_processes(scenario: Scenario, speed: Speed) -> Fraction:
+    """Raises UsageError for what processes cannot play."""
+    if speed == "max":
+        raise UsageError("separate processes cannot skip idle time; let the speed be a number")
+    if changes_keys(scenario):
+        raise UsageError(
+            "offices that are processes keep their keys to themselves, so no scenario can change them there; "
+            "play it with '--transport simulated' or 'memory'"
+        )
+    return speed
 
 
 def noise_for(scenario: Scenario) -> "Noise | None":

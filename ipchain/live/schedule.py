@@ -17,26 +17,25 @@ from ipchain.node.clock import RunClock
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import Action
 
-InFlight = tuple[OfficeId, OfficeId, Message]
-"""Sender, receiver and message."""
+Deliver = Callable[[Micros, OfficeId, OfficeId, Message], None]
+"""Called when a message arrives, with its sender and receiver."""
 
-Deliver = Callable[[Micros, InFlight], None]
-"""Called when a message arrives."""
+InFlight = tuple[Deliver, OfficeId, OfficeId, Message]
+"""A message, with the world that gets it, its sender and its receiver."""
 
 _LONGEST_SLEEP_S: Final = 3600.0
 
 
 class RunSchedule:
-    """The schedule of one run. `deliver` gets arriving messages, and `lateness` the delay of each entry.
+    """The schedule of one run. `lateness` gets the delay of each entry.
 
     Entries can be added at any time, but none runs before `begin`.
     """
 
-    __slots__ = ("_clock", "_deliver", "_fires_at", "_lateness", "_timer", "_waiting", "serial")
+    __slots__ = ("_clock", "_fires_at", "_lateness", "_timer", "_waiting", "serial")
 
-    def __init__(self, deliver: Deliver, lateness: LatenessMeter) -> None:
+    def __init__(self, lateness: LatenessMeter) -> None:
         self._clock: RunClock | None = None
-        self._deliver = deliver
         self._lateness = lateness
         self._waiting: list[tuple[Micros, int, Action | InFlight]] = []
         self._timer: asyncio.TimerHandle | None = None
@@ -70,7 +69,8 @@ class RunSchedule:
         return [entry[2] for entry in lost if isinstance(entry[2], tuple)]
 
     def close(self) -> None:
-        """Cancel all entries."""
+        """Cancel all entries. Later ones never run."""
+        self._clock = None
         self._waiting.clear()
         if self._timer is not None:
             self._timer.cancel()
@@ -95,7 +95,8 @@ class RunSchedule:
             while self._waiting and self._waiting[0][0] == moment:
                 what = heappop(self._waiting)[2]
                 if isinstance(what, tuple):
-                    self._deliver(clock.now(), what)
+                    deliver, sender, receiver, message = what
+                    deliver(clock.now(), sender, receiver, message)
                 else:
                     what(clock.now())
         self._wait(clock)

@@ -8,6 +8,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.confidential import TextCipher
 from ipchain.identity.keys import Signer, Verifier
+from ipchain.interop.link import Link
 from ipchain.names import MILLISECOND, Height, OfficeId
 from ipchain.node.failpoints import Failpoint
 from ipchain.node.instances import Instances
@@ -53,6 +54,8 @@ class NodeConfig:
     start: int | None = None
     store_height: Height = 0
     """The height of the ledger when this store replaced a lost one."""
+    links: tuple[Link, ...] = ()
+    """The links of its ledger to others."""
 
     @property
     def me(self) -> OfficeId:
@@ -97,7 +100,7 @@ def office_config_of(config: NodeConfig, recorder: Recorder | None, start: int, 
         signer, verifier = recorder.signer(signer), recorder.verifier(verifier)
     # `office_configs` needs a signer for every office, but only our own configuration is used.
     signers = dict.fromkeys((office.code for office in config.scenario.offices), signer)
-    office_config = office_configs(config.scenario, signers, verifier, None)[config.me]
+    office_config = replace(office_configs(config.scenario, signers, verifier, None)[config.me], links=config.links)
     model = MODELS[config.scenario.consensus.model]
     if config.keys is not None:
         ring, consensus_ring = config.keys.ring, config.keys.consensus_ring if model.turns_keys else None

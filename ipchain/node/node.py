@@ -334,7 +334,9 @@ class Node:
         """The events that describe the office's state at the end of a run."""
         shown: list[Event] = []
         at_end = AtEnd(self._config.me, self.office, (), self._config.cipher)
-        record_end_state(self.now(), on, [at_end], self._config.scenario.steps, lambda _now, event: shown.append(event))
+        record_end_state(
+            self.now(), on, [at_end], self._config.scenario.whole.steps, lambda _now, event: shown.append(event)
+        )
         return tuple(shown)
 
     def refuses_work(self) -> tuple[str, str] | None:

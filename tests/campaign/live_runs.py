@@ -3,9 +3,10 @@
     python tests/campaign/live_runs.py
     python tests/campaign/live_runs.py cable-cut healthy --model pbft --speed 10
     python tests/campaign/live_runs.py --transport mqtt --speed 2
+    python tests/campaign/live_runs.py three-ledgers --transport mqtt
 
 Prints one line a scenario, and below it whatever differs. What a run leaves untested because this computer was too late
-is no difference; it is said.
+is no difference; it is said, and the exit code is then 3. `three-ledgers` is tests/live/three-ledgers.ipchain.yaml.
 """
 
 import argparse
@@ -22,15 +23,13 @@ from ipchain.scenario.loader import load
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "live"))
 
-from conformance import both, committed, differences, messages
+from conformance import THREE_LEDGERS, both, committed, differences, facts_of_ledgers, messages
 
 
 def in_the_way(scenario, transport):
     """Why the scenario cannot run with these settings; empty if it can."""
     if scenario.compare is not None:
         return "is a comparison"
-    if scenario.ledgers:
-        return "has several ledgers"
     if transport in BY_PROCESSES and changes_keys(scenario):
         return "changes keys, which processes keep to themselves"
     try:
@@ -38,6 +37,17 @@ def in_the_way(scenario, transport):
     except IpchainError:
         return "has a fault that is played in a simulation only"
     return ""
+
+
+def compared(simulated, live):
+    """How much was compared."""
+    if live.parts:
+        return f"{len(live.verdicts)} verdicts, {facts_of_ledgers(live).total()} facts of {len(live.parts)} ledgers"
+    (said_there, reached_there), (said_here, reached_here) = messages(simulated), messages(live)
+    return (
+        f"{len(committed(live.trace)):>5} transactions; messages a block: {said_here:.2f} published (simulated "
+        f"{said_there:.2f}), {reached_here:.2f} arrived ({reached_there:.2f})"
+    )
 
 
 def main() -> int:
@@ -51,9 +61,9 @@ def main() -> int:
     wanted = chosen.speed or ("max" if chosen.transport == "memory" else "1")
     speed = wanted if wanted == "max" else Fraction(wanted)
     overrides = (f"consensus.model={chosen.model}",) if chosen.model else ()
-    different = 0
-    for name in chosen.scenarios or [name for name, _ in shipped_scenarios()]:
-        scenario = load(name, overrides=overrides)
+    different = too_late = 0
+    for name in chosen.scenarios or [*(name for name, _ in shipped_scenarios()), "three-ledgers"]:
+        scenario = load(THREE_LEDGERS if name == "three-ledgers" else name, overrides=overrides)
         why_not = in_the_way(scenario, chosen.transport)
         if why_not:
             print(f"left out {name:<24} {why_not}", flush=True)
@@ -63,18 +73,17 @@ def main() -> int:
         told = differences(simulated, live)
         different += bool(told) and not live.live.lateness.is_too_much
         late = live.live.lateness
-        (said_there, reached_there), (said_here, reached_here) = messages(simulated), messages(live)
+        too_late += bool(told) and late.is_too_much
+        word = "same" if not told else "too late" if late.is_too_much else "differs"
         print(
-            f"{'differs' if told else 'same':<8} {name:<24} {live.finding.value:<15} "
-            f"{len(committed(live.trace)):>5} transactions; messages a block: {said_here:.2f} published (simulated "
-            f"{said_there:.2f}), {reached_here:.2f} arrived ({reached_there:.2f}); "
+            f"{word:<8} {name:<24} {live.finding.value:<15} {compared(simulated, live)}; "
             f"{late.worst_us / 1000:.1f} ms late of {late.allowed_us / 1000:.0f} allowed, "
             f"{time.monotonic() - begun:.0f} s",
             flush=True,
         )
         for line in told:
             print(f"         {line}")
-    return min(different, 1)
+    return 1 if different else 3 if too_late else 0
 
 
 if __name__ == "__main__":

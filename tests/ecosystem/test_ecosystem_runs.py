@@ -228,9 +228,7 @@ def test_a_budget_ends_all_ledgers_at_one_moment():
     assert {(one.ended, one.ended_at_us) for one in result.parts.values()} == {("budget", result.ended_at_us)}
 
 
-def test_what_cannot_play_several_ledgers_says_so():
-    with pytest.raises(UsageError, match="2 ledgers, and the transport 'memory' works with one only"):
-        played(transport="memory")
+def test_one_of_several_ledgers_cannot_run_alone():
     with pytest.raises(UsageError, match="cannot run alone"):
         run(ledgers_of(scenario_of())[0])
 

@@ -1,9 +1,14 @@
 """One scenario simulated and live: what must be the same in both, and what is not."""
 
+from collections import Counter
+from pathlib import Path
+
 from ipchain.experiment.runner import run
 from ipchain.ledger.transaction import transaction_of
 from ipchain.rights.confidential_action import confidential_action_in
-from ipchain.trace import NEVER, EntryExecuted, Lost, Sent
+from ipchain.trace import NEVER, EntryExecuted, Lost, OnLedger, PacketSettled, PacketTaken, Sent, StepDecided
+
+THREE_LEDGERS = Path(__file__).with_name("three-ledgers.ipchain.yaml")
 
 VOTED_IN = {
     "raft": ("AppendEntries", "AppendAccepted"),
@@ -14,6 +19,8 @@ VOTED_IN = {
     "hub": ("Ordered", "Held"),
 }
 """The messages of a decision, by consensus model."""
+
+AT_THE_BORDER = {"send", "take", "settle", "lock", "open"}
 
 MOST_APART = 0.02
 """In real time a filing may just miss a block, and one message more be under way when the run ends."""
@@ -34,6 +41,23 @@ def _asked(payload):
     """What an entry asks for. A confidential text is sealed with other keys in every run; for whom it is stays."""
     enclosing = confidential_action_in(payload)
     return payload if enclosing is None else (enclosing.action, enclosing.contents.readers)
+
+
+def facts_of_ledgers(result):
+    """Of several ledgers: what came of each step and each packet, and what each ledger has entered of its own.
+
+    Not the entries at the border: which relayer carries a packet, and how often, depends on the moment.
+    """
+    facts = Counter()
+    for _, event in result.trace:
+        if type(event) is StepDecided:
+            facts[event.step, event.outcome, event.reason] += 1
+        elif type(event) is OnLedger and isinstance(seen := event.seen, PacketTaken | PacketSettled):
+            if seen.kind != "heartbeat":
+                facts[event.ledger, type(seen).__name__, seen.kind, seen.right, seen.to_office, seen.reason] += 1
+    for name, part in result.parts.items():
+        facts.update((name, *one) for one in committed(part.trace) if one[3] not in AT_THE_BORDER)
+    return facts
 
 
 def messages(result):
@@ -66,6 +90,10 @@ def differences(simulated, live):
     """What the live run found, entered or said otherwise than the simulated one, as lines; none when they agree."""
     there, here = findings(simulated), findings(live)
     told = [f"{name}: simulated {there[name]}, live {here[name]}" for name in there if there[name] != here[name]]
+    if simulated.parts:
+        facts, others = facts_of_ledgers(simulated), facts_of_ledgers(live)
+        told += [f"only simulated: {fact}" for fact in facts - others]
+        return told + [f"only live: {fact}" for fact in others - facts]
     ledger, other = committed(simulated.trace), committed(live.trace)
     told += [f"only simulated: {signer} {reference}" for signer, reference, *_ in sorted(ledger - other)]
     told += [f"only live: {signer} {reference}" for signer, reference, *_ in sorted(other - ledger)]

@@ -204,7 +204,7 @@ def test_an_interrupted_run_keeps_what_it_has_marked_so_and_leaves_nothing_runni
 
 
 def test_a_bug_of_ours_ends_the_run_loudly(monkeypatch):
-    def broken(_self, _now, _parcel):
+    def broken(_self, _now, *_message):
         raise ZeroDivisionError
 
     monkeypatch.setattr(InProcessWorld, "_deliver", broken)

@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.consensus.core import Message
 from ipchain.encoding import size_bytes
-from ipchain.live.schedule import RunSchedule
+from ipchain.live.schedule import Deliver, InFlight, RunSchedule
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.scenario_driver.network import Network
@@ -23,15 +23,22 @@ MOST_WAITING: Final = 1_000_000
 class Links:
     """Takes messages from the ports and schedules their arrival."""
 
-    __slots__ = ("_clock", "_peers", "_schedule", "_trace", "network")
+    __slots__ = ("_clock", "_deliver", "_peers", "_schedule", "_trace", "network")
 
     def __init__(
-        self, offices: Sequence[OfficeId], network: Network, schedule: RunSchedule, clock: RunClock, trace: Trace
+        self,
+        offices: Sequence[OfficeId],
+        network: Network,
+        schedule: RunSchedule,
+        clock: RunClock,
+        trace: Trace,
+        deliver: Deliver,
     ) -> None:
         self.network = network
         self._schedule = schedule
         self._clock = clock
         self._trace = trace
+        self._deliver = deliver
         self._peers = {office: tuple(other for other in offices if other != office) for office in offices}
 
     def broadcast(self, sender: OfficeId, message: Message) -> None:
@@ -50,8 +57,12 @@ class Links:
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
-        network = self.network
-        for sender, receiver, message in self._schedule.remove(lambda one: not network.link(one[0], one[1]).is_open):
+
+        def is_lost(in_flight: InFlight) -> bool:
+            deliver, sender, receiver, _ = in_flight
+            return deliver is self._deliver and not self.network.link(sender, receiver).is_open
+
+        for _, sender, receiver, message in self._schedule.remove(is_lost):
             self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "partition"))
 
     def _transmit(
@@ -66,7 +77,7 @@ class Links:
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, tuple(receivers), arrivals))
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             if arrival != NEVER:
-                self._schedule.put(arrival, (sender, receiver, message))
+                self._schedule.put(arrival, (self._deliver, sender, receiver, message))
 
 
 class MemoryPort:

@@ -5,25 +5,22 @@ real nodes. A live run is not repeatable, and reports how late it was. With a si
 trace in order of time.
 """
 
-import asyncio
-import threading
 from collections.abc import Callable, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from fractions import Fraction
 from pathlib import Path
-from typing import Final
 
-from ipchain.consensus.core import CoreStatus, Record
+from ipchain.consensus.core import CoreStatus, Message, Record
 from ipchain.errors import invariant
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Verifier
+from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
+from ipchain.interop.link import Link
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.live.in_process.links import Links
 from ipchain.live.in_process.office import LiveOffice
-from ipchain.live.lateness import LatenessMeter, allowed_us
-from ipchain.live.schedule import InFlight, RunSchedule, schedule_end
+from ipchain.live.in_process.run import InProcessRun
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.host import Submitted
@@ -33,18 +30,19 @@ from ipchain.node.recording import Recorder, recorder_in
 from ipchain.office.confidential_request import ConfidentialRequest, sealed
 from ipchain.office.history import blocks_of
 from ipchain.office.messages import BlockRecord, Relay
+from ipchain.office.office import Office
 from ipchain.office.queries import Question, answer
 from ipchain.office.state import Request
 from ipchain.recovery.record_kinds import stored
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
-from ipchain.scenario_driver.gc_pause import gc_disabled
 from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import Signatures, config_at_start, office_configs, signers_and_verifier
-from ipchain.scenario_driver.progress import ReportProgress, watch_progress
+from ipchain.scenario_driver.progress import ReportProgress
+from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.scenario_driver.topology import topology_of
 from ipchain.trace import (
     Event,
@@ -61,15 +59,14 @@ from ipchain.trace import (
 )
 from ipchain.trace.lateness import Lateness
 
-_TO_BEGIN_S: Final = 10.0
-"""How long an interrupt waits for the run's thread to start."""
-
 
 class InProcessWorld:
     """One live run of one scenario. Call `run` once, then read `trace` and `ledgers`.
 
     `speed` is seconds of the run per real second. `new_loop` makes the event loop, which is also the clock. If
     `recordings` names a folder, the inputs of each office are recorded there for a replay.
+
+    Several ledgers have a `shared` run, which plays them, and one `calendar`. One with `links` is given its `keys`.
     """
 
     fault_injector = None
@@ -85,24 +82,27 @@ class InProcessWorld:
         speed: Fraction = Fraction(1),
         new_loop: Callable[[], RunTimeLoop] = RunTimeLoop,
         recordings: Path | None = None,
+        shared: InProcessRun | None = None,
+        calendar: RunCalendar | None = None,
+        keys: tuple[Mapping[OfficeId, Signer], Verifier] | None = None,
+        links: tuple[Link, ...] = (),
     ) -> None:
         self.scenario = scenario
         topology = topology_of(scenario)
         self._offices = topology.offices
-        signers, self.verifier = signers_and_verifier(scenario, signatures)
+        signers, self.verifier = keys or signers_and_verifier(scenario, signatures)
         shown = watchers(self.verifier) if callable(watchers) else watchers
-        self.driver = ScenarioDriver(self, topology)
+        self.driver = ScenarioDriver(self, topology, calendar)
         self.trace = Trace(shown, listeners=self.driver.listeners, keep_messages=keep_messages)
         self._network = topology.make_network(scenario.seed)
         self.ciphers = ciphers_of_a_run(scenario.name, self._offices)
-        self._configs = office_configs(scenario, signers, self.verifier, None)
-        self._lateness = LatenessMeter(allowed_us(topology.links()))
-        self._speed = speed
-        self._new_loop = new_loop
+        configs = office_configs(scenario, signers, self.verifier, None)
+        self._configs = {office: replace(config, links=links) for office, config in configs.items()}
+        self._run = shared or InProcessRun(scenario, speed, new_loop)
         self._recordings = recordings
         self._recorders: dict[OfficeId, Recorder] = {}
         self._last: Micros = 0
-        self._has_begun = threading.Event()
+        self._copies: dict[OfficeId, Office] = {}
 
     # ---- one run ---------------------------------------------------------------------------------
 
@@ -111,84 +111,55 @@ class InProcessWorld:
 
         The call blocks. If an event loop is already running, as in a notebook, the run gets its own thread.
         """
-        try:
-            asyncio.get_running_loop()
-        except RuntimeError:
-            self._run(progress)
-            return
-        with ThreadPoolExecutor(1, thread_name_prefix="ipchain-live") as thread:
-            played = thread.submit(self._run, progress)
-            try:
-                played.result()
-            except KeyboardInterrupt:
-                self._has_begun.wait(_TO_BEGIN_S)
-                self._over.get_loop().call_soon_threadsafe(self._end, "interrupted")
-                played.result()
+        self._run.play((self,), self.begin, progress)
 
-    def _run(self, progress: ReportProgress | None) -> None:
-        with gc_disabled(), asyncio.Runner(loop_factory=self._new_loop) as runner:
-            runner.run(self._play(progress))
-
-    async def _play(self, progress: ReportProgress | None) -> None:
+    def begin(self) -> None:
+        """Schedule the steps and faults."""
         scenario = self.scenario
-        loop = asyncio.get_running_loop()
-        assert isinstance(loop, RunTimeLoop)
-        self._over: asyncio.Future[str] = loop.create_future()
-        self._has_begun.set()
-        loop.set_exception_handler(lambda _loop, context: self._fail(context.get("exception")))
         self.record(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
-        self.schedule = RunSchedule(self._deliver, self._lateness)
-        schedule_end(scenario, self.schedule, self._lateness, self._end)
-        watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self._end)
         self.driver.begin()
-        # Start the clock as late as possible: all further work counts as time of the run.
-        self.clock = clock = RunClock.starting_now(self._speed, loop.now_ns)
-        self.links = Links(self._offices, self._network, self.schedule, clock, self.trace)
+
+    def start(self, clock: RunClock) -> None:
+        """Start the offices."""
+        self.clock = clock
+        self.links = Links(self._offices, self._network, self._run.schedule, clock, self.trace, self._deliver)
         self.hosts: dict[OfficeId, LiveOffice] = {
             office: LiveOffice(
                 office,
                 self.links,
-                MemoryWriter(clock, scenario.network.disk_us),
+                MemoryWriter(clock, self.scenario.network.disk_us),
                 clock,
                 leave=self.record,
-                failed=self._fail,
-                rang=self._lateness.note,
+                failed=self._run.fail,
+                rang=self._run.meter.note,
             )
             for office in self._offices
         }
         for office in self._offices:
             self.restart(0, office)
-        self.schedule.begin(clock)
-        try:
-            why = await self._over
-        except asyncio.CancelledError:
-            why = "interrupted"
-        finally:
-            self.schedule.close()
-        self._close(why)
 
-    def _close(self, why: str) -> None:
-        end = self.clock.now()
-        self.driver.close(end)
+    def end(self, now: Micros, why: str) -> None:
+        """Record the final state of every office, and stop them."""
+        self.driver.close(now)
+        self._copies = {code: host.office for code, host in self.hosts.items() if host.office is not None}
         offices = [
             OfficeAtEnd(host.office_id, host.office, host.writer.durable, self.ciphers[host.office_id])
             for host in self.hosts.values()
         ]
-        self.driver.record_end_state(end, offices)
+        self.driver.record_end_state(now, offices)
         for host in self.hosts.values():
             host.crash()
         for recorder in self._recorders.values():
             recorder.close()
-        self.record(end, RunEnded(why))
+        self.record(now, RunEnded(why))
 
-    def _end(self, why: str) -> None:
-        if not self._over.done():
-            self._over.set_result(why)
+    def copies(self) -> Mapping[OfficeId, Office]:
+        """The offices that were up at the end."""
+        return self._copies
 
-    def _fail(self, error: BaseException | None) -> None:
-        """End the run with an exception: this is a bug in ipchain."""
-        if not self._over.done():
-            self._over.set_exception(error or RuntimeError("the event loop reported an error without an exception"))
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners to the trace."""
+        self.trace.listen(listeners)
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """The blocks on each office's disk, with their proofs."""
@@ -197,7 +168,7 @@ class InProcessWorld:
     @property
     def lateness(self) -> Lateness:
         """How late the run was."""
-        return self._lateness.lateness
+        return self._run.meter.lateness
 
     def record(self, now: Micros, event: Event) -> None:
         """Add an event to the trace. Time must not go backwards."""
@@ -209,7 +180,7 @@ class InProcessWorld:
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
-        self.schedule.put(moment, action)
+        self._run.at(moment, action)
 
     def is_up(self, office: OfficeId) -> bool:
         """False between a crash and the restart."""
@@ -325,7 +296,6 @@ class InProcessWorld:
         self.record(now, OfficeResumed(office, host.waiting))
         host.resume(now)
 
-    def _deliver(self, now: Micros, in_flight: InFlight) -> None:
-        sender, receiver, message = in_flight
+    def _deliver(self, now: Micros, sender: OfficeId, receiver: OfficeId, message: Message) -> None:
         if not self.hosts[receiver].receive(sender, message):
             self.trace.record_message(now, Lost(sender, receiver, type(message).__name__, "stopped"))

@@ -19,11 +19,16 @@ class EventMerger:
 
     def __init__(self, trace: Trace, at_once: Listeners, delay_us: Micros) -> None:
         self._trace: Final = trace
-        self._at_once = at_once
+        self._at_once = dict(at_once)
         self.delay_us = delay_us
         self._waiting: list[tuple[Micros, int, Event]] = []
         self._serial = 0
         self._flushed: Micros = 0
+
+    def listen(self, at_once: Listeners) -> None:
+        """Add listeners that see events as they arrive."""
+        for kind, listeners in at_once.items():
+            self._at_once[kind] = (*self._at_once.get(kind, ()), *listeners)
 
     def add(self, at: Micros, event: Event) -> None:
         """Add an event. Events with equal times keep their order of arrival."""

@@ -1,4 +1,4 @@
-"""Client of the fork server: requests a process for an office and learns when it exits.
+"""Client of the fork server: requests a process for an office or a relayer, and learns when it exits.
 
 async with fork_server(layout) as forks:
     process = await forks.spawn(SpawnRequest(...))
@@ -11,24 +11,35 @@ import os
 import resource
 import signal
 import sys
+from collections import deque
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
+from pathlib import Path
 from typing import Final
 
 from msgspec import json
 
 from ipchain.errors import ComputerError
-from ipchain.live.processes.run_layout import RunLayout, SpawnRequest
-from ipchain.names import OfficeId
+from ipchain.live.processes.run_layout import RelayerRequest, RunLayout, SpawnRequest
 
 _CLOSING_S: Final = 60
+_LAST_LOG_LINES: Final = 5
 
 
-class OfficeProcess:
-    """One process of one office. `ended` becomes its exit code, negative for the signal that killed it."""
+class ProcessFailed(ComputerError):
+    """A process exited unexpectedly. `spawned_at` is in the loop's time."""
 
-    def __init__(self, office: OfficeId, pid: int) -> None:
-        self.office: Final = office
+    def __init__(self, who: str, code: int, log: Path, spawned_at: float) -> None:
+        said = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
+        last = "\n".join(said[-_LAST_LOG_LINES:]) or "(empty)"
+        super().__init__(f"the process of {who} ended by itself with code {code}; the end of its log:\n{last}")
+        self.spawned_at = spawned_at
+
+
+class ForkedProcess:
+    """One process. `ended` becomes its exit code, negative for the signal that killed it."""
+
+    def __init__(self, pid: int) -> None:
         self.pid: Final = pid
         self.ended: asyncio.Future[int] = asyncio.get_running_loop().create_future()
         self.spawned_at: Final = asyncio.get_running_loop().time()
@@ -67,18 +78,19 @@ class ForkClient:
     def __init__(self, process: asyncio.subprocess.Process) -> None:
         assert process.stdin is not None
         self._requests = process.stdin
-        self._spawning: dict[OfficeId, asyncio.Future[OfficeProcess]] = {}
-        self._alive: dict[int, OfficeProcess] = {}
+        self._spawning: deque[asyncio.Future[ForkedProcess]] = deque()
+        """The server answers in the order of the requests."""
+        self._alive: dict[int, ForkedProcess] = {}
         self.ready: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
-    async def spawn(self, request: SpawnRequest) -> OfficeProcess:
-        """Start a process for an office that has none."""
-        spawned: asyncio.Future[OfficeProcess] = asyncio.get_running_loop().create_future()
-        self._spawning[request.office] = spawned
+    async def spawn(self, request: SpawnRequest | RelayerRequest) -> ForkedProcess:
+        """Start a process for an office or a relayer that has none."""
+        spawned: asyncio.Future[ForkedProcess] = asyncio.get_running_loop().create_future()
+        self._spawning.append(spawned)
         self.send(request)
         return await spawned
 
-    def send(self, order: RunLayout | SpawnRequest) -> None:
+    def send(self, order: RunLayout | SpawnRequest | RelayerRequest) -> None:
         """Send one line to the server."""
         self._requests.write(json.encode(order) + b"\n")
 
@@ -88,9 +100,9 @@ class ForkClient:
             match line.decode().split():
                 case ["ready"]:
                     self.ready.set_result(None)
-                case ["spawned", office, pid]:
-                    process = self._alive[int(pid)] = OfficeProcess(OfficeId(office), int(pid))
-                    spawned = self._spawning.pop(process.office)
+                case ["spawned", pid]:
+                    process = self._alive[int(pid)] = ForkedProcess(int(pid))
+                    spawned = self._spawning.popleft()
                     if not spawned.done():  # the caller may have been cancelled
                         spawned.set_result(process)
                 case ["ended", pid, code]:
@@ -100,14 +112,14 @@ class ForkClient:
         gone = ConnectionError("the fork server has exited; see its output above")
         if not self.ready.done():
             self.ready.set_exception(gone)
-        for spawned in self._spawning.values():
+        for spawned in self._spawning:
             if not spawned.done():
                 spawned.set_exception(gone)
 
 
 @asynccontextmanager
 async def fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
-    """Run the fork server. On exit it kills all offices and removes the folder of the run."""
+    """Run the fork server. On exit it kills all its processes and removes the folder of the run."""
     process = await asyncio.create_subprocess_exec(
         sys.executable,
         "-P",  # do not import from the working directory

@@ -1,10 +1,10 @@
-"""Fork server: starts one process per office and cleans up.
+"""Fork server: starts one process per office and relayer, and cleans up.
 
-Loading ipchain takes about a second. The server loads it once and forks each office within hundredths of a second.
+Loading ipchain takes about a second. The server loads it once and forks each process within hundredths of a second.
 
 It reads requests from standard input and reports each start and exit on standard output. When its input closes, even
-because its parent was killed, it kills every office and removes the folder of the run. It has its own session, so
-Ctrl-C reaches neither it nor the offices.
+because its parent was killed, it kills every process and removes the folder of the run. It has its own session, so
+Ctrl-C reaches neither it nor its processes.
 """
 
 import asyncio
@@ -17,14 +17,17 @@ import time
 import traceback
 from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import IO, Final, NoReturn
 
 from msgspec import json, msgpack
 
+from ipchain.ecosystem.setup import LedgerSetup, setups_of
 from ipchain.errors import IpchainError
 from ipchain.identity.roster import Member, Membership
-from ipchain.live.processes.run_layout import RunLayout, SpawnRequest
+from ipchain.live.processes.relayer_process import run_relayer
+from ipchain.live.processes.run_layout import RelayerRequest, RunLayout, SpawnRequest
 from ipchain.names import Height, OfficeId
 from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.config import NodeConfig
@@ -38,36 +41,31 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.office.history import blocks_of
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.replayed_events import replayed_events
-from ipchain.scenario_driver.office_setup import office_configs, signers_and_verifier
+from ipchain.scenario_driver.office_setup import office_configs
 
 _EPOCH: Final = 1
 _CLEARING_S: Final = 10
 
 
 class ForkServer:
-    """Forks office processes and tracks their pids."""
+    """Forks processes and tracks their pids."""
 
     def __init__(self, layout: RunLayout) -> None:
-        self._scenario = scenario = layout.scenario()
+        self._scenario = layout.scenario()
         self._layout = layout
         # These keys follow from the seed, so they are not secret. They serve this run only.
-        self._signers, self._verifier = signers_and_verifier(scenario, "ed25519")
-        self._ciphers = ciphers_of_a_run(layout.network, [office.code for office in scenario.offices])
-        power_of = scenario.consensus.power_of
-        members = Membership(tuple(Member(office.code, weight=power_of(office)) for office in scenario.offices))
-        self._consortium = Consortium(
-            layout.network, scenario.consensus.model, _EPOCH, {_EPOCH: EpochMembers(members, self._verifier)}
-        )
+        self._setups = setups_of(self._scenario, "ed25519")
+        self._ledgers = {name: _Ledger(setup, layout.of_ledger(name)) for name, setup in self._setups.items()}
         self._alive: set[int] = set()
 
-    def spawn(self, request: SpawnRequest) -> None:
+    def spawn(self, request: SpawnRequest | RelayerRequest) -> None:
         """Fork a process. SIGCHLD is blocked so that its start is reported before its exit."""
         signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGCHLD})
         pid = os.fork()
         if not pid:
-            _end_with(lambda: self._run_office(request))
+            _end_with(lambda: self._run(request))
         self._alive.add(pid)
-        _report("spawned", request.office, pid)
+        _report("spawned", pid)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
 
     def reap(self, *_: object) -> None:
@@ -83,7 +81,7 @@ class ForkServer:
             _report("ended", pid, os.waitstatus_to_exitcode(status))
 
     def close(self) -> None:
-        """Kill all offices and remove the folder of the run."""
+        """Kill all processes and remove the folder of the run."""
         signal.signal(signal.SIGCHLD, signal.SIG_DFL)
         for pid in self._alive:
             os.kill(pid, signal.SIGKILL)
@@ -94,17 +92,37 @@ class ForkServer:
         while Path(self._layout.folder).exists() and time.monotonic() < latest:
             shutil.rmtree(self._layout.folder, ignore_errors=True)
 
-    def _run_office(self, request: SpawnRequest) -> int:
-        """Run an office in the forked process."""
+    def _run(self, request: SpawnRequest | RelayerRequest) -> None:
+        """Run an office or a relayer in the forked process."""
         signal.signal(signal.SIGCHLD, signal.SIG_DFL)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
+        if isinstance(request, SpawnRequest):
+            self._ledgers[request.ledger].run_office(request)
+        else:
+            _log_to(self._layout.relayer_log_of(request))
+            asyncio.run(run_relayer(self._layout, self._scenario, self._setups, request))
+
+
+class _Ledger:
+    """What all offices of one ledger are configured with."""
+
+    def __init__(self, setup: LedgerSetup, layout: RunLayout) -> None:
+        self._scenario = scenario = setup.scenario
+        self._layout = layout
+        self._links = setup.links
+        self._signers, self._verifier = setup.keys
+        self._ciphers = ciphers_of_a_run(layout.network, [office.code for office in scenario.offices])
+        power_of = scenario.consensus.power_of
+        members = Membership(tuple(Member(office.code, weight=power_of(office)) for office in scenario.offices))
+        self._consortium = Consortium(
+            layout.network, scenario.consensus.model, _EPOCH, {_EPOCH: EpochMembers(members, self._verifier)}
+        )
+
+    def run_office(self, request: SpawnRequest) -> None:
+        """Run one of them until its process is killed."""
         layout, office = self._layout, request.office
         layout.data_of(office).parent.mkdir(mode=0o700, exist_ok=True)
-        log = os.open(layout.log_of(office), os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
-        nothing = os.open(os.devnull, os.O_RDONLY)
-        os.dup2(nothing, 0)
-        os.dup2(log, 1)
-        os.dup2(log, 2)
+        log = _log_to(layout.log_of(office))
         config = NodeConfig(
             consortium=self._consortium,
             scenario=self._scenario,
@@ -119,6 +137,7 @@ class ForkServer:
             recordings=None if layout.recordings is None else Path(layout.recordings),
             is_remembered=False,
             start=request.start,
+            links=self._links,
         )
 
         def write(line: str) -> None:
@@ -131,20 +150,29 @@ class ForkServer:
         identity = StoreIdentity(layout.network, office, b"the key of a run")
         with configure_process():
             asyncio.run(run_node(config, identity, Log(office, write), lambda _: None, is_new=request.told is None))
-        return 0
 
     def _report_missed_events(self, office: OfficeId, told: Height) -> None:
         office_config = office_configs(self._scenario, self._signers, self._verifier, None)[office]
         blocks = blocks_of(records_in(self._layout.data_of(office)))
-        events = replayed_events(office_config, blocks, told)
+        events = replayed_events(replace(office_config, links=self._links), blocks, told)
         self._layout.missed_events_of(office).write_bytes(msgpack.encode([packed(event) for event in events]))
 
 
-def _end_with(work: Callable[[], int]) -> NoReturn:
-    """Run `work` and exit with its code. A forked process must never return to the server's loop."""
+def _log_to(path: Path) -> int:
+    """Append the output of this process to a file, and return its descriptor."""
+    log = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
+    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+    os.dup2(log, 1)
+    os.dup2(log, 2)
+    return log
+
+
+def _end_with(work: Callable[[], None]) -> NoReturn:
+    """Run `work` and exit. A forked process must never return to the server's loop."""
     code = 70
     try:
-        code = work()
+        work()
+        code = 0
     except IpchainError as error:
         code = 4
         os.write(2, f"{error}\n".encode())
@@ -169,7 +197,7 @@ def main(requests: IO[bytes]) -> None:
     _report("ready")
     try:
         for order in requests:
-            server.spawn(json.decode(order, type=SpawnRequest))
+            server.spawn(json.decode(order, type=SpawnRequest | RelayerRequest))
     finally:
         server.close()
 

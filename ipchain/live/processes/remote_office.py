@@ -6,25 +6,26 @@ had not reported are rebuilt from its store.
 """
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date
 from functools import partial
-from pathlib import Path
 from typing import Final
 
 from msgspec import msgpack
+from msgspec.structs import replace
 
 from ipchain.consensus.core import CoreStatus
-from ipchain.errors import ComputerError
 from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerProxy
-from ipchain.live.processes.fork_client import ForkClient, OfficeProcess
+from ipchain.live.processes.fork_client import ForkClient, ForkedProcess, ProcessFailed
 from ipchain.live.processes.run_layout import RunLayout, SpawnRequest
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
 from ipchain.node.control_server import NAME as CONTROL_SOCKET
+from ipchain.rights.view import RightView
 from ipchain.scenario_driver.faults import LEADING
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import BlockCommitted, Event, LeaderChosen, OfficeStarted, OfficeStopped, RoundEntered, SteppedDown
@@ -33,7 +34,6 @@ _START_TIMEOUT_S: Final = 120
 """How long a new process may take to open its control socket on a busy computer."""
 
 _POLL_S: Final = 0.01
-_LAST_LOG_LINES: Final = 5
 
 _UNCOUNTED: Final = -1
 """The number of unsynced records of a killed process is unknown."""
@@ -44,14 +44,16 @@ _STOPPED_BY_ITS_DISK: Final = 4
 RecordEvent = Callable[[Micros, Event], None]
 
 
-class OfficeFailed(ComputerError):
-    """The process of an office exited unexpectedly. `spawned_at` is in the loop's time."""
+@dataclass(frozen=True, slots=True)
+class FetchedCopy:
+    """What an office said of some rights at the end of a run, with `height` blocks."""
 
-    def __init__(self, office: OfficeId, code: int, log: Path, spawned_at: float) -> None:
-        said = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
-        last = "\n".join(said[-_LAST_LOG_LINES:]) or "(empty)"
-        super().__init__(f"the process of {office} ended by itself with code {code}; the end of its log:\n{last}")
-        self.spawned_at = spawned_at
+    height: Height
+    views: Mapping[RightId, RightView | None]
+
+    def view(self, right: RightId, _on: date) -> RightView | None:
+        """What it said of this right."""
+        return self.views[right]
 
 
 class RemoteOffice:
@@ -66,7 +68,8 @@ class RemoteOffice:
         *,
         now: Callable[[], Micros],
         record: RecordEvent,
-        failed: Callable[[OfficeFailed], None],
+        failed: Callable[[ProcessFailed], None],
+        ledger: str = "",
     ) -> None:
         self.office: Final = office
         self.data: Final = layout.data_of(office)
@@ -74,16 +77,20 @@ class RemoteOffice:
         """The references of the requests that it has durably accepted."""
         self.status: CoreStatus | None = None
         """The last reported status of its core; None while it is down."""
+        self.copy: FetchedCopy | None = None
+        """Set by `show_end`, if it runs."""
         self.unpaused = asyncio.Event()
         self.unpaused.set()
+        self._ledger = ledger
+        self._who = f"{office} on the ledger '{ledger}'" if ledger else office
         self._layout = layout
         self._forks = forks
         self._proxy = proxy
         self._now = now
         self._record = record
         self._failed = failed
-        self._process: OfficeProcess | None = None
-        self._killed: OfficeProcess | None = None
+        self._process: ForkedProcess | None = None
+        self._killed: ForkedProcess | None = None
         self._killed_at: Micros | None = None
         self._is_over = False
         self._is_full = False
@@ -103,7 +110,7 @@ class RemoteOffice:
     async def run(self) -> None:
         """Fork a new process whenever the previous one exits, until the run ends."""
         port = await self._proxy.open()
-        request = SpawnRequest(self.office, LOOPBACK, port)
+        request = SpawnRequest(self.office, LOOPBACK, port, ledger=self._ledger)
         while not self._is_over:
             (self.data / CONTROL_SOCKET).unlink(missing_ok=True)  # left by a killed process
             self._process = process = await self._forks.spawn(request)
@@ -118,7 +125,7 @@ class RemoteOffice:
                 self._control.set_result(control)
                 await control.gone.wait()
             await process.ended
-            request = SpawnRequest(self.office, LOOPBACK, port, start=request.start + 1, told=self._height)
+            request = replace(request, start=request.start + 1, told=self._height)
 
     async def control(self) -> ControlClient:
         """The control client of the current process, or of the next one while the office is down."""
@@ -200,13 +207,17 @@ class RemoteOffice:
             with suppress(OfficeGone, RequestRefused):  # refused before `begin`, which then sends the errors
                 await (await self.control()).misread(errors)
 
-    async def show_end(self, on: date) -> tuple[Event, ...]:
+    async def show_end(self, on: date, rights: Sequence[RightId] = ()) -> tuple[Event, ...]:
         """Fetch the final state of a running office, and ignore its later events."""
         if self.status is None:
             return ()
         self.resume()
-        shown = await (await self.control()).show_end(on)
+        control = await self.control()
+        # The questions leave in one write, so the office answers them all from one state.
+        reads = asyncio.gather(*(control.read(right, on) for right in rights))
+        told, shown = await asyncio.gather(reads, control.show_end(on))
         self._record = _ignore
+        self.copy = FetchedCopy(self._height, {right: one.view for right, one in zip(rights, told, strict=True)})
         return shown
 
     async def end(self) -> None:
@@ -217,12 +228,12 @@ class RemoteOffice:
             process.kill()
             await process.ended
 
-    def _ended(self, process: OfficeProcess, ended: "asyncio.Future[int]") -> None:
+    def _ended(self, process: ForkedProcess, ended: "asyncio.Future[int]") -> None:
         if self._is_full and process is self._process and ended.result() == _STOPPED_BY_ITS_DISK:
             self.kill(self._now())
         elif process is not self._killed:
             log = self._layout.log_of(self.office)
-            self._failed(OfficeFailed(self.office, ended.result(), log, process.spawned_at))
+            self._failed(ProcessFailed(self._who, ended.result(), log, process.spawned_at))
 
     # ---- events ----------------------------------------------------------------------------------
 

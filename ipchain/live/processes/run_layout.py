@@ -1,8 +1,9 @@
-"""Requests to the fork server, one JSON line each: a `RunLayout`, then any number of `SpawnRequest`s."""
+"""Requests to the fork server, one JSON line each: a `RunLayout`, then any number of requests for processes."""
 
 from pathlib import Path
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.names import Height, OfficeId
 from ipchain.node.broker.address import Credentials
@@ -38,6 +39,18 @@ class RunLayout(Struct, frozen=True):
         """Parse the scenario."""
         return load_text(ScenarioText(self.name, self.name, self.text.encode(), allow_large=True))
 
+    def of_ledger(self, name: str) -> "RunLayout":
+        """The layout of one ledger: each of several has a subfolder."""
+        return replace(self, folder=str(Path(self.folder, f"ledger-{name}"))) if name else self
+
+    def socket_of(self, relayer: "RelayerRequest") -> Path:
+        """Where the run listens for the process of a relayer."""
+        return Path(self.folder, f"relayer-{relayer.link}-{relayer.number}", "socket")
+
+    def relayer_log_of(self, relayer: "RelayerRequest") -> Path:
+        """The log file of a relayer."""
+        return self.socket_of(relayer).with_name("log")
+
     def data_of(self, office: OfficeId) -> Path:
         """Where an office keeps its data."""
         return Path(self.folder, office, "data")
@@ -60,7 +73,7 @@ class RunLayout(Struct, frozen=True):
         return Path(self.folder, office, "log")
 
 
-class SpawnRequest(Struct, frozen=True):
+class SpawnRequest(Struct, frozen=True, tag=True):
     """Requests a process for an office, with the address of its broker.
 
     `start` counts its processes from 1. `told` is the height of the last reported block, or None at the first start.
@@ -71,3 +84,11 @@ class SpawnRequest(Struct, frozen=True):
     port: int
     start: int = 1
     told: Height | None = None
+    ledger: str = ""
+
+
+class RelayerRequest(Struct, frozen=True, tag=True):
+    """Requests the process of a relayer."""
+
+    link: str
+    number: int

@@ -1,16 +1,14 @@
 """The live world with one process per office, connected through a broker.
 
 It uses the driver, network model and checkers of a simulation. Each office is a real node with its own keys, store and
-connection. Processes, sockets and folders are removed when the run ends.
+connection.
 """
 
 import asyncio
-import shutil
-from collections.abc import Callable, Coroutine, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import AsyncExitStack
 from fractions import Fraction
 from pathlib import Path
-from tempfile import mkdtemp
 from typing import Final
 
 from ipchain.consensus.core import CoreStatus
@@ -19,17 +17,14 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.live.lateness import LatenessMeter, allowed_us
 from ipchain.live.processes.broker_proxy import BrokerProxy, endpoint_of
-from ipchain.live.processes.event_merger import EventMerger
-from ipchain.live.processes.fork_client import fork_server
+from ipchain.live.processes.fork_client import ForkClient, ProcessFailed
 from ipchain.live.processes.link_emulator import LinkEmulator, OnFrame
-from ipchain.live.processes.remote_office import OfficeFailed, RemoteOffice
+from ipchain.live.processes.remote_office import FetchedCopy, RemoteOffice
+from ipchain.live.processes.run import NETWORK, ProcessRun
 from ipchain.live.processes.run_layout import RunLayout
-from ipchain.live.schedule import RunSchedule, schedule_end
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.names import Micros, OfficeId
 from ipchain.node.broker.server import running_broker
-from ipchain.node.clock import RunClock
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.storage.offline_reader import records_in
 from ipchain.node.wire.kinds import kinds_of
@@ -39,14 +34,15 @@ from ipchain.office.messages import BlockRecord
 from ipchain.office.queries import Question
 from ipchain.office.state import Request
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.steps import Register
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
-from ipchain.scenario_driver.gc_pause import gc_disabled
 from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import signers_and_verifier
-from ipchain.scenario_driver.progress import ReportProgress, watch_progress
+from ipchain.scenario_driver.progress import ReportProgress
+from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.scenario_driver.topology import topology_of
 from ipchain.trace import (
     ContentsTried,
@@ -65,14 +61,7 @@ from ipchain.trace import (
 )
 from ipchain.trace.lateness import Lateness
 
-NETWORK: Final = "run"
-"""The network's name at the broker, which serves only this run."""
-
-_MERGE_DELAY_US: Final = 2 * SECOND
-"""Real time that an event may take from its office into the trace."""
-
 _POLL_S: Final = 0.02
-_CLOSING_S: Final = 120
 
 
 class ProcessWorld:
@@ -81,6 +70,8 @@ class ProcessWorld:
     `speed` is seconds of the run per real second. `on_frame` sees every frame between offices. `secured` uses TLS, with
     a certificate for each office and topics bound to it. If `recordings` names a folder, the inputs of each office are
     recorded there for a replay.
+
+    Several ledgers have a `shared` run, which plays them, and one `calendar`.
     """
 
     fault_injector = None
@@ -96,6 +87,8 @@ class ProcessWorld:
         on_frame: OnFrame | None = None,
         secured: bool = False,
         recordings: Path | None = None,
+        shared: ProcessRun | None = None,
+        calendar: RunCalendar | None = None,
     ) -> None:
         self.scenario = scenario
         topology = topology_of(scenario)
@@ -103,17 +96,16 @@ class ProcessWorld:
         # Ideal signatures cannot be verified across processes.
         _signers, self.verifier = signers_and_verifier(scenario, "ed25519")
         shown = watchers(self.verifier) if callable(watchers) else watchers
-        self.driver = ScenarioDriver(self, topology)
+        self.driver = ScenarioDriver(self, topology, calendar)
         self.trace = Trace(shown, keep_messages=keep_messages)
-        self.merger = EventMerger(self.trace, self.driver.listeners, round(_MERGE_DELAY_US * speed))
+        self._run = shared or ProcessRun(scenario, speed, secured=secured, recordings=recordings)
+        self._spawn = self._run.spawn
+        self._lateness = self._run.meter
+        self.merger = self._run.merger(self.trace, self.driver.listeners)
         self._network = topology.make_network(scenario.seed)
-        self._lateness = LatenessMeter(allowed_us(topology.links()))
-        self._speed = speed
         self._on_frame = on_frame
-        self._secured = secured
-        self._recordings = recordings
+        self.remotes: dict[OfficeId, RemoteOffice] = {}
         self._ledgers: dict[OfficeId, tuple[BlockRecord, ...]] = dict.fromkeys(self._offices, ())
-        self._tasks: set[asyncio.Task[None]] = set()
 
     @property
     def lateness(self) -> Lateness:
@@ -124,6 +116,14 @@ class ProcessWorld:
         """The blocks on each office's disk at the end, with their proofs."""
         return self._ledgers
 
+    def copies(self) -> Mapping[OfficeId, FetchedCopy]:
+        """What the offices that were up at the end said of the rights that steps registered; only among ledgers."""
+        return {office: remote.copy for office, remote in self.remotes.items() if remote.copy is not None}
+
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners that get events as they arrive, before they enter the trace."""
+        self.merger.listen(listeners)
+
     # ---- one run ---------------------------------------------------------------------------------
 
     def run(self, progress: ReportProgress | None = None) -> None:
@@ -131,48 +131,35 @@ class ProcessWorld:
 
         Raises ComputerError if no broker is installed or an office process fails.
         """
-        with gc_disabled(), asyncio.Runner() as runner:
-            runner.run(self._play(progress))
+        self.end(*self._run.play(((self,),), self.begin, progress))
 
-    async def _play(self, progress: ReportProgress | None) -> None:
+    def begin(self) -> None:
+        """Schedule the steps and faults."""
         scenario = self.scenario
         self.merger.add(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
-        why = "interrupted"
-        try:
-            async with AsyncExitStack() as cleanup:
-                loop = asyncio.get_running_loop()
-                self._over: asyncio.Future[str] = loop.create_future()
-                loop.set_exception_handler(lambda _loop, context: self._fail(_error_in(context)))
-                await self._set_up(cleanup)
-                self._plan(progress)
-                why = await self._over_or_interrupted()
-                await self._close()
-        except asyncio.CancelledError:
-            why = "interrupted"  # during set-up, or a second time during shutdown
-        self.trace.record(self.merger.close(), RunEnded(why))
+        self._ping_periodically(0)
+        self.driver.begin()
 
-    async def _set_up(self, cleanup: AsyncExitStack) -> None:
-        """Start broker, proxies and offices, and wait until all are connected."""
-        folder = Path(mkdtemp(prefix="ipchain-run-"))
-        cleanup.callback(shutil.rmtree, folder, ignore_errors=True)
-        layout = RunLayout.of(self.scenario, NETWORK, folder, secured=self._secured, recordings=self._recordings)
-        forks = await cleanup.enter_async_context(fork_server(layout))
+    def end(self, now: Micros, why: str) -> None:
+        """End the trace, when the run has merged all events."""
+        self.trace.record(now, RunEnded(why))
+
+    async def set_up(self, cleanup: AsyncExitStack, layout: RunLayout, forks: ForkClient) -> None:
+        """Start the broker, and make a proxy for each office."""
+        layout = layout.of_ledger(self.scenario.ledger)
         self._broker = broker = cleanup.enter_context(
-            running_broker(layout.broker, NETWORK, self._offices, secured=self._secured)
+            running_broker(layout.broker, NETWORK, self._offices, secured=layout.is_secured)
         )
-        self.schedule = RunSchedule(_nothing, self._lateness)
-        self.clock = RunClock.starting_now(self._speed)
         self.emulator = LinkEmulator(
             self._offices,
             self._network,
             {kind.code: kind.message.__name__ for kind in kinds_of(self.scenario.consensus.model)},
-            self._now,
-            at=self.schedule.put,
+            self._run.now,
+            at=self._run.at,
             record=self.merger.add,
             was_late=self._lateness.note,
             on_frame=self._on_frame,
         )
-        self.remotes: dict[OfficeId, RemoteOffice] = {}
         self._proxies: list[BrokerProxy] = []
         self._has_broker_since = 0.0
         for office in self._offices:
@@ -184,47 +171,32 @@ class ProcessWorld:
                 layout,
                 forks,
                 proxy,
-                now=self._now,
+                now=self._run.now,
                 record=self.merger.add,
                 failed=self._office_failed,
+                ledger=self.scenario.ledger,
             )
-        cleanup.push_async_callback(self._cancel_tasks)
-        cleanup.callback(self.schedule.close)
+
+    async def fork(self) -> None:
+        """Start the processes of the offices, and wait until all are connected."""
         for remote in self.remotes.values():
             self._spawn(remote.run())
-        await self._or_failure(self._until_all_hear())
-
-    async def _until_all_hear(self) -> None:
         for remote in self.remotes.values():
             control = await remote.control()
             while not (await control.standing()).hears:  # noqa: ASYNC110 - asked of another process
                 await asyncio.sleep(_POLL_S)
 
-    def _now(self) -> Micros:
-        return self.clock.now()
-
-    def _plan(self, progress: ReportProgress | None) -> None:
-        """Schedule the scenario and start the clock."""
-        schedule_end(self.scenario, self.schedule, self._lateness, self._end)
-        watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self._end)
-        self._flush_periodically(0)
-        self._ping_periodically(0)
-        self.driver.begin()
-        self.clock = RunClock.starting_now(self._speed)
+    def start(self) -> None:
+        """Start the offices."""
         for remote in self.remotes.values():
-            self._spawn(remote.begin(self.clock))
-        self.schedule.begin(self.clock)
+            self._spawn(remote.begin(self._run.clock))
 
     async def _restart(self, due: Micros, office: OfficeId) -> None:
         """Start the waiting process and note how late that was."""
         was_frozen = not self.remotes[office].unpaused.is_set()
-        await self.remotes[office].begin(self.clock)
+        await self.remotes[office].begin(self._run.clock)
         if not was_frozen:
-            self._lateness.note(due, self.clock.now())
-
-    def _flush_periodically(self, now: Micros) -> None:
-        self.merger.flush(now)
-        self.schedule.put(now + self.merger.delay_us, self._flush_periodically)
+            self._lateness.note(due, self._run.now())
 
     def _ping_periodically(self, now: Micros) -> None:
         """Count a slow answer as lateness: that office lacks processor time."""
@@ -233,11 +205,11 @@ class ProcessWorld:
                 if remote.unanswered_since is not None:
                     self._lateness.note(remote.unanswered_since, now)
                 self._spawn(self._ping(now, remote))
-        self.schedule.put(now + self.merger.delay_us // 4, self._ping_periodically)
+        self._run.at(now + self.merger.delay_us // 4, self._ping_periodically)
 
     async def _ping(self, now: Micros, remote: RemoteOffice) -> None:
         if await remote.answers(now):
-            self._lateness.note(now, self.clock.now())
+            self._lateness.note(now, self._run.now())
 
     # ---- DriverHost ------------------------------------------------------------------------------
 
@@ -247,7 +219,7 @@ class ProcessWorld:
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
-        self.schedule.put(moment, action)
+        self._run.at(moment, action)
 
     def is_up(self, office: OfficeId) -> bool:
         """False between a crash and the restart."""
@@ -272,7 +244,7 @@ class ProcessWorld:
         on_accepted: OnAccepted,
     ) -> None:
         """Submit a request, and call `on_accepted` when it is durable. A paused office dates it when it resumes."""
-        remote, clock = self.remotes[office], self.clock
+        remote, clock = self.remotes[office], self._run.clock
 
         async def file() -> None:
             await remote.unpaused.wait()
@@ -300,7 +272,7 @@ class ProcessWorld:
 
     def ask(self, _now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
         """Send a query over the office's control socket."""
-        remote, clock = self.remotes[office], self.clock
+        remote, clock = self.remotes[office], self._run.clock
 
         async def put() -> None:
             try:
@@ -373,31 +345,25 @@ class ProcessWorld:
             await proxy.open()
         self._has_broker_since = asyncio.get_running_loop().time()
 
-    def _office_failed(self, error: OfficeFailed) -> None:
+    def _office_failed(self, error: ProcessFailed) -> None:
         """Fail the run, unless the process exited because the broker was down. Then it is forked again."""
         if self._broker.runs and error.spawned_at > self._has_broker_since:
-            self._fail(error)
+            self._run.fail(error)
 
     # ---- how it ends -----------------------------------------------------------------------------
 
-    async def _over_or_interrupted(self) -> str:
-        try:
-            return await self._over
-        except asyncio.CancelledError:
-            return "interrupted"
-
-    async def _close(self) -> None:
+    async def close(self) -> None:
         """Fetch the final state of the running offices, kill all processes, and read their stores."""
-        self.schedule.close()
         remotes = self.remotes.values()
-        now = self.clock.now()
+        now = self._run.now()
         today = self.driver.calendar.legal_date(now)
         self.driver.close(now)
-        async with asyncio.timeout(_CLOSING_S):
-            shown = await asyncio.gather(*(remote.show_end(today) for remote in remotes))
-            self.emulator.close()
-            end = self.clock.now()
-            await asyncio.gather(*(remote.end() for remote in remotes))
+        steps = self.scenario.whole.steps if self.scenario.ledger else ()
+        rights = [step.act.right for step in steps if isinstance(step.act, Register)]
+        shown = await asyncio.gather(*(remote.show_end(today, rights) for remote in remotes))
+        self.emulator.close()
+        end = self._run.now()
+        await asyncio.gather(*(remote.end() for remote in remotes))
         events = [event for one in shown for event in one]
         for remote in remotes:
             records = records_in(remote.data)
@@ -408,45 +374,6 @@ class ProcessWorld:
         for event in sorted(events, key=_place_at_end):
             self.merger.add(end, event)
 
-    def _end(self, why: str) -> None:
-        if not self._over.done():
-            self._over.set_result(why)
-
-    def _fail(self, error: BaseException) -> None:
-        if not self._over.done():
-            self._over.set_exception(error)
-
-    # ---- background tasks ------------------------------------------------------------------------
-
-    def _spawn(self, work: Coroutine[None, None, None]) -> None:
-        """Run a background task. If it fails, the run fails."""
-        task = asyncio.get_running_loop().create_task(work)
-        self._tasks.add(task)
-        task.add_done_callback(self._done)
-
-    def _done(self, task: asyncio.Task[None]) -> None:
-        self._tasks.discard(task)
-        error = None if task.cancelled() else task.exception()
-        if error is not None:
-            self._fail(error)
-
-    async def _or_failure(self, work: Coroutine[None, None, None]) -> None:
-        """Await `work`, but raise at once if the run fails meanwhile."""
-        task = asyncio.get_running_loop().create_task(work)
-        try:
-            await asyncio.wait((task, asyncio.ensure_future(self._over)), return_when=asyncio.FIRST_COMPLETED)
-            if not task.done():
-                await self._over
-            await task
-        finally:
-            task.cancel()
-
-    async def _cancel_tasks(self) -> None:
-        tasks = tuple(self._tasks)
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
-
 
 def _place_at_end(event: Event) -> tuple[int, str]:
     """The order of `record_end_state`: ledgers, then rights, then each office's legal effects."""
@@ -456,13 +383,3 @@ def _place_at_end(event: Event) -> tuple[int, str]:
         return 1, event.right
     assert isinstance(event, LifeShown | EffectShown | ContentsTried), event
     return 2, event.office
-
-
-def _error_in(context: Mapping[str, object]) -> BaseException:
-    """The exception behind a call of the loop's exception handler."""
-    error = context.get("exception")
-    return error if isinstance(error, BaseException) else RuntimeError(str(context.get("message")))
-
-
-def _nothing(_now: Micros, _parcel: object) -> None:
-    """Never called: the link emulator delivers the messages of this world."""

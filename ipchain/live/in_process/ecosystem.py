@@ -1,0 +1,59 @@
+"""Several ledgers and their relayers on one event loop, in real time."""
+
+from collections.abc import Callable
+from fractions import Fraction
+from functools import partial
+
+from ipchain.ecosystem.setup import LedgerSetup
+from ipchain.ecosystem.world import Ecosystem, LedgerWatchers
+from ipchain.live.in_process.event_loop import RunTimeLoop
+from ipchain.live.in_process.run import InProcessRun
+from ipchain.live.in_process.world import InProcessWorld
+from ipchain.names import Micros
+from ipchain.scenario.model import Scenario
+from ipchain.scenario_driver.host import Action
+from ipchain.scenario_driver.office_setup import Signatures
+from ipchain.scenario_driver.progress import ReportProgress
+from ipchain.trace.lateness import Lateness
+
+
+class InProcessEcosystem(Ecosystem[InProcessWorld]):
+    """The arguments are those of `InProcessWorld`."""
+
+    def __init__(
+        self,
+        scenario: Scenario,
+        *,
+        watchers: LedgerWatchers = lambda *_: (),
+        signatures: Signatures = "ideal",
+        keep_messages: bool = True,
+        speed: Fraction = Fraction(1),
+        new_loop: Callable[[], RunTimeLoop] = RunTimeLoop,
+    ) -> None:
+        self._run = InProcessRun(scenario, speed, new_loop)
+
+        def world(setup: LedgerSetup) -> InProcessWorld:
+            return InProcessWorld(
+                setup.scenario,
+                watchers=partial(watchers, self.parts[setup.scenario.ledger]),
+                keep_messages=keep_messages,
+                shared=self._run,
+                calendar=self._calendar,
+                keys=setup.keys,
+                links=setup.links,
+            )
+
+        super().__init__(scenario, signatures, world)
+
+    @property
+    def lateness(self) -> Lateness:
+        """How late the run was."""
+        return self._run.meter.lateness
+
+    def run(self, progress: ReportProgress | None = None) -> None:
+        """Play the whole scenario. An interrupt ends the run early, and the traces say so."""
+        self._end(*self._run.play(self.worlds.values(), self._begin, progress))
+
+    def at(self, moment: Micros, action: Action) -> None:
+        """Schedule an action. Actions for the same moment run in the order of scheduling."""
+        self._run.at(moment, action)

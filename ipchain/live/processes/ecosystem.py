@@ -1,0 +1,78 @@
+"""Several ledgers in real time, with a process for each office and each relayer.
+
+Every ledger has its own broker, as every consortium would. An office that sits on two ledgers has a process for each.
+"""
+
+from fractions import Fraction
+from functools import partial
+
+from ipchain.ecosystem.setup import LedgerSetup
+from ipchain.ecosystem.world import Ecosystem, LedgerWatchers
+from ipchain.live.processes.remote_relayer import RemoteRelayer
+from ipchain.live.processes.run import ProcessRun
+from ipchain.live.processes.run_layout import RelayerRequest
+from ipchain.live.processes.world import ProcessWorld
+from ipchain.names import Micros
+from ipchain.scenario.ledgers import LedgerLink
+from ipchain.scenario.model import Scenario
+from ipchain.scenario_driver.host import Action
+from ipchain.scenario_driver.progress import ReportProgress
+from ipchain.trace import Event
+from ipchain.trace.lateness import Lateness
+
+
+class ProcessEcosystem(Ecosystem[ProcessWorld]):
+    """The arguments are those of `ProcessWorld`."""
+
+    def __init__(
+        self,
+        scenario: Scenario,
+        *,
+        watchers: LedgerWatchers = lambda *_: (),
+        keep_messages: bool = True,
+        speed: Fraction = Fraction(1),
+        secured: bool = False,
+    ) -> None:
+        self._run = ProcessRun(scenario, speed, secured=secured)
+        self.relayers: list[RemoteRelayer] = []
+
+        def world(setup: LedgerSetup) -> ProcessWorld:
+            return ProcessWorld(
+                setup.scenario,
+                watchers=partial(watchers, self.parts[setup.scenario.ledger]),
+                keep_messages=keep_messages,
+                shared=self._run,
+                calendar=self._calendar,
+            )
+
+        super().__init__(scenario, "ed25519", world)
+        self._merger = self._run.merger(self.trace, {})
+
+    def _relayer(self, link: LedgerLink, number: int) -> RemoteRelayer:
+        worlds = {name: self.worlds[name] for name in link.between}
+        relayer = RemoteRelayer(RelayerRequest(link.id, number), self._run, worlds, self._calendar, self.record)
+        self.relayers.append(relayer)
+        return relayer
+
+    @property
+    def lateness(self) -> Lateness:
+        """How late the run was."""
+        return self._run.meter.lateness
+
+    def run(self, progress: ReportProgress | None = None) -> None:
+        """Play the whole scenario. An interrupt ends the run early, and the traces say so.
+
+        The relayers end first, so that nothing crosses while the ledgers report their final state.
+        """
+        now, why = self._run.play((self.relayers, tuple(self.worlds.values())), self._begin, progress)
+        for world in self.worlds.values():
+            world.end(now, why)
+        self._end(now, why)
+
+    def at(self, moment: Micros, action: Action) -> None:
+        """Schedule an action. Actions for the same moment run in the order of scheduling."""
+        self._run.at(moment, action)
+
+    def record(self, now: Micros, event: Event) -> None:
+        """Add an event to the ecosystem's own trace."""
+        self._merger.add(now, event)

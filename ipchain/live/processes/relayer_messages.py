@@ -1,0 +1,39 @@
+"""What a run and the process of a relayer tell each other, one JSON line each."""
+
+from datetime import date
+
+from msgspec import Struct
+
+from ipchain.names import Micros, OfficeId
+from ipchain.scenario.faults import RelayFault
+
+
+class Situation(Struct, frozen=True):
+    """To the relayer, at the start and after every change: what it would know in a simulation.
+
+    `first_day` is the legal date at moment 0, after the jumps so far. `up` and `free` list offices by ledger.
+    """
+
+    started_ns: int
+    speed: tuple[int, int]
+    first_day: date
+    faults: dict[str, RelayFault]
+    up: dict[str, tuple[OfficeId, ...]]
+    free: dict[str, tuple[OfficeId, ...]]
+
+
+class Recorded(Struct, frozen=True, tag=True):
+    """From the relayer: an event for the trace, as `control_messages.packed` writes it."""
+
+    at: Micros
+    event: bytes
+
+
+class WasLate(Struct, frozen=True, tag=True):
+    """From the relayer: its worst lateness so far."""
+
+    due: Micros
+    at: Micros
+
+
+Report = Recorded | WasLate

@@ -1,0 +1,138 @@
+"""Runs an `ipchain.ecosystem.relayer.Relayer` in its own process.
+
+It is a client of the offices' control sockets, with one connection for each question or proof. It never reaches a
+broker: only members can send frames.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Collection, Mapping
+from contextlib import suppress
+from datetime import date
+from fractions import Fraction
+from typing import Final
+
+from msgspec import json
+
+from ipchain.ecosystem.ends import End
+from ipchain.ecosystem.relayer import relayer_of
+from ipchain.ecosystem.setup import LedgerSetup
+from ipchain.live.lateness import LatenessMeter
+from ipchain.live.processes.relayer_messages import Recorded, Report, Situation, WasLate
+from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
+from ipchain.live.schedule import RunSchedule
+from ipchain.names import Micros, OfficeId
+from ipchain.node.clock import RunClock
+from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
+from ipchain.node.control_messages import packed, short_address
+from ipchain.office.queries import Question
+from ipchain.office.state import Request
+from ipchain.scenario.model import Scenario
+from ipchain.scenario_driver.host import Calendar, OnAccepted, OnAnswer
+from ipchain.scenario_driver.run_calendar import RunCalendar
+
+_SITUATIONS: Final = json.Decoder(Situation)
+
+
+async def run_relayer(
+    layout: RunLayout, scenario: Scenario, setups: Mapping[str, LedgerSetup], request: RelayerRequest
+) -> None:
+    """Relay from the first `Situation` until the run closes the connection."""
+    with short_address(layout.socket_of(request)) as address:
+        reader, writer = await asyncio.open_unix_connection(address)
+    loop = asyncio.get_running_loop()
+    failures: list[object] = []
+
+    def fail(_loop: asyncio.AbstractEventLoop, context: Mapping[str, object]) -> None:
+        failures.append(context.get("exception") or context["message"])
+        writer.close()
+
+    def report(one: Report) -> None:
+        writer.write(json.encode(one) + b"\n")
+
+    def legal_date(now: Micros) -> date:
+        return calendar.legal_date(now)
+
+    loop.set_exception_handler(fail)
+    schedule = RunSchedule(_ReportingMeter(report))
+    between = next(link.between for link in scenario.links if link.id == request.link)
+    ledgers = {name: _Offices(setups[name].scenario, layout.of_ledger(name), schedule) for name in between}
+    first, second = (End(ledgers[name], setups[name].link(request.link)) for name in between)
+    relayer = relayer_of(
+        scenario, request.number, (first, second), legal_date, lambda at, event: report(Recorded(at, packed(event)))
+    )
+    relayer.begin()
+    async for line in reader:
+        told = _SITUATIONS.decode(line)
+        clock, calendar = RunClock(told.started_ns, Fraction(*told.speed)), RunCalendar(told.first_day)
+        for name, offices in ledgers.items():
+            offices.clock, offices.up, offices.free = clock, told.up[name], told.free[name]
+        for name in {**relayer.faults, **told.faults}:
+            relayer.set_fault(name, told.faults.get(name))
+        schedule.begin(clock)
+    schedule.close()
+    for failure in failures:
+        raise failure if isinstance(failure, BaseException) else RuntimeError(failure)
+
+
+class _ReportingMeter(LatenessMeter):
+    """Tells the run whenever the lateness has grown."""
+
+    def __init__(self, report: Callable[[Report], None]) -> None:
+        super().__init__(allowed_us=0)
+        self._report = report
+
+    def note(self, due: Micros, now: Micros) -> None:
+        if now - due > self.worst_us:
+            self._report(WasLate(due, now))
+        super().note(due, now)
+
+
+class _Offices:
+    """The `ipchain.ecosystem.ends.Offices` of one ledger. What an office does not answer is lost."""
+
+    clock: RunClock
+    up: Collection[OfficeId] = ()
+    free: Collection[OfficeId] = ()
+
+    def __init__(self, scenario: Scenario, layout: RunLayout, schedule: RunSchedule) -> None:
+        self.scenario: Final = scenario
+        self.at: Final = schedule.put
+        self._layout = layout
+        self._calls: set[asyncio.Task[None]] = set()
+
+    def is_up(self, office: OfficeId) -> bool:
+        return office in self.up
+
+    def is_free(self, office: OfficeId) -> bool:
+        return office in self.free
+
+    def ask(self, _now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
+        async def put(control: ControlClient) -> None:
+            answer = await control.ask(question)
+            answered(self.clock.now(), answer)
+
+        self._call(office, put)
+
+    def submit(
+        self, now: Micros, office: OfficeId, reference: str, request: Request, on: Calendar, accepted: OnAccepted
+    ) -> None:
+        async def file(control: ControlClient) -> None:
+            said = await control.hand_in(on(now), reference, request)
+            accepted(self.clock.now(), said.is_in)
+
+        self._call(office, file)
+
+    def _call(self, office: OfficeId, work: Callable[[ControlClient], Awaitable[None]]) -> None:
+        async def call() -> None:
+            with suppress(OfficeGone, RequestRefused, ConnectionError, BlockingIOError):
+                async with connect(self._layout.data_of(office)) as control:
+                    await work(control)
+
+        task = asyncio.get_running_loop().create_task(call())
+        self._calls.add(task)
+        task.add_done_callback(self._done)
+
+    def _done(self, task: asyncio.Task[None]) -> None:
+        self._calls.discard(task)
+        if not task.cancelled():
+            task.result()  # a bug reaches the loop's exception handler

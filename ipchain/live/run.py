@@ -1,0 +1,64 @@
+"""What all worlds of a live run share: the schedule, the clock, the lateness and the end."""
+
+import asyncio
+from collections.abc import Mapping
+from fractions import Fraction
+from typing import Final
+
+from ipchain.live.lateness import LatenessMeter, allowed_us
+from ipchain.live.schedule import RunSchedule, schedule_end
+from ipchain.node.clock import RunClock
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario_driver.progress import ReportProgress, watch_progress
+from ipchain.scenario_driver.topology import topology_of
+
+
+class RealTimeRun:
+    """One live run, of one ledger or of several. `speed` is seconds of the run per real second.
+
+    The ledger with the shortest links decides how late the run may be.
+    """
+
+    def __init__(self, scenario: Scenario, speed: Fraction) -> None:
+        self.scenario: Final = scenario
+        self.speed: Final = speed
+        self.meter: Final = LatenessMeter(min(allowed_us(topology_of(part).links()) for part in ledgers_of(scenario)))
+        self.schedule: Final = RunSchedule(self.meter)
+        self.at: Final = self.schedule.put
+        self.clock = RunClock.starting_now(speed)
+        """It is set again when all offices are ready."""
+
+    def end(self, why: str) -> None:
+        """End the run. `why` is the word in `RunEnded`."""
+        if not self._over.done():
+            self._over.set_result(why)
+
+    def fail(self, error: BaseException) -> None:
+        """End the run with an exception."""
+        if not self._over.done():
+            self._over.set_exception(error)
+
+    def _plan(self, progress: ReportProgress | None) -> None:
+        """Schedule the end and the reports of progress. Call it on the event loop of the run."""
+        loop = asyncio.get_running_loop()
+        self._over: asyncio.Future[str] = loop.create_future()
+        loop.set_exception_handler(lambda _loop, context: self.fail(_error_in(context)))
+        schedule_end(self.scenario, self.schedule, self.meter, self.end)
+        watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self.end)
+
+    async def _until_over(self) -> str:
+        """Run the schedule until the end, an interrupt or a failure."""
+        self.schedule.begin(self.clock)
+        try:
+            return await self._over
+        except asyncio.CancelledError:
+            return "interrupted"
+        finally:
+            self.schedule.close()
+
+
+def _error_in(context: Mapping[str, object]) -> BaseException:
+    """The exception behind a call of the loop's exception handler."""
+    error = context.get("exception")
+    return error if isinstance(error, BaseException) else RuntimeError(str(context.get("message")))
