@@ -73,8 +73,8 @@ class HonestProofsHold:
     """No honest office refuses a signature or certificate of another honest one.
 
     An office that fails to verify what a liar sends passes it on, and only there is it noticed. The guarantee presumes
-    that no message is garbled and no consensus key changes, so it is not built in. Fetched decisions are left out: an
-    office that buffers them does not keep their sender.
+    that no message is garbled and no consensus key changes, so it is not built in. Decisions and proposals are left
+    out: an office that buffers them does not keep their sender.
     """
 
     __slots__ = ("_liars", "tally")
@@ -88,7 +88,7 @@ class HonestProofsHold:
     def observe(self, now: Micros, event: Event) -> None:
         """Check a refusal. A committed block counts as a proof that held."""
         self.tally.checks += 1
-        if type(event) is not Rejected or event.reason not in _FORGED or event.kind == "Decided":
+        if type(event) is not Rejected or event.reason not in _FORGED or event.kind in {"Decided", "Proposal"}:
             return
         if self._liars.isdisjoint((event.office, event.sender)):
             offices, evidence = (event.office, event.sender), ((now, event),)

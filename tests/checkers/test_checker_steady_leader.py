@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from made_events import block, watch
 
+from ipchain.checkers.accusations import HonestProofsHold
 from ipchain.checkers.hotstuff_rules import HotStuffOrder
 from ipchain.checkers.steady_leader import QUIET, SteadyLeader
 from ipchain.consensus.catalogue import MODELS
@@ -12,7 +13,7 @@ from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
 from ipchain.experiment.generated_scenarios import generated_scenario, uniform_network
 from ipchain.names import HOUR
 from ipchain.scenario.faults import Crash, Fault
-from ipchain.trace import DecisionEnacted, FaultBegan, FaultEnded, RoundEntered, SteppedDown, VoteCast
+from ipchain.trace import DecisionEnacted, FaultBegan, FaultEnded, Rejected, RoundEntered, SteppedDown, VoteCast
 
 OFFICES = ("QM", "QN", "QO", "QP")
 GIVES_UP = {
@@ -65,4 +66,14 @@ def test_liars_alone_take_no_honest_office_into_a_later_view_of_hotstuff(view, i
     checker = HotStuffOrder(frozenset({"QP"}), tolerated=True)
     votes = (("QM", 1), ("QP", view - 1), ("QN", view))
     watch(checker, [(0, VoteCast(office, "vote", round_, 0, "node")) for office, round_ in votes])
+    assert (checker.tally.breach is not None) == is_wrong
+
+
+@pytest.mark.parametrize(
+    ("sender", "reason", "is_wrong"),
+    [("QN", "bad-certificate", True), ("QP", "bad-certificate", False), ("QN", "view-ahead", False)],
+)
+def test_only_a_liars_proof_may_be_refused(sender, reason, is_wrong):
+    checker = HonestProofsHold(frozenset({"QP"}))
+    watch(checker, [(0, Rejected("QM", sender, "ViewChange", reason))])
     assert (checker.tally.breach is not None) == is_wrong

@@ -15,7 +15,7 @@ from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff import settings as timing
 from ipchain.consensus.hotstuff.certificates import is_number, timeout_certificate_holds
 from ipchain.consensus.hotstuff.chaining import Chaining
-from ipchain.consensus.hotstuff.messages import Status, Timeout, TimeoutCertificate
+from ipchain.consensus.hotstuff.messages import QuorumCertificate, Status, Timeout, TimeoutCertificate
 from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.statements import PURPOSE, TIMEOUT, timeout_statement
 from ipchain.names import Micros, OfficeId
@@ -162,16 +162,28 @@ class Pacemaker:
         if len(equal) < committee.quorum or timeout.view < replica.view:
             return
         said = [self._latest[held] for held in equal]
+        highest = max(one.high.view for one in said)
+        high = next((one.high for one in said if one.high.view == highest and self._may_pass_on(one.high)), None)
+        if high is None:
+            # Only liars name this view. Without their timeouts there is no quorum yet.
+            for held in equal:
+                if self._latest[held].high.view == highest:
+                    replica.refuse(committee.offices[held], self._latest.pop(held), refusals.BAD_CERTIFICATE, out)
+            return
         certificate = TimeoutCertificate(
             committee.epoch,
             timeout.view,
-            max((one.high for one in said), key=lambda high: high.view),
+            high,
             tuple(committee.offices[held] for held in equal),
             tuple(one.high.view for one in said),
             tuple(one.signature for one in said),
         )
         replica.enter(now, timeout.view + 1, certificate, out)
         self.unannounced = replica.leads
+
+    def _may_pass_on(self, high: QuorumCertificate) -> bool:
+        """A certificate no higher than ours was not verified on arrival, but a peer that is behind will verify it."""
+        return high == self._replica.high or self._replica.holds(high)
 
     # ---- certificates ----------------------------------------------------------------------------
 
@@ -194,5 +206,7 @@ class Pacemaker:
         ):
             return False
         if certificate.view >= replica.view:
+            if not self._may_pass_on(certificate.high):
+                return False
             replica.enter(now, certificate.view + 1, certificate, out)
         return True

@@ -232,6 +232,42 @@ def test_two_timeouts_of_one_view_that_show_different_certificates_are_evidence(
     assert set(accusations(net, ME)) == {(net.offices[1], "timeout", 4)}
 
 
+def knows_one():
+    """The office under test holds the certificate of view 1, so it does not verify another of that view on arrival."""
+    net = network()
+    net.give(net.offices[ME], net.offices[0], net.one)
+    return net, altered(net.one, signatures=(FORGED,) * 3)
+
+
+def test_a_forged_certificate_in_a_timeout_does_not_enter_the_timeout_certificate():
+    """An office that is behind would refuse it, and with it the proposal of the next leader."""
+    net, forged = knows_one()
+    for seat, high in ((0, forged), (1, GENESIS)):
+        net.give(net.offices[ME], net.offices[seat], net.timeout(seat, 4, high))
+
+    assert net.replica(ME).entry_certificate.high == net.one
+
+
+def test_a_timeout_certificate_with_a_forged_certificate_is_not_kept():
+    net, forged = knows_one()
+    net.give(net.offices[ME], net.offices[1], over(net, high=forged))
+
+    assert (net.replica(ME).entry_certificate, net.reasons()) == (None, [refusals.BAD_CERTIFICATE])
+
+
+@pytest.mark.parametrize("order", [(0, 1, 2), (1, 2, 0)])
+def test_a_timeout_whose_forged_certificate_is_the_highest_does_not_count(order):
+    net = network()
+    later = net.certificate(2, second(net).node.name)
+    replica, forged = net.replica(ME), altered(net.one, signatures=(FORGED,) * 3)
+    replica.safety.gave_up = 4  # so that it does not join with a certificate of its own
+    net.give(net.offices[ME], net.offices[0], later)
+    for seat in order:
+        net.give(net.offices[ME], net.offices[seat], net.timeout(seat, 4, GENESIS if seat else forged))
+
+    assert (replica.entry_certificate, net.reasons()) == (None, [refusals.BAD_CERTIFICATE])
+
+
 def test_the_same_message_with_another_copy_of_its_certificate_is_no_evidence():
     """Any quorum of the votes for a node makes a certificate; what the sender signed is its view."""
     net = network()
