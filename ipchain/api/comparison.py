@@ -12,12 +12,13 @@ from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
 from pathlib import Path
-from typing import Final, Literal, get_args
+from typing import Final, Literal, Unpack, get_args
 
 from markupsafe import Markup
 
 from ipchain.api.arguments import one_of, whole_number
 from ipchain.api.comparison_tables import Baseline, difference_table, summary_table
+from ipchain.api.handover import Handed
 from ipchain.api.notebook_html import rendered
 from ipchain.api.play import Playable, asked_of
 from ipchain.api.scenario import Scenario
@@ -57,16 +58,19 @@ def compare(
     strict: bool = False,
     finished: str | Path | None = None,
     wall_time_us: Micros | None = None,
+    allow_code: bool = False,
+    **handed: Unpack[Handed],
 ) -> "Comparison":
     """Run every cell with every seed and judge the results. Blocks; also works in a notebook.
 
     `jobs` is the number of processes, by default one per processor; `scheduler` uses a Dask cluster instead. `finished`
     is a cache file: with it, an interrupted or extended comparison plays only the missing runs. No run starts after
     `wall_time_us` of real time; None means the file's budget. An interruption returns the results so far.
+    `allow_code` and the plugins in `models`, `checks` and so on are as in `load`.
 
     Raises UsageError for a scenario without `compare`, ScenarioError, ComputerError and InvariantViolation.
     """
-    asked = asked_of(scenario)
+    asked = asked_of(scenario, allow_code=allow_code, **handed)
     jobs = None if jobs is None else whole_number(jobs, "jobs")
     if jobs is not None and scheduler:
         raise UsageError("jobs and scheduler exclude each other: a cluster knows how many workers it has")

@@ -12,11 +12,12 @@ from fractions import Fraction
 from pathlib import Path
 from threading import Event
 from time import monotonic_ns
-from typing import Literal, get_args
+from typing import Literal, Unpack, get_args
 
 from ipchain.api.arguments import one_of, speed_factor, whole_number
+from ipchain.api.handover import Handed
 from ipchain.api.result import Result
-from ipchain.api.scenario import Scenario, load
+from ipchain.api.scenario import Scenario, load, with_handed
 from ipchain.experiment import runner
 from ipchain.experiment.runner import Progress, Signatures
 from ipchain.experiment.transports import Transport
@@ -50,17 +51,19 @@ def run(
     keep_messages: bool = True,
     transport: Transport = "simulated",
     speed: Speed = 1,
+    allow_code: bool = False,
+    **handed: Unpack[Handed],
 ) -> Result:
     """Run the scenario and judge it. Blocks; also works in a notebook. Writes nothing to disk.
 
     `strict` treats `should` as `must`. `wall_time_us` limits the real time; None means the scenario's budget. Without
     `keep_messages` there are no message events and no message metrics. A live `transport` runs at `speed` times real
-    time, or `max`.
+    time, or `max`. `allow_code` and the plugins in `models`, `checks` and so on are as in `load`.
 
     Raises ScenarioError before the run starts, UsageError for a comparison or an invalid argument, and
     InvariantViolation for a bug in ipchain.
     """
-    asked = asked_of(scenario)
+    asked = asked_of(scenario, allow_code=allow_code, **handed)
     began_at, began_ns = datetime.now(UTC), monotonic_ns()
     with _progress_display(progress) as look:
         played = runner.run(
@@ -90,6 +93,8 @@ async def arun(
     keep_messages: bool = True,
     transport: Transport = "simulated",
     speed: Speed = 1,
+    allow_code: bool = False,
+    **handed: Unpack[Handed],
 ) -> Result:
     """Like `run`, in a worker thread, so that the caller's event loop goes on meanwhile."""
     stop = Event()
@@ -106,6 +111,8 @@ async def arun(
                 keep_messages=keep_messages,
                 transport=transport,
                 speed=speed,
+                allow_code=allow_code,
+                **handed,
             )
 
     work = asyncio.get_running_loop().run_in_executor(None, play)
@@ -116,15 +123,15 @@ async def arun(
         raise
 
 
-def asked_of(scenario: Playable) -> Scenario:
+def asked_of(scenario: Playable, *, allow_code: bool = False, **handed: Unpack[Handed]) -> Scenario:
     """Load the scenario unless it is loaded. Raises ScenarioError, UsageError and ComputerError."""
     match scenario:
         case Scenario():
-            return scenario
+            return with_handed(scenario, handed, allow_code=allow_code)
         case model.Scenario():
-            return Scenario(scenario)
+            return with_handed(Scenario(scenario), handed, allow_code=allow_code)
         case _:
-            return load(scenario)
+            return load(scenario, allow_code=allow_code, **handed)
 
 
 def _until(stop: Event, look: Callable[[Progress], None] | None) -> Callable[[Progress], None]:

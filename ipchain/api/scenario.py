@@ -11,16 +11,18 @@ from dataclasses import replace
 from numbers import Number
 from os import fspath
 from pathlib import Path
+from typing import Unpack
 
 from markupsafe import Markup
 
 from ipchain.api.arguments import native, whole_number
+from ipchain.api.handover import Handed, Handover
 from ipchain.api.notebook_html import rendered
 from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.scenario import model
 from ipchain.scenario.explain import explain_scenario
-from ipchain.scenario.files import ScenarioText, find
+from ipchain.scenario.files import CodeAccess, ScenarioText, find
 from ipchain.scenario.loader import cell_of, cells_of, load_text, text_of
 from ipchain.scenario.loader import load as load_value
 from ipchain.scenario.parts import models_of
@@ -189,18 +191,50 @@ class Scenario:
 
 
 def load(
-    name_or_path: str | Path, *, seed: int | None = None, overrides: Sequence[str] = (), allow_large: bool = False
+    name_or_path: str | Path,
+    *,
+    seed: int | None = None,
+    overrides: Sequence[str] = (),
+    allow_large: bool = False,
+    allow_code: bool = False,
+    **handed: Unpack[Handed],
 ) -> Scenario:
     """The scenario of that path, or the shipped one of that name.
 
     `seed` replaces the file's seed; `overrides` are `path=value`, as `--set` gives them; `allow_large` lifts the caps
     on size. Raises ScenarioError with every problem, UsageError where there is no such file, ComputerError where it
     cannot be read.
+
+    `allow_code` lets the Python files run that the scenario names. `models`, `checks`, `metrics`, `governance`, `loads`
+    and `delays` hand over classes and functions of your own (docs/plugins.md).
     """
     seed = None if seed is None else whole_number(seed, "a seed")
     overrides = [str(one) for one in ([overrides] if isinstance(overrides, str) else overrides)]
-    value = load_value(str(fspath(name_or_path)), seed=seed, overrides=overrides, allow_large=allow_large)
-    return Scenario(value, allow_large=allow_large)
+    handover = Handover(handed)
+    code = handover.access(CodeAccess(allows_all=allow_code is True))
+    path, overrides = str(fspath(name_or_path)), [*handover.overrides, *overrides]
+    value = load_value(path, seed=seed, overrides=overrides, allow_large=allow_large, code=code)
+    return _with_overrides(Scenario(value, allow_large=allow_large), handover.replacements(value), code)
+
+
+def with_handed(scenario: Scenario, handed: Handed, *, allow_code: bool) -> Scenario:
+    """A loaded scenario with these plugins too."""
+    handover, code = Handover(handed), scenario.value.code
+    code = handover.access(replace(code, allows_all=True, is_stored=False) if allow_code is True else code)
+    declared = _with_overrides(scenario, handover.overrides, code)
+    return _with_overrides(declared, handover.replacements(declared.value), code)
+
+
+def _with_overrides(scenario: Scenario, overrides: Sequence[str], code: CodeAccess) -> Scenario:
+    value = scenario.value
+    if not overrides and (code == value.code or not value.plugins):
+        return scenario
+    text = text_of(value, allow_large=scenario.allow_large)
+    changed = _read(replace(text, overrides=(*text.overrides, *overrides), code=code))
+    if value.cell:
+        changed = cell_of(text_of(changed, allow_large=scenario.allow_large), value.cell)
+    seeds = scenario.seeds if scenario.compares else ()
+    return Scenario(replace(changed, seed=value.seed), allow_large=scenario.allow_large, seeds=seeds)
 
 
 def _read(text: ScenarioText) -> model.Scenario:
@@ -213,7 +247,7 @@ def _read(text: ScenarioText) -> model.Scenario:
     except ScenarioError:
         if not _is_unchanged(text):
             raise
-        return load_value(text.path, overrides=text.overrides, allow_large=text.allow_large)
+        return load_value(text.path, overrides=text.overrides, allow_large=text.allow_large, code=text.code)
 
 
 def _is_unchanged(text: ScenarioText) -> bool:

@@ -186,8 +186,8 @@ class Hub(Votes):
         return (self._hub,)
 
 
-def votes_under(consensus: Consensus) -> Votes:
-    """An empty record of the votes of this model."""
+def votes_under(consensus: Consensus) -> Votes | None:
+    """An empty record of the votes of this model; None for a plugin."""
     if isinstance(consensus.settings, HotStuffSettings):
         return ChainVotes(RULES[consensus.settings.variant].chain)
     return {
@@ -196,4 +196,4 @@ def votes_under(consensus: Consensus) -> Votes:
         "authority": LapSignatures(),
         "raft": Terms(),
         "hub": Hub(),
-    }[consensus.model]
+    }.get(consensus.model)

@@ -24,6 +24,7 @@ from ipchain.checkers.liveness import RegistersAgreeAfterFaults
 from ipchain.checkers.one_order import OneOrder
 from ipchain.checkers.outcome import OutcomeChecker
 from ipchain.checkers.pbft_rules import PbftRules
+from ipchain.checkers.plugin_check import PluginCheck
 from ipchain.checkers.power import PowerChecker
 from ipchain.checkers.raft_rules import RaftRules
 from ipchain.checkers.safety import NoFinalWithoutQuorum, OneLeader, VotesOnce
@@ -41,6 +42,7 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.governance.motions import KIND_OF
 from ipchain.identity.keys import Verifier
+from ipchain.metrics.plugin_metric import metric_from
 from ipchain.metrics.table import GAUGES
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.display_names import Names
@@ -59,12 +61,14 @@ from ipchain.scenario.expectations import (
 )
 from ipchain.scenario.following import Fits
 from ipchain.scenario.guarantees import (
+    ON_QUORUMS,
     ON_SIGNATURES,
     ON_STRIKES,
     PROTOCOL_RULES,
     built_in_guarantees,
     byzantine_offices,
     promises,
+    reports_quorums,
 )
 from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Settles
 from ipchain.scenario.limits import backlog_entry_us
@@ -256,7 +260,10 @@ def show_messages(checkers: Sequence[Checker], records: Iterable[Record]) -> Non
 
 def _guarantee(name: str, scenario: Scenario, verifier: Verifier) -> Guarantee:
     """The guarantee, applied to honest offices only."""
-    guarantee, liars = GUARANTEES[name](scenario, verifier), byzantine_offices(scenario)
+    if name == ON_QUORUMS and not reports_quorums(scenario):
+        return NotJudged(scenario.consensus.model)
+    plugin, liars = None if name in GUARANTEES else scenario.plugin(name), byzantine_offices(scenario)
+    guarantee = PluginCheck(plugin) if plugin else GUARANTEES[name](scenario, verifier)
     return HonestOnly(guarantee, liars) if liars and name not in {PROTOCOL_RULES, ON_SIGNATURES} else guarantee
 
 
@@ -280,6 +287,8 @@ def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, n
             return EventuallyChecker(expectation)
         case AtEnd():
             return AtEndChecker(expectation, names)
+        case Limit(metric=metric) if (plugin := scenario.plugin(metric)) and plugin.kind == "metric":
+            return LimitChecker(expectation, metric_from(plugin))
         case Limit(metric=metric):
             return LimitChecker(expectation, GAUGES[metric]())
         case Power():

@@ -16,6 +16,7 @@ from typing import Final
 from ipchain.checkers.counted_votes import Votes
 from ipchain.checkers.verdict import CheckCount
 from ipchain.checkers.voters import Groups, Voters, in_force
+from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.quorum import byzantine_quorum, majority
 from ipchain.consensus.tendermint.validators import quorum_power
 from ipchain.names import Height, Micros, OfficeId
@@ -182,7 +183,7 @@ class NoFinalWithoutQuorum:
         self._liars = liars
         self._compared: tuple[Height, str, tuple[OfficeId, ...]] = (0, "", ())
         """The decision whose votes were compared last."""
-        self._quorum = QUORUM[model]
+        self._quorum = QUORUM.get(model) or MODELS[model].quorum
         self._seats = seats
         self._say = model in REPORT_THEIR_VOTERS
         self._said: dict[OfficeId, list[tuple[Height, Groups]]] = {}

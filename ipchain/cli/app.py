@@ -10,7 +10,8 @@ import os
 import shutil
 import sys
 import traceback
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from difflib import get_close_matches
 from typing import Final
@@ -181,6 +182,10 @@ _NARROWEST: Final = 20
 _BEFORE_THE_VERB: Final = ("-q", "--quiet", "-v", "-vv", "-vvv", "--verbose", "--json", "--no-color")
 _WITHOUT_VERB: Final = ("--help", "-h", "--version")
 
+_ALLOW_CODE: Final = "--allow-code"
+_LOAD_PLUGINS: Final = ("check", "explain", "run", "fuzz", "shrink")
+_ON_CODE: Final = f"{_ALLOW_CODE} lets the Python files run that a scenario names. Read them first.\n\n"
+
 MORE: Final = "\nMore: "
 """Separates a usage error from its hint."""
 
@@ -197,7 +202,25 @@ def main(words: Sequence[str] | None = None) -> int:
         return _guarded(lambda: _say(TEN_LINES))
     if asked == ("--version",):
         return _guarded(lambda: _say(version_line()))
-    return _guarded(lambda: _dispatch(asked), asked)
+    with _code_allowed(asked) as rest:
+        return _guarded(lambda: _dispatch(rest or ("--help",)), asked)
+
+
+@contextmanager
+def _code_allowed(asked: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
+    """The words without `--allow-code`, which every verb takes. Its variable is set meanwhile, also for workers."""
+    end = asked.index("--") if "--" in asked else len(asked)
+    if _ALLOW_CODE not in asked[:end]:
+        yield asked
+        return
+    from ipchain.scenario.files import ALLOW_CODE  # noqa: PLC0415 - `--version` does not need it
+
+    before, os.environ[ALLOW_CODE] = os.environ.get(ALLOW_CODE), "1"
+    try:
+        yield (*(word for word in asked[:end] if word != _ALLOW_CODE), *asked[end:])
+    finally:
+        del os.environ[ALLOW_CODE]
+        os.environ.update({} if before is None else {ALLOW_CODE: before})
 
 
 def _say(text: str) -> Exit:
@@ -213,7 +236,7 @@ def _dispatch(asked: tuple[str, ...]) -> Exit:
     app = App(name="ipchain", version=version_line, help=TEN_LINES.splitlines()[0], help_format="plaintext")
     groups = {name: Group(name, sort_key=at) for at, name in enumerate(dict.fromkeys(verb.group for verb in VERBS))}
     for verb in VERBS:
-        page = {"help_epilogue": verb.exits} if verb.exits else {}
+        page = {"help_epilogue": _ON_CODE * (verb.name in _LOAD_PLUGINS) + verb.exits} if verb.exits else {}
         app.command(verb.function, name=verb.name, group=groups[verb.group], help=verb.help, **page)
     was_collecting = gc.isenabled()
     gc.disable()  # parsing imports the verb, and imports leave no garbage worth collecting

@@ -156,6 +156,8 @@ def reproduce(planned: PlannedComparison, settings: RunSettings) -> str:
         words.append("--strict")
     if selection.allow_large:
         words.append("--allow-large")
+    if planned.scenario.has_code:
+        words.append("--allow-code")
     return shlex.join(words)
 
 

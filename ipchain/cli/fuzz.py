@@ -29,17 +29,18 @@ from ipchain.experiment.fuzz.overlay import not_judged
 from ipchain.experiment.fuzz.schedule import NEWEST, Draw
 from ipchain.experiment.plan import cells_where
 from ipchain.experiment.runner import Signatures
-from ipchain.experiment.shrinking.reproduction import CRASH
+from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH
 from ipchain.experiment.shrinking.shrink import shrink
 from ipchain.experiment.workers import WorkerPool, each
 from ipchain.names import MINUTE
+from ipchain.plugins.mistakes import PluginError, not_repeatable
 from ipchain.report.build import commit
 from ipchain.report.folder import ready, writable, write_whole
 from ipchain.scenario.comparison import Choice
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.writer import resolved
+from ipchain.scenario.writer import files_beside, resolved
 from ipchain.scenario.yaml.problems import shortened
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
@@ -254,6 +255,8 @@ def _one(target: str, cells: tuple[Choice, ...], search: Search, lineage: Lineag
         played = play(_schedule(target, cells, search, lineage), search.signatures)
     except (MemoryError, ComputerError):
         raise
+    except PluginError as error:
+        return Played(lineage[-1], "", 0, 0, (PLUGIN_CRASH,), (), (Breach(PLUGIN_CRASH, str(error), (error.place,)),))
     except Exception:  # noqa: BLE001 - the seed and all schedules before it are kept
         said = traceback.format_exc().rstrip()
         return Played(lineage[-1], "", 0, 0, (CRASH,), (), (Breach(CRASH, said, (said.rpartition("\n")[2],)),))
@@ -280,19 +283,24 @@ def _repeat(campaign: Campaign, novel: list[Lineage], search: Search) -> None:
 def _keep(target: str, schedule: Scenario, seed: int, broken: tuple[str, ...], file: Path) -> None:
     head = f"# Written by ipchain fuzz {target}, seed {seed}. Breaks {', '.join(broken)}.\n"
     write_whole(file, head + resolved(schedule), "another folder with --found DIR")
+    for name, raw in files_beside(schedule):
+        write_whole(file.parent / name, raw, "another folder with --found DIR")
 
 
 def _tell(target: str, schedule: Scenario, played: Played, search: Search) -> None:
     """Report the violations, check that they reproduce, and write the schedule as a scenario file."""
     for breach in played.breaches:
         print(f"seed {played.seed}: {breach.check}: {breach.observed}", flush=True)
-    has_crashed = CRASH in played.broken
+    has_crashed = CRASH in played.broken or PLUGIN_CRASH in played.broken
     if not has_crashed and (again := play(schedule, search.signatures)).digest != played.digest:
+        if schedule.plugins:
+            raise not_repeatable(played.seed)
         raise AssertionError(f"seed {played.seed} left two different traces: {played.digest}, {again.digest}")
     file = search.found / f"{schedule.name}{SUFFIX}"
     _keep(target, schedule, played.seed, played.broken, file)
-    print(f"  Reproduce: ipchain run {file}", flush=True)
-    print(f"  Keep the smallest case for pytest: ipchain shrink {file}", flush=True)
+    allowed = " --allow-code" * schedule.has_code
+    print(f"  Reproduce: ipchain run {file}{allowed}", flush=True)
+    print(f"  Keep the smallest case for pytest: ipchain shrink {file}{allowed}", flush=True)
 
 
 def _shrink(

@@ -18,8 +18,8 @@ from ipchain.report.provenance import read_provenance
 from ipchain.report.rewrite import SHOWN
 from ipchain.report.run_folder import EVENTS, read_file, read_inputs, read_scenario, read_summary
 from ipchain.report.summary import Summary
-from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import cell_of, load_text
+from ipchain.scenario.files import NO_CODE, ScenarioText
+from ipchain.scenario.loader import cell_of, load_text, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import ScenarioError
 from ipchain.version import code_sha256
@@ -79,7 +79,9 @@ class StoredRun:
                 return cell_of(text, cell) if cell else load_text(text)
             except ScenarioError:
                 pass  # it extends a file with a confidential text, which is not stored
-        return read_scenario(self._folder, origin.scenario)
+        stored = read_scenario(self._folder, origin.scenario)
+        # Opening a run loads no plugin, and playing it needs them.
+        return load_text(replace(text_of(stored, allow_large=True), code=NO_CODE)) if stored.plugins else stored
 
     def compare(self, folder: Path) -> Iterator[str]:
         """Lines that say how the repetition in `folder` compares with this one."""

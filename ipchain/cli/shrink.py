@@ -18,7 +18,7 @@ from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.runner import Signatures
-from ipchain.experiment.shrinking.reproduction import CRASH, failure
+from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH, failure
 from ipchain.experiment.shrinking.shrink import Shrunk, shrink
 from ipchain.experiment.workers import WorkerPool
 from ipchain.report.folder import ready, write_whole
@@ -58,7 +58,7 @@ def shrink_scenario(
         raise UsageError(f"a seed is a whole number from 0; {seed} is not")
     scenarios = tuple(cells_of(load(file, seed=seed)))
     refuse_several_ledgers(scenarios[0], "shrinking")
-    known = {CRASH, *(one.id for one in scenarios[0].expect), *built_in_guarantees(scenarios[0])}
+    known = {CRASH, PLUGIN_CRASH, *(one.id for one in scenarios[0].expect), *built_in_guarantees(scenarios[0])}
     if check and check not in known:
         hint = did_you_mean(check, known) or f"checks: {listed(sorted(known))}"
         raise UsageError(f"{file} has no check '{shortened(check)}'; {hint}")
@@ -119,6 +119,6 @@ def describe(small: Shrunk, path: Path) -> str:
     lines = (
         f"{small.check}: {small.observed}",
         f"  {small.changes}; {small.played:,} runs{late}",
-        f"  Reproduce: ipchain run {path}",
+        f"  Reproduce: ipchain run {path}{' --allow-code' * any(name.endswith('.py') for name, _ in small.inputs)}",
     )
     return "\n".join(map(visible_text, lines))

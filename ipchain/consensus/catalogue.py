@@ -5,7 +5,6 @@ Not here: the description of each one (`model.py` in its package, a `consensus.m
 
 from collections.abc import Callable, Mapping
 from functools import partial
-from types import MappingProxyType
 from typing import Final
 
 from ipchain.consensus.authority.model import AUTHORITY
@@ -18,6 +17,7 @@ from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.model import Certificate, Model
 from ipchain.consensus.pbft.model import PBFT
 from ipchain.consensus.pbft.settings import PbftSettings
+from ipchain.consensus.plugin_model import PluginSettings, model_from
 from ipchain.consensus.raft.model import RAFT
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.model import TENDERMINT
@@ -25,11 +25,20 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.names import Digest, Height, OfficeId
+from ipchain.plugins.plugin import catalogue
 
-Settings = RaftSettings | PbftSettings | HotStuffSettings | TendermintSettings | AuthoritySettings | HubSettings
+Settings = (
+    RaftSettings
+    | PbftSettings
+    | HotStuffSettings
+    | TendermintSettings
+    | AuthoritySettings
+    | HubSettings
+    | PluginSettings
+)
 
-MODELS: Final[Mapping[str, Model]] = MappingProxyType(
-    {model.name: model for model in (RAFT, PBFT, HOTSTUFF, TENDERMINT, AUTHORITY, HUB)}
+MODELS: Final[Mapping[str, Model]] = catalogue(
+    "protocol", {model.name: model for model in (RAFT, PBFT, HOTSTUFF, TENDERMINT, AUTHORITY, HUB)}, model_from
 )
 
 _BY_SETTINGS: Final[Mapping[type, Model]] = {model.settings: model for model in MODELS.values()}
@@ -40,7 +49,7 @@ _CERTIFICATES: Final[Mapping[type, Certificate]] = {
 
 def model_of(settings: Settings) -> Model:
     """The protocol these settings belong to."""
-    return _BY_SETTINGS[type(settings)]
+    return model_from(settings.plugin) if isinstance(settings, PluginSettings) else _BY_SETTINGS[type(settings)]
 
 
 def core_factory(settings: Settings) -> Callable[[CoreContext], Core]:

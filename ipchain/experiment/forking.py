@@ -18,6 +18,8 @@ from multiprocessing.process import BaseProcess
 from typing import Final, TypeVar, cast
 
 from ipchain.errors import ComputerError, IpchainError
+from ipchain.plugins.mistakes import CodeNotAllowed, PluginError
+from ipchain.scenario.yaml.problems import ScenarioError
 
 WORKER_DIED: Final = "a worker process was ended from outside, perhaps for lack of memory"
 
@@ -45,12 +47,16 @@ def reset_signals() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
 
 
-def picklable(error: Exception) -> ComputerError | BugInWorker:
+def picklable(error: Exception) -> IpchainError:
     """The error in a form that a worker can send to its parent."""
     if isinstance(error, MemoryError):
         return ComputerError("this computer does not have enough memory for this run")
     if isinstance(error, ComputerError):
         return ComputerError(str(error))
+    if isinstance(error, PluginError | CodeNotAllowed):
+        return error
+    if isinstance(error, ScenarioError) and any(problem.code == "E121" for problem in error.problems):
+        return PluginError(error.problems[0].message)
     return BugInWorker("".join(traceback.format_exception(error)))
 
 

@@ -38,6 +38,7 @@ from ipchain.metrics.packets import measure_links
 from ipchain.metrics.table import measure
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
+from ipchain.plugins.plugin import prepare
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.gc_pause import gc_paused
@@ -138,6 +139,7 @@ def run(
     Raises ScenarioError before the run starts, and InvariantViolation for a bug in ipchain.
     """
     played = with_chaos(_chosen(scenario, seed))
+    prepare(played.plugins)
     if played.compare is not None:
         raise UsageError(f"'{played.name}' compares several cells: play it with 'compare', or choose one of its cells")
     if played.part_of is not None:

@@ -37,6 +37,7 @@ from ipchain.governance.motions import (
     SuspendOffice,
     Upgrade,
 )
+from ipchain.governance.plugin_rule import PluginRule
 from ipchain.names import OfficeId
 
 
@@ -110,7 +111,7 @@ def _with_weights(model: Model, change: Callable[[Weights], Weights]) -> Model:
             return TwoChamber(
                 replace(first, weights=change(first.weights)), replace(second, weights=change(second.weights))
             )
-        case OneOfficeOneVote() | LeadOffice() | RotatingChair():
+        case OneOfficeOneVote() | LeadOffice() | RotatingChair() | PluginRule():
             return model
         case _:
             assert_never(model)
@@ -130,7 +131,7 @@ def _with_weight(constitution: Constitution, change: ChangeWeight) -> Constituti
             else:
                 second = replace(second, weights=changed(second.weights))
             return replace(constitution, model=TwoChamber(first, second))
-        case Weighted() | TwoChamber() | OneOfficeOneVote() | LeadOffice() | RotatingChair():
+        case Weighted() | TwoChamber() | OneOfficeOneVote() | LeadOffice() | RotatingChair() | PluginRule():
             raise NotAmendable(f"weight in chamber '{change.chamber}'", MODEL_NAMES[type(model)])
         case _:
             assert_never(model)

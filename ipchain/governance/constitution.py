@@ -18,6 +18,7 @@ from typing import Final, Literal, assert_never
 
 from ipchain.governance.electorate import Chamber, Electorate, Rule, Weights, one_each
 from ipchain.governance.errors import NamedTwice, NoMembers, NoSuchKind, NoTime, NotMembers
+from ipchain.governance.plugin_rule import PluginRule
 from ipchain.names import Micros, OfficeId
 
 DecisionKind = Literal[
@@ -104,7 +105,7 @@ class RotatingChair:
         return self.order[moment // self.turn_us % len(self.order)]
 
 
-Model = OneOfficeOneVote | Weighted | TwoChamber | LeadOffice | RotatingChair
+Model = OneOfficeOneVote | Weighted | TwoChamber | LeadOffice | RotatingChair | PluginRule
 
 MODEL_NAMES: Final[Mapping[type[Model], str]] = MappingProxyType(
     {
@@ -113,6 +114,7 @@ MODEL_NAMES: Final[Mapping[type[Model], str]] = MappingProxyType(
         TwoChamber: "two-chamber",
         LeadOffice: "lead-office",
         RotatingChair: "rotating-chair",
+        PluginRule: "plugin",
     }
 )
 
@@ -182,5 +184,7 @@ def _chambers(constitution: Constitution, moment: Micros) -> tuple[Chamber, ...]
             return (only,) if alone else (offices, only)
         case RotatingChair() as chairs:
             return (Chamber("chair", ((chairs.chair_at(moment), 1),), Fraction(1)),)
+        case PluginRule() as own:
+            return own.chambers(constitution.members)
         case _:
             assert_never(constitution.model)

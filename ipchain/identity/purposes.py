@@ -32,6 +32,7 @@ ROLE_OF_PURPOSE: Final[Mapping[str, KeyRole]] = MappingProxyType(
         "hotstuff": KeyRole.CONSENSUS,
         "tendermint": KeyRole.CONSENSUS,
         "authority": KeyRole.CONSENSUS,
+        "plugin": KeyRole.CONSENSUS,
         "transaction": KeyRole.EVENT,
         "certificate": KeyRole.EVENT,
         "outcome": KeyRole.EVENT,

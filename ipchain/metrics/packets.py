@@ -10,8 +10,9 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.interop.layers import Family, Handed, Layer, Passed, layer_of, pass_rates
 from ipchain.metrics.identities import REGISTRY_DEFINITIONS, measure_registry
 from ipchain.metrics.metric import Cut, Figure, Measurement, MetricFold, Sample, chosen, of_samples
-from ipchain.metrics.table import DEFINITIONS, Definition
+from ipchain.metrics.table import DEFINITIONS, Definition, definition_from
 from ipchain.names import Micros, OfficeId
+from ipchain.plugins.plugin import catalogue
 from ipchain.scenario.ledgers import Ledger, LedgerLink
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, OnLedger, PacketSent, PacketSettled, PacketTaken, ProofCarried, RunEnded
@@ -166,8 +167,8 @@ LINK_DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
     }
 )
 
-ANY_DEFINITION: Final[Mapping[str, Definition]] = MappingProxyType(
-    {**DEFINITIONS, **LINK_DEFINITIONS, **REGISTRY_DEFINITIONS}
+ANY_DEFINITION: Final[Mapping[str, Definition]] = catalogue(
+    "metric", {**DEFINITIONS, **LINK_DEFINITIONS, **REGISTRY_DEFINITIONS}, definition_from
 )
 
 

@@ -27,6 +27,7 @@ from ipchain.metrics.imports import Imports, catch_up_time, refused_records
 from ipchain.metrics.leadership import Choices, Leadership, leader_changes, time_without_leader
 from ipchain.metrics.metric import Cut, Figure, Fold, Measurement, MetricFold, Window
 from ipchain.metrics.motions import Motions, deadlock_rate, decision_time, participation
+from ipchain.metrics.plugin_metric import Recorded, metric_from
 from ipchain.metrics.recovery import Recoveries, recovery_time
 from ipchain.metrics.requests import (
     Requests,
@@ -37,6 +38,7 @@ from ipchain.metrics.requests import (
     time_to_final,
 )
 from ipchain.names import Micros, OfficeId
+from ipchain.plugins.plugin import Plugin, catalogue
 from ipchain.scenario.metric_words import METRICS
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, FaultBegan, FaultEnded, RunEnded, RunStarted
@@ -69,7 +71,18 @@ class Definition:
 
 _TIMES: Final = ("p95", "median", "p90", "p99", "mean", "min", "max")
 
-DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
+_UNITS: Final = {"time": "us", "per second": "1/s"}
+
+
+def definition_from(plugin: Plugin) -> Definition:
+    """The definition of a user's metric: its docstring, and every statistic."""
+    described, stats = plugin.description, ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
+    unit = _UNITS.get(described.unit, described.unit)
+    return Definition(f"{described.meaning or plugin.name}.", unit, stats, plugin.reference)
+
+
+DEFINITIONS: Final[Mapping[str, Definition]] = catalogue(
+    "metric",
     {
         "time_to_final": Definition(
             "From the moment a request was due until its own office has executed it with effect. Open requests "
@@ -147,9 +160,10 @@ DEFINITIONS: Final[Mapping[str, Definition]] = MappingProxyType(
         "evidence_time": Definition(
             "From an office's first lie until evidence of it is on record. Not measured yet.", "us", ("median",)
         ),
-    }
+    },
+    definition_from,
 )
-"""The closed list, with what each one counts. Statistics beyond these are computed where they make sense."""
+"""The metrics, with what each one counts. Statistics beyond these are computed where they make sense."""
 
 Folded = TypeVar("Folded", bound=Fold)
 
@@ -174,10 +188,10 @@ class Folds:
         self._by_kind[kind] = fold
         return fold
 
-    def show(self, records: Iterable[tuple[Micros, Event]]) -> None:
-        """Pass every event to the folds that watch its type."""
+    def show(self, records: Iterable[tuple[Micros, Event]], *more: Fold) -> None:
+        """Pass every event to the folds, and to `more`, that watch its type."""
         wanted: dict[type[Event], list[Callable[[Micros, Event], None]]] = {}
-        for fold in self._by_kind.values():
+        for fold in (*self._by_kind.values(), *more):
             for kind in fold.watches:
                 wanted.setdefault(kind, []).append(fold.observe)
         none: list[Callable[[Micros, Event], None]] = []
@@ -232,7 +246,9 @@ def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tupl
     folds = Folds()
     timeline = folds.of(_Timeline)
     metrics = {name: _METRICS[name](folds) for name in DEFINITIONS}
-    folds.show(records)
+    own = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
+    metrics |= {plugin.name: metric_from(plugin, fold) for plugin, fold in own.items()}
+    folds.show(records, *own.values())
     since = scenario.warm_up_us
     measured = tuple(_measurement(name, metric, timeline, since) for name, metric in metrics.items())
     entries = folds.of(Entries)
@@ -259,7 +275,7 @@ def _measurement(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_u
             value, _ = metric.figure(own, windows, end=timeline.end, office=office)
             if value is not None:
                 detail[office] = value
-    if timeline.faults and name != "recovery_time":
+    if timeline.faults and name != "recovery_time" and name in DEFINITIONS:
         for word, parts, whole in (
             ("during faults", timeline.during_faults(warm_up_us), False),
             ("outside faults", timeline.outside_faults(warm_up_us), True),

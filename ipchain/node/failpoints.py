@@ -15,6 +15,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message, Record
+from ipchain.consensus.plugin_core import PluginRecord
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.node.host import Port
@@ -30,7 +31,7 @@ STEPS: Final = ("open-store", "count-life", "begin", "answer")
 def places_of(*protocols: str) -> tuple[str, ...]:
     """The failpoints of these protocols."""
     others = tuple(f"ipchain.consensus.{model}." for model in MODELS if model not in protocols)
-    records = (kind for kind in RECORDS if not kind.__module__.startswith(others))
+    records = (kind for kind in RECORDS if not kind.__module__.startswith(others) and kind is not PluginRecord)
     messages = (
         kind.message for kind in MESSAGES if kind.protocol in {None, *protocols} and kind.message not in NODE_MESSAGES
     )

@@ -14,6 +14,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Record
+from ipchain.consensus.plugin_core import PluginRecord
 from ipchain.encoding import encode
 from ipchain.office.messages import BlockRecord, SubmissionRecord
 from ipchain.recovery.record_chain import Kind
@@ -21,6 +22,7 @@ from ipchain.recovery.record_chain import Kind
 KINDS: Final[Mapping[type[Record], Kind]] = MappingProxyType(
     {
         **{record: "safety" for model in MODELS.values() for record in model.safety_records},
+        PluginRecord: "safety",
         SubmissionRecord: "safety",  # signed, and its number used, by this office alone
         BlockRecord: "log",  # every peer has it too
     }

@@ -19,6 +19,8 @@ from ipchain.experiment.runner import Result
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
+from ipchain.plugins.mistakes import not_repeatable
+from ipchain.plugins.plugin import register
 from ipchain.report.data import file as dossier_file
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import collect_run_data
@@ -111,6 +113,7 @@ def file_run(
     Raises ComputerError. Raises InvariantViolation, after writing, if the same code and inputs gave another trace
     before. If a bug prevents the page, all other files and the trace are written before the error propagates.
     """
+    register(result.scenario.plugins)
     language = language or or_english(result.scenario.language)
     resolved_yaml = resolved(result.scenario).encode()
     origin = made_from(result, resolved_yaml)
@@ -129,6 +132,8 @@ def file_run(
         if bug is not None:
             bug.add_note(f"Everything but the page of this run is in {place.folder}.")
             raise bug
+        if place.contradicts and result.scenario.plugins:
+            raise not_repeatable(result.seed)
         if place.contradicts:
             told = "run.same-seed-same-trace"
             raise InvariantViolation(told, seed=result.seed, folder=str(place.folder), differs=place.differs)

@@ -44,6 +44,7 @@ class OneOf:
     code: str = "E205"
     value: Callable[[str], object] = str
     """Turns the word into its value, such as a member of an enum."""
+    takes_plugins: bool = False
 
 
 @dataclass(frozen=True, slots=True)

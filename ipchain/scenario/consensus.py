@@ -14,6 +14,7 @@ from ipchain.consensus.catalogue import MODELS, Settings
 from ipchain.consensus.hotstuff.settings import LEAST_WINDOW, HotStuffSettings
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.pbft.settings import PbftSettings
+from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.identity.purposes import KeyRole
@@ -65,6 +66,7 @@ MODEL_WORDS: Final = OneOf(
         "authority": "a block is final when more than half have signed in turn; offices may stop but never lie",
         "hub": "one office orders everything, and while it is down nothing is decided; it must never lie",
     },
+    takes_plugins=True,
 )
 
 
@@ -239,6 +241,8 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
 }
 """The settings of each protocol, in the order in which they are written."""
 
+_OF_PLUGIN: Final = _protocol(PluginSettings)
+
 
 def _all_settings() -> Iterator[Key]:
     for name, key in {key.key: key for group in _PROTOCOLS.values() for key in group.fields}.items():
@@ -273,7 +277,8 @@ def parse_consensus(
     block = value if isinstance(value, ParsedMapping) else ParsedMapping(spot)
     chosen = value if isinstance(value, Leaf) else block.leaf("model")
     model = chosen.text if chosen else "raft"
-    if model not in MODELS:
+    plugin = chosen.plugin if chosen else None
+    if model not in MODELS and plugin is None:
         return Consensus("raft", RaftSettings(), members)
     smallest = MODELS[model].smallest
     if members and len(members) < smallest:
@@ -293,8 +298,8 @@ def parse_consensus(
     leads = block.leaf("first_leader")
     if leads is not None and members and "members" in block.key_positions and leads.text not in members:
         report.add("E401", leads.spot, f"{leads.text} is no member, and cannot lead", f"members: {listed(members)}")
-    protocol = _PROTOCOLS[model]
-    settings: Any = build(protocol, block, Context(report)) or protocol.value()
+    protocol, given = (_OF_PLUGIN, {"plugin": plugin}) if plugin else (_PROTOCOLS[model], {})
+    settings: Any = build(protocol, block, Context(report), **given) or protocol.value(**given)
     return Consensus(model, settings, members)
 
 
@@ -324,7 +329,7 @@ def consensus_lines(consensus: Consensus, offices: int) -> Iterator[Line]:
     texts = {"model": consensus.model} | write_fields(_BLOCKS, consensus.settings)
     if len(consensus.members) < offices:
         texts["members"] = flow(consensus.members)
-    texts |= write_fields(_PROTOCOLS[consensus.model].fields, consensus.settings)
+    texts |= write_fields(_PROTOCOLS.get(consensus.model, _OF_PLUGIN).fields, consensus.settings)
     yield Line("consensus:")
     for key, text in texts.items():
         yield Line(f"  {key}: {text}", f"consensus.{key}")

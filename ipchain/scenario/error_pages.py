@@ -112,6 +112,22 @@ CODES: Final[Mapping[str, Page]] = {
         "? [seed]\n: 1",
         "seed: 1",
     ),
+    "E120": Page(
+        "code that is not allowed to run",
+        "The scenario names a Python file. Code can do whatever you can do, so it runs only with '--allow-code'.\n"
+        "Read the file first, unless you trust its author.",
+        "ipchain run theirs.ipchain.yaml",
+        "ipchain run theirs.ipchain.yaml --allow-code",
+        told=True,
+    ),
+    "E121": Page(
+        "a plugin that cannot be used",
+        "A plugin is a class or function in a file, or an installed entry point. It must load without an error,\n"
+        "have the interface of its kind, and have a name of its own.",
+        "consensus: my_protocol.py",
+        "consensus: my_protocol.py:PrimaryBackup",
+        told=True,
+    ),
     "E201": Page(
         "an unknown key",
         "The format has a closed list of keys, so that a misspelt one is never silently without effect.\n"

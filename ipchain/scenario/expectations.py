@@ -17,6 +17,7 @@ from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.reasons import REASONS as VOTING_REASONS
 from ipchain.governance.tally import Outcome as Result
 from ipchain.names import Micros, OfficeId, PartyId, RightId
+from ipchain.plugins.plugin import catalogue
 from ipchain.rights.lifecycle import State
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.binding import (
@@ -248,7 +249,9 @@ LINK_GUARANTEES: Final[Mapping[str, str]] = MappingProxyType(
 )
 """The guarantees over several ledgers. They are built in where a scenario has `ledgers`, and what they are about."""
 
-ANY_GUARANTEE: Final[Mapping[str, str]] = MappingProxyType({**GUARANTEES, **LINK_GUARANTEES})
+ANY_GUARANTEE: Final[Mapping[str, str]] = catalogue(
+    "check", {**GUARANTEES, **LINK_GUARANTEES}, lambda plugin: plugin.description.meaning or plugin.name
+)
 
 NEVER: Final[Mapping[str, tuple[str, str]]] = MappingProxyType(
     {
@@ -340,6 +343,11 @@ def _modifiers(block: ParsedMapping, report: ProblemReport) -> None:
             report.add(
                 "E209", block.key_positions[key], f"'{key}' has no meaning beside '{block.word}'", "take it away"
             )
+    named = block.leaf(block.word) or (block.block("limit") or block).leaf("metric")
+    for key in _FRAMES if named and named.plugin and named.plugin.description.is_whole_run else ():
+        if key in block.key_positions:
+            said = f"this plugin sees the run as a whole, so '{key}' has no meaning"
+            report.add("E209", block.key_positions[key], said, "take it away, or write the plugin as a class")
     details = block.block("eventually")
     if (
         details
@@ -558,7 +566,7 @@ def _bound_text(bound: Fraction, unit: Unit) -> str:
 
 # ---- the table ----------------------------------------------------------------------------------
 
-_GUARANTEE: Final = OneOf("guarantee", ANY_GUARANTEE)
+_GUARANTEE: Final = OneOf("guarantee", ANY_GUARANTEE, takes_plugins=True)
 CHECK: Final = Choice(
     "expectation",
     "check",
@@ -688,6 +696,7 @@ CHECK: Final = Choice(
                             "metric",
                             {name: metric.meaning for name, metric in ANY_METRIC.items()},
                             frozenset((name for name, metric in ANY_METRIC.items() if metric.unavailable)),
+                            takes_plugins=True,
                         ),
                         "the figure",
                         required=True,

@@ -10,8 +10,8 @@ both, and zipped wheels too.
 
 import os
 import re
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from importlib.resources import files
 from importlib.resources.abc import Traversable
 from pathlib import Path
@@ -63,6 +63,30 @@ Neighbour = Callable[[str], bytes]
 """Reads a file beside a scenario by the name the scenario gives; raises NotReadable."""
 
 
+ALLOW_CODE: Final = "IPCHAIN_ALLOW_CODE"
+"""The environment variable of `--allow-code`. Worker processes inherit it."""
+
+
+@dataclass(frozen=True, slots=True)
+class CodeAccess:
+    """Which Python files of a scenario may run: all, or those that Python `handed` over. None if it `is_stored`.
+
+    Nothing in a scenario or a run folder can set it.
+    """
+
+    allows_all: bool = False
+    handed: tuple[tuple[str, bytes], ...] = ()
+    is_stored: bool = False
+
+    def allows(self, file: str) -> bool:
+        """True if this file may run."""
+        is_flagged = os.environ.get(ALLOW_CODE, "").lower() in {"1", "true", "yes"}
+        return not self.is_stored and (self.allows_all or is_flagged or file in dict(self.handed))
+
+
+NO_CODE: Final = CodeAccess()
+
+
 @dataclass(frozen=True, slots=True)
 class Found:
     """A scenario file: its short name, display path and bytes, and a reader for the files it refers to.
@@ -75,6 +99,7 @@ class Found:
     raw: bytes
     neighbour: Neighbour
     folder: Callable[[str], tuple[str, ...]] = lambda _: ()
+    code: CodeAccess = NO_CODE
 
 
 MOST_DATA_BYTES: Final = 256 << 20
@@ -148,6 +173,7 @@ class ScenarioText:
     beside: tuple[tuple[str, bytes], ...] = ()
     overrides: tuple[str, ...] = ()
     allow_large: bool = False
+    code: CodeAccess = NO_CODE
 
 
 def from_text(text: ScenarioText) -> Found:
@@ -162,7 +188,22 @@ def from_text(text: ScenarioText) -> Found:
     def folder(wanted: str) -> tuple[str, ...]:
         return tuple(name for name in sorted(files) if name.startswith(f"{wanted}/") and is_data_file(name))
 
-    return Found(text.name, text.path, text.source, read, folder)
+    return with_code(Found(text.name, text.path, text.source, read, folder), text.code)
+
+
+def with_code(found: Found, code: CodeAccess, overrides: Sequence[str] = ()) -> Found:
+    """The file with this permission and the handed files. An override names a Python file from the working folder."""
+    handed = dict(code.handed)
+    typed = {name for text in overrides for name in re.findall(r"([\w/.+-]+\.py):", text)}
+    folders = {Path(name).parent for name in typed if _is_file(Path(name))}
+
+    def read(name: str) -> bytes:
+        if name in handed:
+            return handed[name]
+        is_typed = name.endswith(".py") and Path(name).parent in folders and _is_file(Path(name))
+        return _beside(Path())(name) if is_typed else found.neighbour(name)
+
+    return replace(found, neighbour=read, code=code)
 
 
 def no_neighbour(name: str) -> bytes:

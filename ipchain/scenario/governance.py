@@ -36,6 +36,7 @@ from ipchain.governance.motions import (
     SuspendOffice,
     Upgrade,
 )
+from ipchain.governance.plugin_rule import PluginRule
 from ipchain.names import MINUTE, Micros, OfficeId
 from ipchain.scenario.binding import (
     Above,
@@ -83,6 +84,7 @@ GOVERNANCE_WORDS: Final = OneOf(
         "lead-office": "one office decides",
         "rotating-chair": "the offices take turns in deciding",
     },
+    takes_plugins=True,
 )
 
 OFFICES_OR_NONE: Final = ByForm(single=OneOf("answer", {NOBODY: "nobody"}), items=Items(Scalar("office")))
@@ -287,7 +289,7 @@ def parse_governance(top: ParsedMapping, profiles: Sequence[OfficeProfile], repo
         isinstance(one, ParsedMapping) and "weight" in one.key_positions for one in details
     )
     made = _ModelBuilder(block, chosen.spot if chosen else spot, offices, own if has_weights else None, report)
-    decides = made.model(model)
+    decides = PluginRule(chosen.plugin, _own_weights(top)) if chosen and chosen.plugin else made.model(model)
     default = rule_from(block, Rule(), offices, report)
     if decides is None or not made.is_possible(decides, default, block):
         return Governance(MODEL, Constitution(offices))
@@ -299,6 +301,13 @@ def parse_governance(top: ParsedMapping, profiles: Sequence[OfficeProfile], repo
             rules.append((kind, rule))
     made.without_effect(decides, block)
     return Governance(model, Constitution(offices, decides, default, tuple(sorted(rules, key=_kind))))
+
+
+def _own_weights(top: ParsedMapping) -> Weights:
+    """The weights under `offices`, also of those that may be admitted later."""
+    details = (top.block("offices") or ParsedMapping(top.spot)).fields.items()
+    stated = {OfficeId(code): one.get("weight", int) for code, one in details if isinstance(one, ParsedMapping)}
+    return votes({code: weight for code, weight in stated.items() if weight is not None})
 
 
 def with_observers(governance: Governance, observers: tuple[OfficeId, ...]) -> Governance:
@@ -506,7 +515,7 @@ def motion(content: Content) -> Mapping[str, str]:
 
 def _model(model: Model) -> Mapping[str, str]:
     match model:
-        case OneOfficeOneVote() | TwoChamber():
+        case OneOfficeOneVote() | TwoChamber() | PluginRule():
             return {}
         case Weighted(weights):
             return {"weights": _weights(weights)}

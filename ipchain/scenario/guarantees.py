@@ -7,6 +7,7 @@ trace can show, and a fault that can miss.
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.names import OfficeId
 from ipchain.scenario.expectations import BUILT_IN
 from ipchain.scenario.faults import Byzantine, KeyFault, RelayFault
@@ -20,6 +21,8 @@ ON_ANSWERS: Final = "one-order"
 ON_SIGNATURES: Final = "only-liars-accused"
 
 PROTOCOL_RULES: Final = "protocol-rules"
+
+ON_QUORUMS: Final = "no-final-without-quorum"
 
 ON_STRIKES: Final = "faults-strike"
 
@@ -65,6 +68,12 @@ def links_promise(scenario: Scenario) -> bool:
     return True
 
 
+def reports_quorums(scenario: Scenario) -> bool:
+    """False for a protocol plugin that does not record the quorums that it counts."""
+    settings = scenario.consensus.settings
+    return not isinstance(settings, PluginSettings) or settings.plugin.description.reports_quorums
+
+
 def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
     """Their names in the order of reports; none when the scenario says `built_in: off`."""
     if not scenario.built_in:
@@ -78,6 +87,8 @@ def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
         idle.add(ON_KEYS)
     if not MODELS[scenario.consensus.model].message_table.questions:
         idle.add(ON_SIGNATURES)
+    if not reports_quorums(scenario):
+        idle.add(ON_QUORUMS)
     if scenario.consensus.model not in WITH_RULES:
         idle.add(PROTOCOL_RULES)
     if not any(fault.can_miss or fault.may_target_no_office for fault in scenario.faults):

@@ -75,7 +75,8 @@ def _scalar(shape: Scalar) -> Schema:
 
 
 def _words(shape: OneOf) -> Schema:
-    return {"anyOf": [{"const": word, "description": meaning} for word, meaning in shape.words.items()]}
+    words = [{"const": word, "description": meaning} for word, meaning in shape.words.items()]
+    return {"anyOf": [*words, _scalar(Scalar("code"))] if shape.takes_plugins else words}
 
 
 def _group(shape: Group) -> Schema:

@@ -3,7 +3,7 @@
     scenario = load("cable-cut", seed=7, overrides=("consensus.model=pbft",))
 
 The loader parses the YAML, checks keys and values, builds the scenario, and then checks references, times and limits.
-It never evaluates anything that a file says.
+It evaluates nothing that a file says. It runs the plugins that a file names only if `code` allows them.
 """
 
 import re
@@ -21,6 +21,7 @@ from ipchain.scenario.captions import fault_caption, step_caption
 from ipchain.scenario.comparison import (
     MOST_CELLS,
     Choice,
+    Compared,
     ComparisonPlan,
     cell_tree,
     check_amount,
@@ -34,7 +35,18 @@ from ipchain.scenario.corrections import corrected
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import parse_expectations
 from ipchain.scenario.faults import check_behaviours, parse_chaos, parse_faults
-from ipchain.scenario.files import Found, NotReadable, ScenarioText, find, from_text, no_neighbour, recording
+from ipchain.scenario.files import (
+    NO_CODE,
+    CodeAccess,
+    Found,
+    NotReadable,
+    ScenarioText,
+    find,
+    from_text,
+    no_neighbour,
+    recording,
+    with_code,
+)
 from ipchain.scenario.following import check_following
 from ipchain.scenario.governance import parse_governance, with_observers
 from ipchain.scenario.identities import check_holder_steps, registries_in
@@ -47,6 +59,8 @@ from ipchain.scenario.offices import check_courts, parse_offices, parties_of
 from ipchain.scenario.overrides import extended, overridden
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
 from ipchain.scenario.placement import ALL_LEDGERS, SECTIONS, Placement, check_one_ledger
+from ipchain.scenario.plugins.naming import with_plugins
+from ipchain.scenario.plugins.section import DESCRIPTIONS, descriptions_file, plugins_of
 from ipchain.scenario.reader import read
 from ipchain.scenario.references import check_comparison, check_references
 from ipchain.scenario.registry_rules import check_registry
@@ -64,7 +78,12 @@ _LAW_LINE = re.compile(rb"^law: (.*)\n", re.MULTILINE)
 
 
 def load(
-    name_or_path: str | Path, *, seed: int | None = None, overrides: Sequence[str] = (), allow_large: bool = False
+    name_or_path: str | Path,
+    *,
+    seed: int | None = None,
+    overrides: Sequence[str] = (),
+    allow_large: bool = False,
+    code: CodeAccess = NO_CODE,
 ) -> Scenario:
     """The scenario of that path, or the shipped one of that name.
 
@@ -72,17 +91,17 @@ def load(
     Raises ScenarioError with every problem, UsageError where there is no such file, ComputerError where it cannot be
     read.
     """
-    scenario, problems = examine(name_or_path, overrides=overrides, allow_large=allow_large)
+    scenario, problems = examine(name_or_path, overrides=overrides, allow_large=allow_large, code=code)
     if scenario is None:
         raise ScenarioError(problems)
     return scenario if seed is None else replace(scenario, seed=seed)
 
 
 def examine(
-    name_or_path: str | Path, *, overrides: Sequence[str] = (), allow_large: bool = False
+    name_or_path: str | Path, *, overrides: Sequence[str] = (), allow_large: bool = False, code: CodeAccess = NO_CODE
 ) -> tuple[Scenario | None, tuple[Problem, ...]]:
     """Like `load`, with the problems as values, advice included. The scenario is None if one of them is an error."""
-    return _examined(find(name_or_path), tuple(overrides), allow_large=allow_large)
+    return _examined(with_code(find(name_or_path), code, overrides), tuple(overrides), allow_large=allow_large)
 
 
 def parse(
@@ -103,7 +122,9 @@ def cells_of(scenario: Scenario, *, allow_large: bool = False) -> tuple[Scenario
 
 def text_of(scenario: Scenario, *, allow_large: bool = False) -> ScenarioText:
     """What the scenario was read from."""
-    return ScenarioText(scenario.name, scenario.path, scenario.source, scenario.beside, scenario.overrides, allow_large)
+    return ScenarioText(
+        scenario.name, scenario.path, scenario.source, scenario.beside, scenario.overrides, allow_large, scenario.code
+    )
 
 
 def load_text(text: ScenarioText) -> Scenario:
@@ -117,8 +138,9 @@ def load_text(text: ScenarioText) -> Scenario:
 def load_stored(text: ScenarioText, resolved: bytes | None = None) -> Scenario:
     """Load a stored scenario under the law that it was stored with. Raises ScenarioError.
 
-    `resolved` is its stored resolved form, unless `text` is that itself.
+    `resolved` is its stored resolved form, unless `text` is that itself. No plugin runs.
     """
+    text = replace(text, code=CodeAccess(is_stored=True))
     line = _LAW_LINE.search(resolved or text.source)
     if line is None:
         law = FIRST_EDITION
@@ -173,6 +195,8 @@ def _examined(
     problems = in_order(report.problems)
     if scenario is None or has_errors(problems):
         return None, problems
+    if scenario.plugins:
+        beside[DESCRIPTIONS] = descriptions_file(scenario.plugins)
     return replace(scenario, overrides=overrides, beside=tuple(sorted(beside.items()))), problems
 
 
@@ -183,7 +207,8 @@ def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport, *, al
     if tree is not None:
         tree = _with_base(tree, found, report, allow_large=allow_large)
     # Without its base, a file would only get misleading errors about missing keys.
-    return corrected(overridden(tree, overrides, report), report) if tree is not None else None
+    tree = corrected(overridden(tree, overrides, report), report) if tree is not None else None
+    return with_plugins(tree, found, report) if isinstance(tree, MapNode) else tree
 
 
 def _compared(
@@ -201,6 +226,9 @@ def _compared(
     plan = parse_comparison(top, report)
     if plan is None:
         return None
+    asked = {figure.metric for figure in plan.figures}
+    more = (Compared(one.name, "mean") for one in plugins_of(top) if one.kind == "metric" and one.name not in asked)
+    plan = replace(plan, figures=(*plan.figures, *more))
     check_where(top, plan, report)
     if not allow_large:
         check_amount(plan, top.block("compare") or top, report)
@@ -378,6 +406,8 @@ def _of_one_ledger(top: ParsedMapping, found: Found, duration_us: Micros, report
         name=found.name,
         path=found.path,
         source=found.raw,
+        plugins=plugins_of(top),
+        code=found.code,
         **read_fields(HEADER, top, context),
         duration_us=duration_us,
         offices=profiles,

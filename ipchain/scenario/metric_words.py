@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Final
 
+from ipchain.plugins.plugin import Plugin, catalogue
 from ipchain.sentences.amounts import Unit
 
 
@@ -26,7 +27,12 @@ class Metric:
     of_holdings: bool = False
 
 
-METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
+def _of_plugin(plugin: Plugin) -> Metric:
+    return Metric(plugin.description.meaning or plugin.name, plugin.description.unit, "mean")
+
+
+METRICS: Final[Mapping[str, Metric]] = catalogue(
+    "metric",
     {
         "time_to_final": Metric(
             "from the moment a request was due until its office holds it as final", "time", "p95", by_verb=True,
@@ -58,7 +64,8 @@ METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
             of_holdings=True,
         ),
         "evidence_time": Metric("from a lie until it is on record", "time", "median", unavailable=True),
-    }
+    },
+    _of_plugin,
 )  # fmt: skip
 
 LINK_METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
@@ -75,7 +82,7 @@ LINK_METRICS: Final[Mapping[str, Metric]] = MappingProxyType(
 )
 """The figures about links between ledgers. `at_office` narrows them to the receiving office."""
 
-ANY_METRIC: Final[Mapping[str, Metric]] = MappingProxyType({**METRICS, **LINK_METRICS})
+ANY_METRIC: Final[Mapping[str, Metric]] = catalogue("metric", {**METRICS, **LINK_METRICS}, _of_plugin)
 
 STATS: Final[Mapping[str, str]] = MappingProxyType(
     {

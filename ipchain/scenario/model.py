@@ -9,6 +9,7 @@ from datetime import date
 from typing import Final
 
 from ipchain.names import Micros, OfficeId
+from ipchain.plugins.plugin import Plugin
 from ipchain.scenario.comparison import Choice, ComparisonPlan
 from ipchain.scenario.consensus import Consensus
 from ipchain.scenario.expectations import (
@@ -18,6 +19,7 @@ from ipchain.scenario.faults import (
     Chaos,
     Fault,
 )
+from ipchain.scenario.files import NO_CODE, CodeAccess
 from ipchain.scenario.governance import Governance
 from ipchain.scenario.holdings.section import Holdings
 from ipchain.scenario.law_editions import NEWEST_EDITION
@@ -75,6 +77,9 @@ class Scenario:
     overrides: tuple[str, ...] = ()
     beside: tuple[tuple[str, bytes], ...] = ()
     """The files that the scenario refers to. Together with `source` they suffice to load it again."""
+    plugins: tuple[Plugin, ...] = ()
+    code: CodeAccess = NO_CODE
+    """The permission under which it was loaded, and is loaded again."""
     compare: ComparisonPlan | None = None
     """The comparison plan. If it is set, this is the baseline; `loader.cells_of` gives all cells."""
     cell: Choice = ()
@@ -96,6 +101,15 @@ class Scenario:
     def registry(self) -> str:
         """The ledger of the whole scenario that keeps identities; empty if none does."""
         return next((ledger.name for ledger in self.whole.ledgers if ledger.is_registry), "")
+
+    @property
+    def has_code(self) -> bool:
+        """True if it has a plugin from a file, and so needs `--allow-code`."""
+        return any(one.files for one in self.plugins)
+
+    def plugin(self, name: str) -> Plugin | None:
+        """The plugin of this name."""
+        return next((one for one in self.plugins if one.name == name), None)
 
     @property
     def courts(self) -> dict[OfficeId, OfficeId]:

@@ -13,6 +13,7 @@ from typing import Final, Literal, cast
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId
+from ipchain.plugins.plugin import Plugin
 from ipchain.scenario.binding import (
     Context,
     Group,
@@ -90,6 +91,8 @@ class Network:
     links: tuple[Link, ...] = ()
     delays_us: Mapping[tuple[OfficeId, OfficeId], Micros] = field(default_factory=dict)
     delays_file: str = ""
+    delay_model: Plugin | None = None
+    """The plugin that `shape` names."""
 
 
 Pair = tuple[OfficeId, OfficeId]
@@ -310,6 +313,16 @@ _LINK: Final = Group(
     value=Link,
 )
 
+SHAPE_WORDS: Final = OneOf(
+    "shape",
+    {
+        "normal": "a bell curve",
+        "uniform": "all equally likely",
+        "exponential": "mostly short, sometimes long",
+    },
+    takes_plugins=True,
+)
+
 NETWORK: Final = Group(
     "network",
     (
@@ -343,14 +356,7 @@ NETWORK: Final = Group(
         _JITTER,
         Key(
             "shape",
-            OneOf(
-                "shape",
-                {
-                    "normal": "a bell curve",
-                    "uniform": "all equally likely",
-                    "exponential": "mostly short, sometimes long",
-                },
-            ),
+            SHAPE_WORDS,
             "how the variation is spread",
             default="the profile's",
         ),
@@ -394,6 +400,7 @@ def parse_network_settings(top: ParsedMapping, fetch: Fetch, context: Context) -
         load_network(profile),
         **read_fields(NETWORK.fields, block, context),
         links=_links(block, context),
+        delay_model=shape.plugin if (shape := block.leaf("shape")) else None,
         delays_us=_measured(block, profile, context.offices, fetch, context.report),
     )
     if network.topology == "links" and "links" not in block.key_positions:

@@ -4,7 +4,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import TypeVar, assert_never
 
+from ipchain.plugins.plugin import Plugin
 from ipchain.scenario.yaml.problems import Position, Problem
+from ipchain.scenario.yaml.tree import ScalarNode
 from ipchain.scenario.yaml.values import InvalidValue
 
 Wanted = TypeVar("Wanted")
@@ -18,6 +20,14 @@ class Leaf:
     text: str
     kind: str
     value: object
+    plugin: Plugin | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PluginNode(ScalarNode):
+    """A value of the tree that names a plugin. It is valid where it stands."""
+
+    plugin: Plugin
 
 
 @dataclass(frozen=True, slots=True)

@@ -23,7 +23,7 @@ from ipchain.scenario.binding import (
     Shape,
     Variants,
 )
-from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value
+from ipchain.scenario.parsed import Leaf, ParsedMapping, PluginNode, ProblemReport, Row, Value
 from ipchain.scenario.scalars import SCALARS
 from ipchain.scenario.yaml.problems import Position, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
@@ -34,7 +34,7 @@ NOTE_PREFIX: Final = "x-"
 """The prefix of keys that hold the author's own notes. They are allowed anywhere."""
 
 NOT_VARIED: Final = frozenset(
-    {"ipchain", "title", "language", "extends", "seed", "variants", "compare", "measure", "budget"}
+    {"ipchain", "title", "language", "extends", "plugins", "seed", "variants", "compare", "measure", "budget"}
 )
 """Keys without variants: they say what the whole file is, or hold for a comparison as a whole."""
 
@@ -71,6 +71,8 @@ class Reader:
     # ---- single values ---------------------------------------------------------------------------
 
     def _single(self, node: Node, shape: Scalar | OneOf, what: str) -> Leaf | None:
+        if isinstance(node, PluginNode):
+            return Leaf(node.spot, node.text, "word", node.text, node.plugin)
         if not isinstance(node, ScalarNode):
             self._wrong_form(node, what, _wanted(shape))
             return None

@@ -98,6 +98,8 @@ def _always(one: Expectation, guarantee: str) -> Sentence:
     if one.kind == "never":
         breaches = {broken: Sentence(meaning, "breaches", event) for event, (broken, meaning) in NEVER.items()}
         return _say("never", what=breaches[guarantee])
+    if guarantee not in ANY_GUARANTEE:
+        return _say("plugin", what=ANY_GUARANTEE[guarantee])
     if guarantee == AGREE_AFTER_FAULTS and one.within_us is not None:
         return _say("agree-within", time=span_text(one.within_us))
     return _say("at-every-moment", what=_guarantee(guarantee))
@@ -167,7 +169,7 @@ def _limit(check: Limit, names: Names) -> Sentence:
 
 def figure_of(check: Limit, names: Names) -> Sentence:
     """The figure that a limit bounds, as a noun."""
-    what = _say(f"metric-{check.metric}")
+    what = _say(f"metric-{check.metric}") if check.metric in ANY_METRIC else _say("plugin-metric", name=check.metric)
     if check.of:
         what = _say("for-verb", what=what, verb=check.of)
     # A total or a mean is the metric itself; a percentile must be named.

@@ -25,7 +25,7 @@ ScalarName = Literal[
     "concerned-office",
     "party", "right", "new-right", "step", "fault", "moment-name", "ledger", "link",
     "spread", "slowing", "bound", "how-often", "axis-cell", "metric-name", "path", "seeds", "selection",
-    "drift", "shift", "wanted-offices", "law",
+    "drift", "shift", "wanted-offices", "law", "identifier", "code",
 ]  # fmt: skip
 """The kinds of single value."""
 
@@ -219,6 +219,26 @@ def drift(text: str) -> int | InvalidValue:
     return wrong_ppm
 
 
+IDENTIFIER: Final = r"^[A-Za-z_][A-Za-z0-9_-]{0,63}$"
+CODE: Final = r"^([^:]+\.py:[A-Za-z_][A-Za-z0-9_]{0,63}|installed:[A-Za-z][A-Za-z0-9_-]{0,63})$"
+
+
+def identifier(text: str) -> str | InvalidValue:
+    """The name of a plugin or of its parameter."""
+    if re.fullmatch(IDENTIFIER, text):
+        return text
+    return InvalidValue("E308", f"'{shortened(text)}' is not a name", "write letters, digits, '-' and '_'")
+
+
+def code_reference(text: str) -> str | InvalidValue:
+    """`my_protocol.py:PrimaryBackup`, or `installed:name` for an entry point."""
+    plain = text.strip().removeprefix("./").replace(".py::", ".py:")
+    if re.fullmatch(CODE, plain):
+        return plain
+    said = f"'{shortened(text)}' does not name a Python file and a class or function in it"
+    return InvalidValue("E121", said, "write it like 'my_protocol.py:PrimaryBackup'")
+
+
 def metric_name(text: str) -> str | InvalidValue:
     """`throughput`, or with a statistic: `time_to_final.p95`."""
     metric, dot, stat = text.strip().partition(".")
@@ -282,6 +302,8 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "how-often": ScalarKind(how_often, "all, at least 1, or at least 95 %", r"^(all|at least .+)$"),
         "axis-cell": ScalarKind(as_written, "the name of a variant", _NAME),
         "metric-name": ScalarKind(metric_name, "a metric, if need be with a statistic: time_to_final.p95"),
+        "identifier": ScalarKind(identifier, "letters, digits, hyphens and underscores", IDENTIFIER),
+        "code": ScalarKind(code_reference, "a class or function: my_protocol.py:PrimaryBackup", CODE),
         "path": ScalarKind(as_written, "a file beside this one"),
         "seeds": ScalarKind(seeds, "seeds, such as 1-30", r"^\d+(\s*-\s*\d+)?$"),
         "selection": ScalarKind(selection, "an office code, leader, minority, all, or random 2"),

@@ -318,7 +318,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Load:
-    """Background traffic: filings of one kind with Poisson arrivals.
+    """Background traffic: filings of one kind. `model` says when they arrive; it may name a plugin.
 
     `rate` is in requests per second, exact: per office, or over all offices together when `shared`.
     """
@@ -332,6 +332,7 @@ class Load:
     until_us: Micros
     line: int
     ledger: str = ""
+    model: str = "poisson"
 
 
 _MOST_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
@@ -938,6 +939,8 @@ OUTCOME_WORDS: Final = OneOf(
 )
 
 
+LOAD_WORDS: Final = OneOf("load model", {"poisson": "independent arrivals at the given rate"}, takes_plugins=True)
+
 LOAD: Final = Group(
     "load",
     (
@@ -961,6 +964,7 @@ LOAD: Final = Group(
             read=lambda *_: True,
             write=lambda _: "equal",
         ),
+        Key("model", LOAD_WORDS, "when the requests arrive", default="poisson"),
         Key("from", Scalar("duration"), "when it begins", default="0 s"),
         Key("until", Scalar("duration"), "when it ends", default="the end"),
         ON_LEDGER,

@@ -27,6 +27,7 @@ from ipchain.scenario.ledgers import LEDGER, LINK
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import NETWORK
 from ipchain.scenario.parsed import Leaf, ParsedMapping, Row
+from ipchain.scenario.plugins.section import PLUGINS
 from ipchain.scenario.steps import LOAD, STEP
 from ipchain.scenario.yaml.writing import flow
 
@@ -120,6 +121,7 @@ TOP: Final = Group(
         *HEADER,
         Key("duration", Scalar("duration"), "simulated length of a run", default="the last thing that happens + 2 min"),
         Key("extends", Scalar("path"), "another scenario, in this folder or below, to build on"),
+        PLUGINS,
         Key(
             "offices",
             ByForm(items=Items(Scalar("office")), group=Keyed(Scalar("office"), OFFICE)),

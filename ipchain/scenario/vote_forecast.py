@@ -32,6 +32,7 @@ from ipchain.governance.council import Council
 from ipchain.governance.electorate import Chamber, Electorate, Weights
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.motions import Ballot, Motion
+from ipchain.governance.plugin_rule import PluginRule
 from ipchain.governance.power import mean_shapley_shubik, power_over_turns
 from ipchain.governance.tally import Count
 from ipchain.governance.voting_record import Poll
@@ -214,6 +215,8 @@ def _model(model: Model) -> str:
             return "in two chambers that must agree"
         case LeadOffice(lead, alone):
             return f"as {lead} alone wants" if alone else f"together, never against {lead}"
+        case PluginRule(plugin):
+            return f"by {plugin.name}"
         case RotatingChair(order, turn_us):
             return f"in turns of {span_text(turn_us)} each: {', '.join(order)}"
         case _:

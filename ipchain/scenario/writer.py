@@ -17,6 +17,7 @@ from ipchain.scenario.consensus import consensus_lines
 from ipchain.scenario.corrections import corrected
 from ipchain.scenario.expectations import (
     ALL_RUNS,
+    Always,
     Expectation,
     expectation_lines,
 )
@@ -31,6 +32,7 @@ from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import network_lines, without_table
 from ipchain.scenario.offices import OfficeProfile, known_codes, load_profile
 from ipchain.scenario.parsed import ProblemReport
+from ipchain.scenario.plugins.section import DESCRIPTIONS, plugin_lines
 from ipchain.scenario.repair import repaired_tree
 from ipchain.scenario.steps import (
     load_lines,
@@ -144,6 +146,11 @@ def kept_beside(scenario: Scenario) -> tuple[tuple[str, bytes], ...]:
     return tuple((name, raw) for name, raw in scenario.beside if not _may_be_confidential(raw, name))
 
 
+def files_beside(scenario: Scenario) -> tuple[tuple[str, bytes], ...]:
+    """The files that belong beside the resolved text, so that it runs as a scenario file."""
+    return tuple((name, raw) for name, raw in kept_beside(scenario) if name != DESCRIPTIONS)
+
+
 def without_secrets(scenario: Scenario, *, allow_large: bool = False) -> Scenario:
     """The scenario with placeholders for confidential texts, safe to store, hash and send to workers."""
     if not _may_be_confidential(scenario.source) and kept_beside(scenario) == scenario.beside:
@@ -155,7 +162,7 @@ def without_secrets(scenario: Scenario, *, allow_large: bool = False) -> Scenari
 def _may_be_confidential(raw: bytes, name: str = "") -> bool:
     """True if the file may hold a confidential text. Also works for UTF-16. In a register, the word may be a mark."""
     text = raw.replace(b"\0", b"")
-    if b"confidential" not in text:
+    if b"confidential" not in text or name.endswith(".py") or name == DESCRIPTIONS:
         return False
     return (
         not is_data_file(name)
@@ -183,6 +190,7 @@ def _compared(scenario: Scenario, plan: ComparisonPlan) -> Iterator[Line]:
             list(expect_lines(every_expectation(of_variant))) if dict(cell.cell).get("expect") else expected
         )
         found["answers"] = list(answers_lines(every_expectation(cells)))
+        found["plugins"] = list(plugin_lines(scenario.plugins))
         written[cell.cell] = found
     return comparison_lines(scenario, plan, written)
 
@@ -243,6 +251,9 @@ def _with_remark(line: Line, origin: _Origin) -> str:
 
 def _lines(scenario: Scenario, origin: _Origin) -> Iterator[Line]:
     yield from _head(scenario)
+    # A check that is listed is judged, so one that this cell lacks is left out.
+    judged = {one.check.guarantee for one in scenario.expect if isinstance(one.check, Always)}
+    yield from plugin_lines(one for one in scenario.plugins if one.kind != "check" or one.name in judged)
     yield from _offices(scenario)
     yield from _parties(scenario)
     if scenario.ledgers:

@@ -10,9 +10,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from math import isqrt
-from typing import Final
+from numbers import Integral
+from typing import Final, NamedTuple
 
 from ipchain.names import Micros, OfficeId
+from ipchain.plugins.mistakes import called, misbehaved
+from ipchain.plugins.plugin import Plugin
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.network import Shape
 from ipchain.scenario_driver.distributions import exponential, normal, uniform
@@ -88,6 +91,17 @@ class DirectedLink:
         return self.is_open and not is_faulty and self.bandwidth_bps is None
 
 
+class Transmission(NamedTuple):
+    """What a delay model knows of one message. `delay_us` and `jitter_us` are the link's, with faults."""
+
+    now: Micros
+    sender: OfficeId
+    receiver: OfficeId
+    size_bytes: int
+    delay_us: Micros
+    jitter_us: Micros
+
+
 def out_of_whole(share: Fraction) -> int:
     """A share as a number out of 2**32, rounded down."""
     return share.numerator * WHOLE // share.denominator
@@ -97,6 +111,7 @@ class Network:
     """The links between the offices, and the random stream for their delays and losses."""
 
     __slots__ = (
+        "_delay_model",
         "_links",
         "_offices",
         "_plain",
@@ -117,7 +132,9 @@ class Network:
         shape: Shape,
         stream: RandomStream,
         uplink_bps: int | None = None,
+        delay_model: Plugin | None = None,
     ) -> None:
+        self._delay_model = (delay_model.name, delay_model.code()) if delay_model else None
         self._offices = tuple(offices)
         self._links = {(link.sender, link.receiver): link for link in links}
         self._stream = stream
@@ -125,7 +142,7 @@ class Network:
         self._sent_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
         """When each office's uplink becomes free."""
         self._shape = shape
-        self._table: array[int] = _TABLES[shape]()
+        self._table: array[int] = _TABLES["uniform" if delay_model else shape]()
         self._plain: dict[OfficeId, bool] = {}
         self._rows: dict[OfficeId, list[tuple[int, Micros, Micros]]] = {}
         """For a sender on the fast path: position, mean delay and spread of each of its links."""
@@ -136,7 +153,8 @@ class Network:
     @property
     def is_limited(self) -> bool:
         """True when the size of a message matters."""
-        return self._uplink_bps is not None or any(link.bandwidth_bps is not None for link in self._links.values())
+        is_narrow = any(link.bandwidth_bps is not None for link in self._links.values())
+        return is_narrow or self._uplink_bps is not None or self._delay_model is not None
 
     def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """The link from one office to another."""
@@ -158,8 +176,13 @@ class Network:
         for office in self._offices:
             row = [self._links[office, other] for other in self._offices if other != office]
             # Normal jitter of up to a fifth of the delay never reaches the minimum delay of `arrivals`.
-            plain = self._uplink_bps is None and all(
-                link.is_plain and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in row
+            plain = (
+                self._uplink_bps is None
+                and self._delay_model is None
+                and all(
+                    link.is_plain and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us)
+                    for link in row
+                )
             )
             self._plain[office] = plain
             if plain:
@@ -231,7 +254,12 @@ class Network:
             # The link transmits one message at a time.
             link.free_at = start = max(now, link.free_at) + -(-size_bytes * 8_000_000 // link.bandwidth_bps)
         mean = link.mean_us
-        if link.spread_us:
+        if self._delay_model is not None:
+            delay_us = self._modelled(Transmission(now, link.sender, link.receiver, size_bytes, mean, link.spread_us))
+            if delay_us is None:
+                return (NEVER,)
+            arrival = start + delay_us
+        elif link.spread_us:
             drawn = mean + (link.spread_us * self._table[stream.one16()] >> 16)
             arrival = start + max(mean // 10, drawn)
         else:
@@ -246,6 +274,17 @@ class Network:
         if link.duplicate and stream.one32() < link.duplicate:
             return (arrival, arrival + 1 + stream.below(link.disorder_us + 1))
         return (arrival,)
+
+    def _modelled(self, message: Transmission) -> Micros | None:
+        """The delay that the plugin gives this message; None if it is lost. Raises PluginError."""
+        assert self._delay_model is not None
+        name, model = self._delay_model
+        delay_us = called(name, model, message, self._stream)
+        if delay_us is not None and not (isinstance(delay_us, Integral) and 0 < int(delay_us) < 1 << 48):
+            raise misbehaved(
+                name, f"a delay is whole microseconds above 0, or None for a loss; not {delay_us!r}", model
+            )
+        return None if delay_us is None else int(delay_us)
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
         """Draw whether this copy of a message is corrupted. Call it once per copy that arrives."""

@@ -54,7 +54,9 @@ class Topology:
         """The network for a run with this seed."""
         settings = self.settings
         stream = RandomStream(seed, "network")
-        return model.Network(self.offices, self.links(), settings.shape, stream, settings.uplink_bps)
+        return model.Network(
+            self.offices, self.links(), settings.shape, stream, settings.uplink_bps, settings.delay_model
+        )
 
     def groups_left(self, severed: frozenset[Pair]) -> Groups | None:
         """The groups that are still connected; None in a mesh, where they are the groups of the fault."""

@@ -26,7 +26,7 @@ from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Judged, Summary, VerdictWord, made_from, summarise
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.comparison import Cell
-from ipchain.scenario.files import SUFFIX
+from ipchain.scenario.files import SUFFIX, CodeAccess
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
@@ -131,11 +131,12 @@ class ScenarioFile(pytest.File):
         if is_stored_input(self.path):
             return
         try:
-            yield from self._items(load(_as_typed(self.path)))
+            code = CodeAccess(allows_all=self.config.getoption("ipchain_allow_code"))
+            yield from self._items(load(_as_typed(self.path), code=code))
         except NothingToRun:
             return
         except IpchainError as error:
-            raise self.CollectError(_shortened(str(error))) from None
+            raise self.CollectError(_shortened(str(error).replace("--allow-code", "--ipchain-allow-code"))) from None
 
     def _items(self, scenario: Scenario) -> Iterator[pytest.Item]:
         where: list[str] = self.config.getoption("ipchain_where")

@@ -37,6 +37,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         default="fail",
         help="fail or skip a run in which a required check was not tested",
     )
+    group.addoption("--ipchain-allow-code", action="store_true", help="let the Python files run that scenarios name")
     group.addoption("--ipchain-lock", action="store_true", help="fail if a trace hash differs from ipchain.lock")
     group.addoption("--ipchain-update-lock", action="store_true", help="write the traces of these runs to ipchain.lock")
     parser.addini("ipchain_files", "names of the files that are scenarios", type="args", default=["*.ipchain.yaml"])

@@ -24,6 +24,9 @@ YAML_PARSER = "ipchain.scenario.yaml.parser"
 YAML_EVENTS = {"parse", "CBaseLoader", "YAMLError", "__with_libyaml__"}
 """One module may use PyYAML, and only its event parser, which constructs no objects."""
 
+PLUGIN_MODULES = "ipchain.plugins.modules"
+"""One module may compile and execute text: the files of a plugin that the user has allowed."""
+
 NEVER_IMPORTED = {"pickle", "cPickle", "dill", "marshal", "shelve", "yaml", "uuid"}
 NEVER_CALLED = {
     "eval", "exec", "compile", "hash", "__import__", "os.system", "os.popen", "os.urandom", "tempfile.mktemp",
@@ -90,7 +93,7 @@ def _bad_name(dotted, module):
 
 
 def _bad_call(node, dotted, module):
-    if dotted in NEVER_CALLED:
+    if dotted in NEVER_CALLED and not (module == PLUGIN_MODULES and dotted in {"compile", "exec"}):
         yield f"calls {dotted}"
     if dotted == "print" and not _in(module, WORDS):
         yield "calls print"

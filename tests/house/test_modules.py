@@ -34,6 +34,7 @@ RANGES = {
     "ipchain.rights": [(70, 85)],
     "ipchain.consensus.authority": [(112, 119)],
     "ipchain.consensus.evidence": [(260, 264)],
+    "ipchain.consensus.plugin_core": [(290, 290)],
     "ipchain.adversary": [(265, 269)],
     "ipchain.governance": [(100, 109), (190, 190)],
     "ipchain.node": [(200, 229)],

@@ -221,7 +221,7 @@ PROBES: Final[Mapping[str, Mapping[str, Probe]]] = {
 
 def situations_reached(model: str, records: Iterable[Record]) -> tuple[str, ...]:
     """The listed situations that occurred. `records` is iterated several times."""
-    return tuple(name for name, found in PROBES[model].items() if found(records))
+    return tuple(name for name, found in PROBES.get(model, {}).items() if found(records))
 
 
 # ---- pairs of state and event -------------------------------------------------------------------

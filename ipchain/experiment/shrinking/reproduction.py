@@ -14,6 +14,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.names import Micros
+from ipchain.plugins.mistakes import PluginError
 from ipchain.scenario.expectations import Always, Eventually, Expectation, is_needed
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.guarantees import promises
@@ -24,6 +25,9 @@ from ipchain.sentences.sentence import Sentence
 
 CRASH: Final = "fault-in-ipchain"
 """The check name of a run that ended with an exception."""
+
+PLUGIN_CRASH: Final = "fault-in-plugin"
+"""The same for a mistake in the user's code."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +90,8 @@ def failure(
     """
     try:
         result = run_through(scenario, signatures=signatures, wall_time_us=wall_time_us)
+    except PluginError as error:
+        return Broken(PLUGIN_CRASH, str(error), (error.place,), None, "")
     except (MemoryError, ComputerError, UsageError, ScenarioError):
         raise
     except Exception as error:  # noqa: BLE001 - a crash can be shrunk like any other failure

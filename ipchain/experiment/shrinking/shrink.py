@@ -27,7 +27,7 @@ from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import text_of as source_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import refuse_several_ledgers
-from ipchain.scenario.writer import resolved
+from ipchain.scenario.writer import files_beside, resolved
 from ipchain.scenario.yaml.values import InvalidValue, duration
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.version import VERSION
@@ -141,7 +141,7 @@ def shrink(
         played=search.played,
         is_whole=is_whole,
         most_bytes=most_bytes,
-        inputs=small.beside,
+        inputs=files_beside(small) if small.plugins else small.beside,
     )
 
 

@@ -20,7 +20,8 @@ from typing import Final
 from msgspec import json
 
 from ipchain.errors import ComputerError
-from ipchain.live.processes.run_layout import RelayerRequest, RunLayout, SpawnRequest
+from ipchain.live.processes.run_layout import PLUGIN_FAILED, RelayerRequest, RunLayout, SpawnRequest
+from ipchain.plugins.mistakes import PluginError
 
 _CLOSING_S: Final = 60
 _LAST_LOG_LINES: Final = 5
@@ -34,6 +35,7 @@ class ProcessFailed(ComputerError):
         last = "\n".join(said[-_LAST_LOG_LINES:]) or "(empty)"
         super().__init__(f"the process of {who} ended by itself with code {code}; the end of its log:\n{last}")
         self.spawned_at = spawned_at
+        self.mistake = PluginError(f"at {who}: {said[-1]}") if code == PLUGIN_FAILED and said else None
 
 
 class ForkedProcess:

@@ -27,7 +27,7 @@ from ipchain.ecosystem.setup import LedgerSetup, setups_of
 from ipchain.errors import IpchainError
 from ipchain.identity.roster import Member, Membership
 from ipchain.live.processes.relayer_process import run_relayer
-from ipchain.live.processes.run_layout import RelayerRequest, RunLayout, SpawnRequest
+from ipchain.live.processes.run_layout import PLUGIN_FAILED, RelayerRequest, RunLayout, SpawnRequest
 from ipchain.names import Height, OfficeId
 from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.config import NodeConfig
@@ -39,6 +39,7 @@ from ipchain.node.start import configure_process, run_node
 from ipchain.node.storage.offline_reader import records_in
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.office.history import blocks_of
+from ipchain.plugins.mistakes import PluginError
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.replayed_events import replayed_events
 from ipchain.scenario_driver.office_setup import office_configs
@@ -173,6 +174,9 @@ def _end_with(work: Callable[[], None]) -> NoReturn:
     try:
         work()
         code = 0
+    except PluginError as error:
+        code = PLUGIN_FAILED
+        os.write(2, f"{' '.join(str(error).split())}\n".encode())
     except IpchainError as error:
         code = 4
         os.write(2, f"{error}\n".encode())

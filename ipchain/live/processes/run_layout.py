@@ -1,6 +1,7 @@
 """Requests to the fork server, one JSON line each: a `RunLayout`, then any number of requests for processes."""
 
 from pathlib import Path
+from typing import Final
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -8,10 +9,13 @@ from msgspec.structs import replace
 from ipchain.names import Height, OfficeId
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.server import credentials_of
-from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.files import CodeAccess, ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import self_contained
+
+PLUGIN_FAILED: Final = 2
+"""The exit code of an office whose plugin made a mistake. The last line of its log says which."""
 
 
 class RunLayout(Struct, frozen=True):
@@ -26,6 +30,8 @@ class RunLayout(Struct, frozen=True):
     folder: str
     is_secured: bool
     recordings: str | None
+    code: tuple[tuple[str, bytes], ...] = ()
+    """The files of the plugins that the run was allowed to use."""
 
     @classmethod
     def of(
@@ -33,11 +39,14 @@ class RunLayout(Struct, frozen=True):
     ) -> "RunLayout":
         """The layout of one run."""
         written = None if recordings is None else str(recordings.absolute())
-        return cls(scenario.name, self_contained(scenario), network, str(folder), secured, written)
+        code = tuple(file for plugin in scenario.plugins if plugin.is_allowed for file in plugin.files)
+        return cls(scenario.name, self_contained(scenario), network, str(folder), secured, written, code)
 
     def scenario(self) -> Scenario:
         """Parse the scenario."""
-        return load_text(ScenarioText(self.name, self.name, self.text.encode(), allow_large=True))
+        return load_text(
+            ScenarioText(self.name, self.name, self.text.encode(), allow_large=True, code=CodeAccess(handed=self.code))
+        )
 
     def of_ledger(self, name: str) -> "RunLayout":
         """The layout of one ledger: each of several has a subfolder."""

@@ -347,8 +347,8 @@ class ProcessWorld:
 
     def _office_failed(self, error: ProcessFailed) -> None:
         """Fail the run, unless the process exited because the broker was down. Then it is forked again."""
-        if self._broker.runs and error.spawned_at > self._has_broker_since:
-            self._run.fail(error)
+        if error.mistake or (self._broker.runs and error.spawned_at > self._has_broker_since):
+            self._run.fail(error.mistake or error)
 
     # ---- how it ends -----------------------------------------------------------------------------
 

@@ -133,6 +133,8 @@ def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, P
     refuse_several_ledgers(scenario, "a network of real offices")
     if scenario.compare is not None:
         raise UsageError(f"'{scenario.name}' is a comparison; real offices play one scenario")
+    if scenario.plugins:
+        raise UsageError(f"'{scenario.name}' has plugins, and a consortium file carries no code; use --transport mqtt")
     if NETWORK_NAME.fullmatch(network) is None:
         raise UsageError(f"'{shortened(network)}' is no name for a network; write small letters, digits and hyphens")
     offices = sorted(office.code for office in scenario.offices)

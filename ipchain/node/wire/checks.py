@@ -17,7 +17,7 @@ from ipchain.encoding import encode
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import Micros, OfficeId
 from ipchain.node.wire import prescan
-from ipchain.node.wire.fields import FIELDS
+from ipchain.node.wire.fields import is_in_range
 from ipchain.node.wire.frame import (
     EVERYONE,
     HEADER_BYTES,
@@ -271,7 +271,7 @@ def canonical(_: Receiver, frame: Incoming) -> Reason | None:
 def ranges(receiver: Receiver, frame: Incoming) -> Reason | None:
     """Every field is within its range, and no vote is too many views ahead."""
     kind, message = frame.kind, frame.message
-    if not FIELDS[kind.message].admits(message):
+    if not is_in_range(message):
         return Reason.RANGE
     if kind.view_of is not None and kind.view_of(message) > receiver.current_view + MOST_VIEWS_AHEAD:
         return Reason.VIEW_AHEAD

@@ -370,3 +370,9 @@ _MESSAGES: Final = (
 
 FIELDS: Final[Mapping[type[Struct], Fields]] = {fields.kind: fields for fields in _MESSAGES}
 """The ranges of every kind of message; those of inner structs hang below."""
+
+
+def is_in_range(message: Struct) -> bool:
+    """True if every field is within its range. A plugin's messages have no row; it checks them itself."""
+    fields = FIELDS.get(type(message))
+    return fields is None or fields.admits(message)

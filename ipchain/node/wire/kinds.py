@@ -10,21 +10,24 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from enum import Enum
 from operator import attrgetter
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from msgspec import Struct
 
 from ipchain.consensus.authority import messages as authority
+from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message
 from ipchain.consensus.hotstuff import messages as hotstuff
 from ipchain.consensus.hub import messages as hub
 from ipchain.consensus.pbft import messages as pbft
+from ipchain.consensus.plugin_core import wire_types
 from ipchain.consensus.raft import messages as raft
 from ipchain.consensus.tendermint import messages as tendermint
 from ipchain.errors import invariant
 from ipchain.node.wire.last_heard import Recall, Recalled
 from ipchain.node.wire.node_messages import Gone, PeerReport, RecordGiven, RecordWanted, StartHints
 from ipchain.office.messages import Relay
+from ipchain.plugins.plugin import Plugin, catalogue
 
 
 class Traffic(Enum):
@@ -130,9 +133,19 @@ KINDS: Final[tuple[Kind, ...]] = (
 )  # fmt: skip
 
 
+def _of_plugin(plugin: Plugin) -> tuple[Kind, ...]:
+    structs = wire_types(plugin).values()
+    return tuple(
+        Kind(cast("int", one.__struct_config__.tag), 1, one.__name__, one, plugin.name, CONSENSUS) for one in structs
+    )
+
+
+_BEYOND_THE_TABLE: Final[Mapping[str, tuple[Kind, ...]]] = catalogue("protocol", dict.fromkeys(MODELS, ()), _of_plugin)
+
+
 def kinds_of(protocol: str) -> tuple[Kind, ...]:
     """The kinds of this protocol and the common ones."""
-    return tuple(kind for kind in KINDS if kind.protocol in {None, protocol})
+    return (*(kind for kind in KINDS if kind.protocol in {None, protocol}), *_BEYOND_THE_TABLE[protocol])
 
 
 def by_code(protocol: str) -> Mapping[int, Mapping[int, Kind]]:

@@ -16,6 +16,7 @@ from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.names import OfficeId
 from ipchain.node.wire.frame import EVERYONE
+from ipchain.plugins.plugin import is_registered
 
 LARGEST_EPOCH: Final = 0xFFFF_FFFF
 
@@ -41,7 +42,11 @@ class Consortium:
     epochs: Mapping[int, EpochMembers]
 
     def __post_init__(self) -> None:
-        invariant(self.protocol in MODELS, "wire.protocol-exists", protocol=self.protocol)
+        invariant(
+            self.protocol in MODELS or is_registered("protocol", self.protocol),
+            "wire.protocol-exists",
+            protocol=self.protocol,
+        )
         invariant(self.epoch in self.epochs, "wire.members-of-the-epoch-known", epoch=self.epoch)
         for epoch, epoch_members in self.epochs.items():
             invariant(0 <= epoch <= LARGEST_EPOCH, "wire.epoch-fits-its-field", epoch=epoch)

@@ -15,7 +15,7 @@ from ipchain.errors import IpchainError, invariant
 from ipchain.identity.keys import Signer
 from ipchain.names import Micros, OfficeId
 from ipchain.node.wire import prescan
-from ipchain.node.wire.fields import FIELDS
+from ipchain.node.wire.fields import is_in_range
 from ipchain.node.wire.frame import (
     EVERYONE,
     MAGIC,
@@ -76,7 +76,7 @@ class Sealer:
         """The next frame, to one member or, with None, to all. Raises Unsendable, and then uses no number."""
         kind = self._kinds[type(message)]
         payload = encode(message)
-        refusal = _refusal(kind, message, payload)
+        refusal = _refusal(message, payload)
         if refusal is not None:
             raise Unsendable(kind.name, refusal, len(payload))
         seat_of = self._consortium.current.membership.seat_of
@@ -119,10 +119,10 @@ def seal(header: Header, payload: bytes, protocol: str, signer: Signer) -> bytes
     return packed + payload + signer.sign(PURPOSE, statement(protocol, header, packed, payload))
 
 
-def _refusal(kind: Kind, message: Message, payload: bytes) -> Reason | None:
+def _refusal(message: Message, payload: bytes) -> Reason | None:
     if len(payload) > MOST_PAYLOAD_BYTES:
         return Reason.LENGTH
-    if not FIELDS[kind.message].admits(message):
+    if not is_in_range(message):
         return Reason.RANGE
     if len(payload) <= MOST_ITEMS:
         return None  # each value takes a byte at least, so there are few enough; the depth is that of the kind

@@ -1,0 +1,219 @@
+"""Runs a user's protocol as a `Core`, and holds it to the contract.
+
+Its methods may yield their effects. Its messages get their numbers on the wire here, its records are stored as bytes,
+and its changes of leader are recorded from its `status`. A wrong effect is reported with the user's line.
+"""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
+from typing import Any, Final
+
+import msgspec
+from msgspec import Struct, defstruct
+
+from ipchain.consensus.core import (
+    Broadcast,
+    CancelTimer,
+    Commit,
+    CoreContext,
+    CoreStatus,
+    Effect,
+    Message,
+    Observe,
+    Persist,
+    Send,
+    SetTimer,
+)
+from ipchain.encoding import encode
+from ipchain.ledger.block import Batch
+from ipchain.names import Micros, OfficeId
+from ipchain.plugins.mistakes import PluginError, called, misbehaved, raised
+from ipchain.plugins.plugin import Plugin
+from ipchain.trace import LeaderChosen, SteppedDown
+from ipchain.trace.events import KINDS
+
+_FIRST_CODE: Final = 20
+_MOST_MESSAGES: Final = 100
+_MOST_AT_ONCE: Final = 100_000
+"""More inputs at one instant, or effects of one input, are taken for an endless loop."""
+
+_EVENTS: Final = frozenset(KINDS)
+
+
+class Value(Struct, frozen=True, array_like=True):
+    """The base of a plugin's messages and records."""
+
+
+class PluginRecord(Struct, frozen=True, array_like=True, tag=290):
+    """A record of a plugin: the name of its class, and its bytes."""
+
+    kind: str
+    body: bytes
+
+
+def wire_types(plugin: Plugin) -> Mapping[type, type[Struct]]:
+    """For each of its messages, the struct of the same name that carries it under a number. Raises PluginError."""
+    return _wire_types(_declared(plugin, "messages"))
+
+
+def record_decoders(plugin: Plugin) -> "Mapping[str, msgspec.msgpack.Decoder[Any]]":
+    """A decoder for each of its records, by name. Raises PluginError."""
+    return {kind.__name__: msgspec.msgpack.Decoder(kind) for kind in _declared(plugin, "records")}
+
+
+def _declared(plugin: Plugin, attribute: str) -> tuple[type, ...]:
+    definition = plugin.definition()
+    kinds = getattr(getattr(definition, "func", definition), attribute, ())
+    if not isinstance(kinds, tuple | list) or not all(
+        isinstance(kind, type) and issubclass(kind, Struct) and kind.__struct_config__.array_like for kind in kinds
+    ):
+        raise misbehaved(plugin.name, f"'{attribute}' is a tuple of classes that derive from extend.Value", None)
+    if len({kind.__name__ for kind in kinds}) < len(kinds) or len(kinds) > _MOST_MESSAGES:
+        raise misbehaved(plugin.name, f"'{attribute}' has at most {_MOST_MESSAGES} classes of different names", None)
+    for kind in kinds:
+        called(plugin.name, msgspec.msgpack.Decoder, kind)
+    return tuple(kinds)
+
+
+@cache
+def _wire_types(kinds: tuple[type, ...]) -> Mapping[type, type[Struct]]:
+    return {
+        kind: defstruct(kind.__name__, [("body", kind)], frozen=True, array_like=True, tag=code)
+        for code, kind in enumerate(kinds, _FIRST_CODE)
+    }
+
+
+class _WrongEffect(Exception):
+    """Says what is wrong with an effect."""
+
+
+class PluginCore:
+    """One office's replica of a user's protocol."""
+
+    def __init__(self, plugin: Plugin, context: CoreContext, settings: object) -> None:
+        self._name, self._context = plugin.name, context
+        self._wire, self._records = wire_types(plugin), record_decoders(plugin)
+        self._tried: set[type] = set()
+        self._led: int | None = None
+        self._now, self._inputs = -1, 0
+        self._committed = context.history.height
+        stored = (one for one in context.recovered if isinstance(one, PluginRecord))
+        recovered = tuple(called(plugin.name, self._records[one.kind].decode, one.body) for one in stored)
+        self._core = called(plugin.name, plugin.code(), replace(context, recovered=recovered), settings)
+
+    def start(self, now: Micros) -> Sequence[Effect]:
+        """Forward a start."""
+        return self._handle("start", now)
+
+    def request(self, now: Micros) -> Sequence[Effect]:
+        """Forward new entries in the mempool."""
+        return self._handle("request", now)
+
+    def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+        """Forward a message of this protocol. Others are for the host."""
+        body = getattr(message, "body", None)
+        return self._handle("receive", now, sender, body) if type(body) in self._wire else ()
+
+    def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
+        """Forward an expired timer."""
+        return self._handle("timeout", now, timer)
+
+    @property
+    def status(self) -> CoreStatus:
+        """The core's own status. A core without one has no leader."""
+        if not hasattr(type(self._core), "status") and not hasattr(self._core, "status"):
+            return CoreStatus("member", 0, None, self._context.history.height)
+        status = called(self._name, getattr, self._core, "status")
+        if not isinstance(status, CoreStatus) or type(status.round) is not int:
+            what = "'status' is a property that gives CoreStatus(role, round, leader, committed)"
+            raise misbehaved(self._name, what, status)
+        return status
+
+    def _handle(self, method: str, now: Micros, *arguments: object) -> list[Effect]:
+        handler: Callable[..., Any] = called(self._name, getattr, self._core, method)
+        self._now, self._inputs = now, self._inputs + 1 if now == self._now else 1
+        if self._inputs > _MOST_AT_ONCE:
+            raise misbehaved(self._name, f"no time passes between {_MOST_AT_ONCE:,} inputs", handler)
+        self._committed = self._context.history.height
+        given: Iterable[object] = ()
+        effects: list[Effect] = []
+        try:
+            given = handler(now, *arguments) or ()
+            for effect in self._each(given):
+                effects.append(self._checked(effect, len(effects)))
+        except _WrongEffect as wrong:
+            raise misbehaved(self._name, str(wrong), given if hasattr(given, "gi_frame") else handler) from None
+        except (MemoryError, PluginError):
+            raise
+        except (Exception, SystemExit) as error:
+            raise raised(self._name, error) from error
+        return self._with_leadership(effects)
+
+    def _each(self, given: object) -> Iterable[object]:
+        if not isinstance(given, Iterable):
+            raise _WrongEffect(f"a method yields its effects or returns a list of them, not a {type(given).__name__}")
+        return given
+
+    def _checked(self, effect: object, count: int) -> Effect:
+        """The effect as the office takes it. Raises _WrongEffect."""
+        if count > _MOST_AT_ONCE:
+            raise _WrongEffect(f"one input has more than {_MOST_AT_ONCE:,} effects")
+        match effect:
+            case Broadcast(message):
+                return Broadcast(self._on_wire(message))
+            case Send(to, message):
+                if to == self._context.me or to not in self._context.roster.newest.offices:
+                    raise _WrongEffect(f"{self._context.me} sends to {to!r}, which is not another office")
+                return Send(to, self._on_wire(message))
+            case Persist(record):
+                if type(record).__name__ not in self._records:
+                    raise _WrongEffect(f"{type(record).__name__} is not listed in 'records'")
+                return Persist(PluginRecord(type(record).__name__, self._bytes_of(record)))
+            case Commit(height, batch, proof):
+                if height != self._committed + 1:
+                    raise _WrongEffect(
+                        f"{self._context.me} commits height {height!r}; the next is {self._committed + 1}"
+                    )
+                if type(batch) is not Batch or proof is not None:
+                    raise _WrongEffect("write Commit(height, batch, None), with a Batch")
+                self._committed += 1
+                return effect
+            case SetTimer(timer) | CancelTimer(timer):
+                after_us = getattr(effect, "after_us", 0)
+                if type(timer) is not str or timer.startswith("office:") or type(after_us) is not int or after_us < 0:
+                    raise _WrongEffect("a timer has a name without 'office:', and whole microseconds from 0")
+                return effect
+            case Observe(event) if type(event) in _EVENTS:
+                return effect
+            case _:
+                raise _WrongEffect(f"{effect!r} is no effect")
+
+    def _on_wire(self, message: object) -> Message:
+        kind = type(message)
+        if kind not in self._wire:
+            raise _WrongEffect(f"{kind.__name__} is not listed in 'messages'")
+        if kind not in self._tried:
+            self._tried.add(kind)
+            self._bytes_of(message)  # a simulation would not notice what real offices cannot read
+        return self._wire[kind](message)
+
+    def _bytes_of(self, value: object) -> bytes:
+        try:
+            raw = encode(value)
+            msgspec.msgpack.decode(raw, type=type(value))
+        except (TypeError, OverflowError, msgspec.MsgspecError) as error:
+            raise _WrongEffect(f"this {type(value).__name__} does not fit the types of its fields: {error}") from None
+        return raw
+
+    def _with_leadership(self, effects: list[Effect]) -> list[Effect]:
+        """Record that this office begins or ceases to lead, unless the core did so itself."""
+        status, me, led = self.status, self._context.me, self._led
+        self._led = leads = status.round if status.leader == me else None
+        if leads == led or any(
+            type(one) is Observe and type(one.event) in {LeaderChosen, SteppedDown} for one in effects
+        ):
+            return effects
+        ended = [] if led is None else [Observe(SteppedDown(me, led, "another round"))]
+        began = [] if leads is None else [Observe(LeaderChosen(me, leads))]
+        return [*ended, *effects, *began]

@@ -1,0 +1,86 @@
+"""A user's protocol as an entry of the catalogue. It is built from the description, and runs no code."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from ipchain.consensus.core import NOTHING, CoreContext, CoreStatus, Effect, Message
+from ipchain.consensus.message_table import NOT_NAMED, MessageTable
+from ipchain.consensus.model import Model
+from ipchain.consensus.plugin_core import PluginCore, PluginRecord
+from ipchain.consensus.raft.settings import RaftSettings
+from ipchain.names import Micros, OfficeId
+from ipchain.plugins.plugin import Plugin
+
+PURPOSE = "plugin"
+"""The purpose under which a plugin signs its messages."""
+
+
+@dataclass(frozen=True, slots=True)
+class PluginSettings:
+    """The settings that every protocol has, with Raft's defaults."""
+
+    plugin: Plugin
+    block_interval_us: Micros = RaftSettings().block_interval_us
+    block_size: int = RaftSettings().block_size
+    first_leader: OfficeId | None = None
+
+
+def model_from(plugin: Plugin) -> Model:
+    """The model of a protocol plugin. Its members never change, and its decisions carry no certificate."""
+    described = plugin.description
+
+    def quorum(members: int) -> int:
+        return min(members, described.quorums[:members][-1])
+
+    return Model(
+        name=plugin.name,
+        paper=described.meaning or plugin.reference,
+        trust=described.trust,
+        smallest=described.smallest,
+        quorum=quorum,
+        quorum_rule="its own",
+        tolerated=lambda members: min(members - 1, described.tolerated[:members][-1]),
+        messages=lambda members: 2 * (members - 1),
+        messages_rule="its own",
+        delays=2,
+        round_word="round",
+        settings=PluginSettings,
+        seat=lambda context, settings: PluginCore(settings.plugin, context, settings),
+        certificate=None,
+        restart_quorum=lambda members: min(members - 1, members - quorum(members) + 1),
+        learner=_Idle,
+        learner_messages=(),
+        safety_records=(PluginRecord,),
+        message_table=MessageTable(
+            purpose=PURPOSE,
+            kinds={},
+            questions={},
+            members_digest=lambda _settings, _members: NOT_NAMED,
+            campaign=None,
+            leader_timeout_us=lambda _settings: described.leader_timeout_us,
+        ),
+        caution="This protocol is a plugin. What it tolerates is its author's claim.",
+    )
+
+
+class _Idle:
+    """The core of an office that has lost its records: it must not vote, and no rule says how it could follow."""
+
+    def __init__(self, context: CoreContext) -> None:
+        self._history = context.history
+
+    def start(self, now: Micros) -> Sequence[Effect]:
+        return NOTHING
+
+    def request(self, now: Micros) -> Sequence[Effect]:
+        return NOTHING
+
+    def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+        return NOTHING
+
+    def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
+        return NOTHING
+
+    @property
+    def status(self) -> CoreStatus:
+        return CoreStatus("learner", 0, None, self._history.height)

@@ -1,0 +1,1 @@
+"""Plugins: a user's own protocols, checks, metrics, governance rules, loads and delay models."""

@@ -1,0 +1,135 @@
+"""A plugin as a value: its name, where its code is, and what is known of it without running that code.
+
+Not here: how a scenario names one (`ipchain.scenario.plugins`), and what each kind is asked (`ipchain.extend`).
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from functools import cache, partial
+from types import MappingProxyType
+from typing import TYPE_CHECKING, Annotated, Any, Final, Literal, TypeVar, get_args
+
+from msgspec import Meta, Struct
+
+from ipchain.plugins.mistakes import CodeNotAllowed, PluginError, called
+from ipchain.plugins.modules import Files, digest_of, module_of
+
+if TYPE_CHECKING:
+    from importlib.metadata import EntryPoint
+
+Kind = Literal["protocol", "check", "metric", "governance", "load", "delay"]
+KINDS: Final[tuple[Kind, ...]] = get_args(Kind)
+
+INSTALLED: Final = "installed:"
+"""The prefix of a reference to an entry point."""
+
+Entry = TypeVar("Entry")
+
+StoredChamber = tuple[str, tuple[tuple[str, int], ...], tuple[int, Annotated[int, Meta(ge=1)]] | None, bool]
+"""Name, votes by office, quota as numerator and denominator, and whether more than that is needed."""
+
+
+class Description(Struct, frozen=True, omit_defaults=True):
+    """What reports need to know of a plugin. It is stored with a run, which can then be opened without its code.
+
+    `meaning` is the first line of its docstring. `is_whole_run` marks a check or metric that sees the run only when it
+    is over. `quorums` and `tolerated` are those of a protocol among 1, 2, 3, ... members. `version` identifies the code
+    of an installed plugin. `chambers` are the answers of a governance rule so far, by the weights that it was given.
+    """
+
+    meaning: str = ""
+    version: str = ""
+    is_whole_run: bool = False
+    unit: Literal["time", "entries", "count", "share", "per second", "bytes"] = "count"
+    trust: Literal["may stop, never lie", "may lie"] = "may stop, never lie"
+    smallest: int = 1
+    quorums: Annotated[tuple[Annotated[int, Meta(ge=1)], ...], Meta(min_length=1)] = (1,)
+    tolerated: Annotated[tuple[Annotated[int, Meta(ge=0)], ...], Meta(min_length=1)] = (0,)
+    reports_quorums: bool = False
+    leader_timeout_us: Annotated[int, Meta(ge=1_000)] = 1_000_000
+    chambers: dict[str, tuple[StoredChamber, ...]] = {}
+
+
+@dataclass(frozen=True, slots=True)
+class Plugin:
+    """One plugin of a scenario. `reference` is `file.py:Name` or `installed:name`.
+
+    `written` are the parameters as the scenario has them, and `arguments` their values by the name in the code.
+    """
+
+    kind: Kind
+    name: str
+    reference: str
+    files: Files = field(default=(), repr=False)
+    is_allowed: bool = False
+    written: tuple[tuple[str, str], ...] = ()
+    arguments: tuple[tuple[str, object], ...] = ()
+    description: Description = field(default_factory=Description, repr=False, compare=False)
+
+    def definition(self) -> Any:
+        """The class or function. This is the only way to a plugin's code. Raises CodeNotAllowed and PluginError."""
+        file, _, attribute = self.reference.rpartition(":")
+        if not self.is_allowed:
+            said = f"'{self.name}' is code ({self.reference}), which runs only if you allow it"
+            raise CodeNotAllowed(f"{said}; read it, then run the folder or scenario with --allow-code")
+        if self.reference.startswith(INSTALLED):
+            return called(self.name, installed(self.kind)[attribute].load)
+        handed = _HANDED.get(digest_of(self.files))
+        if handed is not None and handed[0] == attribute:
+            return handed[1]
+        names = vars(called(self.name, module_of, self.files))
+        if attribute not in names:
+            own = [key for key, one in names.items() if getattr(one, "__module__", "") == names["__name__"]]
+            raise PluginError(f"{file} has no '{attribute}'; it defines {', '.join(own) or 'nothing'}")
+        return names[attribute]
+
+    def code(self) -> Any:
+        """The definition with the scenario's parameters bound."""
+        return partial(self.definition(), **dict(self.arguments)) if self.arguments else self.definition()
+
+
+_HANDED: Final[dict[str, tuple[str, object]]] = {}
+_NAMED: Final[dict[tuple[Kind, str], Plugin]] = {}
+
+
+def hand_over(files: Files, attribute: str, definition: object) -> None:
+    """In this process, use the caller's own object for these files. Other processes run the files."""
+    _HANDED[digest_of(files)] = (attribute, definition)
+
+
+@cache
+def installed(kind: Kind) -> "Mapping[str, EntryPoint]":
+    """The entry points of the group `ipchain.KIND`, by name. Looking them up runs no code."""
+    from importlib.metadata import entry_points  # noqa: PLC0415 - slow, and needed only for an unknown name
+
+    return {one.name: one for one in entry_points(group=f"ipchain.{kind}")}
+
+
+def register(plugins: tuple[Plugin, ...]) -> None:
+    """Let every `catalogue` describe these plugins, in place of earlier ones of the same name."""
+    _NAMED.update({(one.kind, one.name): one for one in plugins})
+
+
+def prepare(plugins: tuple[Plugin, ...]) -> None:
+    """Before a run: register and load its plugins. Raises CodeNotAllowed and PluginError."""
+    register(plugins)
+    for one in plugins:
+        one.definition()
+
+
+def is_registered(kind: Kind, name: str) -> bool:
+    """True if a scenario of this process has had such a plugin."""
+    return (kind, name) in _NAMED
+
+
+def catalogue(kind: Kind, built_in: Mapping[str, Entry], entry_of: Callable[[Plugin], Entry]) -> Mapping[str, Entry]:
+    """A table that lists the built-in entries. Indexing also finds the registered plugins of this kind.
+
+    Use it for descriptions only. Code is always taken from the scenario, because two scenarios may use one name.
+    """
+
+    class Catalogue(dict[str, Any]):
+        def __missing__(self, name: str) -> Entry:
+            return entry_of(_NAMED[kind, name])
+
+    return MappingProxyType(Catalogue(built_in))

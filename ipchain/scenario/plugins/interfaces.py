@@ -1,0 +1,148 @@
+"""Check that a plugin has the interface of its kind, type its parameters, and describe it. All this runs its code."""
+
+import hashlib
+import inspect
+import re
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, Final
+
+import msgspec
+
+from ipchain.consensus.plugin_core import record_decoders, wire_types
+from ipchain.consensus.quorum import byzantine_quorum, majority
+from ipchain.plugins.mistakes import called, check_call, misbehaved
+from ipchain.plugins.plugin import INSTALLED, Description, Plugin, installed
+from ipchain.scenario.yaml import values
+from ipchain.scenario.yaml.values import InvalidValue
+from ipchain.trace.events import KINDS
+
+_MOST_MEMBERS: Final = 256
+"""Quorums are stored for up to so many members."""
+
+_QUORUMS: Final[Mapping[str, Callable[[int], int]]] = {
+    "one": lambda _members: 1,
+    "majority": majority,
+    "two-thirds": byzantine_quorum,
+    "all": lambda members: members,
+}
+
+_CORE: Final = {
+    "start": ("now",),
+    "request": ("now",),
+    "receive": ("now", "sender", "message"),
+    "timeout": ("now", "timer"),
+}
+_ARGUMENTS: Final = {"governance": ("weights",), "load": ("load",), "delay": ("link", "random")}
+
+
+def arguments_of(plugin: Plugin) -> tuple[tuple[str, object], ...]:
+    """The values of the written parameters. `timeout: 2 s` sets `timeout_us`. Raises PluginError."""
+    definition = plugin.definition()
+    if not callable(definition):
+        what = f"it is of the type {type(definition).__name__}; name a class or a function"
+        raise misbehaved(plugin.name, what, None)
+    known = inspect.signature(definition).parameters if plugin.written else {}
+    arguments = []
+    for key, text in plugin.written:
+        plain = key.replace("-", "_")
+        name = next((one for one in (plain, f"{plain}_us") if one in known), None)
+        if name is None:
+            raise misbehaved(plugin.name, f"it has no parameter '{key}', only {', '.join(known) or 'none'}", definition)
+        value = values.duration(text) if name.endswith("_us") else _value(text, known[name].default)
+        if isinstance(value, InvalidValue):
+            raise misbehaved(plugin.name, f"its parameter '{key}': {value.message}; {value.note}", None)
+        arguments.append((name, value))
+    return tuple(arguments)
+
+
+def _value(text: str, default: object) -> object:
+    """A yes or no, a number, an exact share, or else the text. A default that is text keeps it text."""
+    if isinstance(default, str):
+        return text
+    if re.fullmatch(r"-?\d{1,18}(\.\d{1,18})?", text, re.ASCII):
+        return float(text) if "." in text else int(text)
+    read = (one for one in (values.yes_no(text), values.share(text)) if not isinstance(one, InvalidValue))
+    return next(
+        read,
+        InvalidValue("E301", f"'{text}' is no number", "write digits") if isinstance(default, int | float) else text,
+    )
+
+
+def description_of(plugin: Plugin) -> Description:
+    """Raises PluginError if the plugin lacks something that its kind needs."""
+    definition = plugin.definition()
+    inner = getattr(definition, "func", definition)
+    first_line = (inner.__doc__ or "").strip().partition("\n")[0].rstrip(".")
+    facts: dict[str, object] = {"meaning": first_line[: values.LONGEST_TEXT], "version": _version(plugin, inner)}
+    if plugin.kind == "protocol":
+        facts |= _of_protocol(plugin, inner)
+    elif plugin.kind in {"check", "metric"}:
+        facts |= _of_observer(plugin, inner)
+    else:
+        check_call(plugin.name, plugin.code(), *_ARGUMENTS[plugin.kind])
+    try:
+        return msgspec.convert(facts, Description)
+    except msgspec.ValidationError as error:
+        raise misbehaved(plugin.name, str(error).replace("$.", ""), None) from None
+
+
+def _of_protocol(plugin: Plugin, definition: Any) -> dict[str, object]:
+    name = plugin.name
+    check_call(name, plugin.code(), "context", "settings")
+    for method, parameters in _CORE.items() if inspect.isclass(definition) else ():
+        _check_method(name, definition, method, *parameters)
+    wire_types(plugin)
+    record_decoders(plugin)
+    trust = getattr(definition, "trust", "may stop, never lie")
+    rule = getattr(definition, "quorum", "two-thirds" if trust == "may lie" else "majority")
+    quorum = _QUORUMS.get(rule) if isinstance(rule, str) else rule
+    if not callable(quorum):
+        raise misbehaved(name, f"'quorum' is one of {', '.join(_QUORUMS)}, or a function of the members' number", None)
+    tolerated = getattr(
+        definition, "tolerated", lambda members: 0 if rule == "one" else max(0, members - quorum(members))
+    )
+    sizes = range(1, _MOST_MEMBERS + 1)
+    return {
+        "trust": trust,
+        "quorums": [called(name, quorum, members) for members in sizes],
+        "tolerated": [called(name, tolerated, members) if callable(tolerated) else tolerated for members in sizes],
+        **{
+            key: getattr(definition, key)
+            for key in ("smallest", "reports_quorums", "leader_timeout_us")
+            if hasattr(definition, key)
+        },
+    }
+
+
+def _of_observer(plugin: Plugin, definition: Any) -> dict[str, object]:
+    """A class observes the run as it goes. A function gets all events afterwards."""
+    name, is_class = plugin.name, inspect.isclass(definition)
+    check_call(name, plugin.code(), *(() if is_class else ("events",)))
+    watches = getattr(definition, "watches", None if is_class else KINDS)
+    if not isinstance(watches, tuple | list) or not watches or not all(kind in KINDS for kind in watches):
+        raise misbehaved(name, "'watches' lists kinds of event, such as (BlockCommitted,)", None)
+    if is_class:
+        _check_method(name, definition, "observe", "now", "event")
+    unit = getattr(definition, "unit", "time" if getattr(definition, "__name__", "").endswith("_us") else "count")
+    has_messages = plugin.kind == "check" and any(kind.__name__ in {"Sent", "Lost"} for kind in watches)
+    return {"is_whole_run": not is_class or has_messages, "unit": unit}
+
+
+def _check_method(name: str, definition: type, method: str, *parameters: str) -> None:
+    if not callable(getattr(definition, method, None)):
+        raise misbehaved(name, f"it needs the method {method}(self, {', '.join(parameters)})", None)
+    if inspect.isfunction(inspect.getattr_static(definition, method)):
+        check_call(name, getattr(definition, method), "self", *parameters)
+
+
+def _version(plugin: Plugin, definition: Any) -> str:
+    """Package, version and the digest of the defining file, which changes in an editable install."""
+    if not plugin.reference.startswith(INSTALLED):
+        return ""
+    package = installed(plugin.kind)[plugin.reference.removeprefix(INSTALLED)].dist
+    words = [package.name, package.version] if package else []
+    with suppress(OSError, TypeError):
+        words.append(hashlib.sha256(Path(inspect.getfile(definition)).read_bytes()).hexdigest()[:12])
+    return " ".join(words)
