@@ -12,13 +12,13 @@ from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
 from pathlib import Path
-from typing import Final, Literal, Unpack, get_args
+from typing import Final, Literal, get_args
 
 from markupsafe import Markup
 
 from ipchain.api.arguments import one_of, whole_number
 from ipchain.api.comparison_tables import Baseline, difference_table, summary_table
-from ipchain.api.handover import Handed
+from ipchain.api.handover import Handed, Several
 from ipchain.api.notebook_html import rendered
 from ipchain.api.play import Playable, asked_of
 from ipchain.api.scenario import Scenario
@@ -59,7 +59,12 @@ def compare(
     finished: str | Path | None = None,
     wall_time_us: Micros | None = None,
     allow_code: bool = False,
-    **handed: Unpack[Handed],
+    models: Several = (),
+    checks: Several = (),
+    metrics: Several = (),
+    governance: Several = (),
+    loads: Several = (),
+    delays: Several = (),
 ) -> "Comparison":
     """Run every cell with every seed and judge the results. Blocks; also works in a notebook.
 
@@ -70,7 +75,7 @@ def compare(
 
     Raises UsageError for a scenario without `compare`, ScenarioError, ComputerError and InvariantViolation.
     """
-    asked = asked_of(scenario, allow_code=allow_code, **handed)
+    asked = asked_of(scenario, allow_code=allow_code, handed=Handed(models, checks, metrics, governance, loads, delays))
     jobs = None if jobs is None else whole_number(jobs, "jobs")
     if jobs is not None and scheduler:
         raise UsageError("jobs and scheduler exclude each other: a cluster knows how many workers it has")

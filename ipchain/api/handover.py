@@ -9,7 +9,7 @@ import keyword
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import count
-from typing import Any, Final, TypedDict
+from typing import Any, Final, NamedTuple
 
 from ipchain.api.source_text import NotWritable, source_text
 from ipchain.errors import UsageError
@@ -25,16 +25,18 @@ Several = Mapping[str, Code] | Iterable[Code] | Code
 """Classes or functions by the names that a scenario may use. Without names they have their own."""
 
 
-class Handed(TypedDict, total=False):
+class Handed(NamedTuple):
     """The keywords that hand over plugins."""
 
-    models: Several
-    checks: Several
-    metrics: Several
-    governance: Several
-    loads: Several
-    delays: Several
+    models: Several = ()
+    checks: Several = ()
+    metrics: Several = ()
+    governance: Several = ()
+    loads: Several = ()
+    delays: Several = ()
 
+
+NOTHING_HANDED: Final = Handed()
 
 _KINDS: Final[Mapping[str, Kind]] = {
     "models": "protocol", "checks": "check", "metrics": "metric", "governance": "governance", "loads": "load",
@@ -52,10 +54,8 @@ class Handover:
         self._files: dict[str, bytes] = {}
         self.overrides: tuple[str, ...] = ()
         """The entries under `plugins`."""
-        for word, several in handed.items():
-            if word not in _KINDS:
-                raise TypeError(f"unexpected keyword argument '{word}'")
-            for name, code in _named(word, several):
+        for word, several in handed._asdict().items():
+            for name, code in _named(word, () if several is None else several):
                 if name in self._kinds:
                     raise UsageError(f"two plugins are called '{name}'; give names: {word}={{'a': ..., 'b': ...}}")
                 self._add(_KINDS[word], name, code)

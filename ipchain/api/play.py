@@ -12,10 +12,10 @@ from fractions import Fraction
 from pathlib import Path
 from threading import Event
 from time import monotonic_ns
-from typing import Literal, Unpack, get_args
+from typing import Literal, get_args
 
 from ipchain.api.arguments import one_of, speed_factor, whole_number
-from ipchain.api.handover import Handed
+from ipchain.api.handover import NOTHING_HANDED, Handed, Several
 from ipchain.api.result import Result
 from ipchain.api.scenario import Scenario, load, with_handed
 from ipchain.experiment import runner
@@ -52,7 +52,12 @@ def run(
     transport: Transport = "simulated",
     speed: Speed = 1,
     allow_code: bool = False,
-    **handed: Unpack[Handed],
+    models: Several = (),
+    checks: Several = (),
+    metrics: Several = (),
+    governance: Several = (),
+    loads: Several = (),
+    delays: Several = (),
 ) -> Result:
     """Run the scenario and judge it. Blocks; also works in a notebook. Writes nothing to disk.
 
@@ -63,7 +68,7 @@ def run(
     Raises ScenarioError before the run starts, UsageError for a comparison or an invalid argument, and
     InvariantViolation for a bug in ipchain.
     """
-    asked = asked_of(scenario, allow_code=allow_code, **handed)
+    asked = asked_of(scenario, allow_code=allow_code, handed=Handed(models, checks, metrics, governance, loads, delays))
     began_at, began_ns = datetime.now(UTC), monotonic_ns()
     with _progress_display(progress) as look:
         played = runner.run(
@@ -94,7 +99,12 @@ async def arun(
     transport: Transport = "simulated",
     speed: Speed = 1,
     allow_code: bool = False,
-    **handed: Unpack[Handed],
+    models: Several = (),
+    checks: Several = (),
+    metrics: Several = (),
+    governance: Several = (),
+    loads: Several = (),
+    delays: Several = (),
 ) -> Result:
     """Like `run`, in a worker thread, so that the caller's event loop goes on meanwhile."""
     stop = Event()
@@ -112,7 +122,12 @@ async def arun(
                 transport=transport,
                 speed=speed,
                 allow_code=allow_code,
-                **handed,
+                models=models,
+                checks=checks,
+                metrics=metrics,
+                governance=governance,
+                loads=loads,
+                delays=delays,
             )
 
     work = asyncio.get_running_loop().run_in_executor(None, play)
@@ -123,7 +138,7 @@ async def arun(
         raise
 
 
-def asked_of(scenario: Playable, *, allow_code: bool = False, **handed: Unpack[Handed]) -> Scenario:
+def asked_of(scenario: Playable, *, allow_code: bool = False, handed: Handed = NOTHING_HANDED) -> Scenario:
     """Load the scenario unless it is loaded. Raises ScenarioError, UsageError and ComputerError."""
     match scenario:
         case Scenario():
@@ -131,7 +146,7 @@ def asked_of(scenario: Playable, *, allow_code: bool = False, **handed: Unpack[H
         case model.Scenario():
             return with_handed(Scenario(scenario), handed, allow_code=allow_code)
         case _:
-            return load(scenario, allow_code=allow_code, **handed)
+            return load(scenario, allow_code=allow_code, **handed._asdict())
 
 
 def _until(stop: Event, look: Callable[[Progress], None] | None) -> Callable[[Progress], None]:

@@ -11,12 +11,11 @@ from dataclasses import replace
 from numbers import Number
 from os import fspath
 from pathlib import Path
-from typing import Unpack
 
 from markupsafe import Markup
 
 from ipchain.api.arguments import native, whole_number
-from ipchain.api.handover import Handed, Handover
+from ipchain.api.handover import Handed, Handover, Several
 from ipchain.api.notebook_html import rendered
 from ipchain.errors import UsageError
 from ipchain.names import Micros
@@ -197,7 +196,12 @@ def load(
     overrides: Sequence[str] = (),
     allow_large: bool = False,
     allow_code: bool = False,
-    **handed: Unpack[Handed],
+    models: Several = (),
+    checks: Several = (),
+    metrics: Several = (),
+    governance: Several = (),
+    loads: Several = (),
+    delays: Several = (),
 ) -> Scenario:
     """The scenario of that path, or the shipped one of that name.
 
@@ -210,7 +214,7 @@ def load(
     """
     seed = None if seed is None else whole_number(seed, "a seed")
     overrides = [str(one) for one in ([overrides] if isinstance(overrides, str) else overrides)]
-    handover = Handover(handed)
+    handover = Handover(Handed(models, checks, metrics, governance, loads, delays))
     code = handover.access(CodeAccess(allows_all=allow_code is True))
     path, overrides = str(fspath(name_or_path)), [*handover.overrides, *overrides]
     value = load_value(path, seed=seed, overrides=overrides, allow_large=allow_large, code=code)
