@@ -326,8 +326,10 @@ def judged_in_time(scenario: Scenario, verdicts: Iterable[Verdict], lateness: La
     """
     if not lateness.is_too_much:
         return tuple(verdicts)
-    at_any_timing = AT_ANY_TIMING | {
-        one.id for one in scenario.expect if isinstance(one.check, Always) and one.check.guarantee in AT_ANY_TIMING
+    # A hash lock trusts that nobody is very late.
+    kept = AT_ANY_TIMING - {"one-title" for link in scenario.links if link.proof == "hash-lock"}
+    at_any_timing = kept | {
+        one.id for one in scenario.expect if isinstance(one.check, Always) and one.check.guarantee in kept
     }
     observed = say("run.late", late=lateness.worst_us, at=lateness.worst_at, allowed=lateness.allowed_us)
     return tuple(

@@ -87,7 +87,7 @@ class Relayer:
         stream: RandomStream,
         legal_date: Calendar,
         record: Callable[[Micros, Event], None],
-        liars: FalseSigners | None,
+        liars: FalseSigners,
     ) -> None:
         self.faults: Final[dict[str, RelayFault]] = {}
         """The faults in force, by id."""
@@ -203,7 +203,7 @@ class Relayer:
                 self._ask(now, sender, office, question, signed)
 
     def _lie(self, receiver: _Side, proof: Proof) -> tuple[Proof, str] | None:
-        if self._liars is None or not self._is("lying"):
+        if not self._is("lying"):
             return None
         dishonest = {office for fault in self.faults.values() for office in fault.signers}
         return self._liars.false_proof(proof, receiver.end.link, receiver.believed, dishonest, self._stream)
@@ -241,12 +241,9 @@ def relayer_of(
     ends: tuple[End, End],
     legal_date: Calendar,
     record: Callable[[Micros, Event], None],
-    liars: FalseSigners | None = None,
+    liars: FalseSigners,
 ) -> Relayer:
-    """A relayer of the scenario. They stand in the cities of the offices, at the two ledgers in turn.
-
-    Without `liars` it has no keys to lie with.
-    """
+    """A relayer of the scenario. They stand in the cities of the offices, at the two ledgers in turn."""
     turn, side = divmod(number - 1, 2)
     own = ends[side].world.scenario.offices
     home, network = own[turn % len(own)], scenario.network

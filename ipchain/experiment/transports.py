@@ -15,7 +15,6 @@ from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.scenario.faults import Busy, Byzantine, Crash, DiskFault, Mishap
-from ipchain.scenario.guarantees import changes_keys
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.steps import NewStore
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source
@@ -136,7 +135,7 @@ def world_for(
         case "mqtt" | "mqtts":
             from ipchain.live.processes.world import ProcessWorld  # noqa: PLC0415 - the same
 
-            speed = _speed_of_processes(scenario, speed)
+            speed = _speed_of_processes(speed)
             return ProcessWorld(
                 scenario, watchers=watchers, keep_messages=keep_messages, speed=speed, secured=transport == "mqtts"
             )
@@ -177,7 +176,7 @@ def ecosystem_for(
         case "mqtt" | "mqtts":
             from ipchain.live.processes.ecosystem import ProcessEcosystem  # noqa: PLC0415 - the same
 
-            speed = _speed_of_processes(scenario, speed)
+            speed = _speed_of_processes(speed)
             return ProcessEcosystem(
                 scenario, watchers=watchers, keep_messages=keep_messages, speed=speed, secured=transport == "mqtts"
             )
@@ -191,15 +190,9 @@ def _as_played(scenario: Scenario, transport: Transport) -> Scenario:
     return replace(scenario, network=replace(scenario.network, handling_us=0, processing_us=0))
 
 
-def _speed_of_processes(scenario: Scenario, speed: Speed) -> Fraction:
-    """Raises UsageError for what processes cannot play."""
+def _speed_of_processes(speed: Speed) -> Fraction:
     if speed == "max":
         raise UsageError("separate processes cannot skip idle time; let the speed be a number")
-    if changes_keys(scenario):
-        raise UsageError(
-            "offices that are processes keep their keys to themselves, so no scenario can change them there; "
-            "play it with '--transport simulated' or 'memory'"
-        )
     return speed
 
 

@@ -23,6 +23,7 @@ from ipchain.encoding import decode, encode
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_messages import (
@@ -44,9 +45,11 @@ from ipchain.node.control_messages import (
     NodeStatus,
     ReadRight,
     Refused,
+    RelayEntry,
     RequestAccepted,
     RightTold,
     SetClockErrors,
+    SetKeys,
     ShowCertificate,
     ShowContents,
     ShowEnd,
@@ -202,6 +205,14 @@ class ControlClient(asyncio.Protocol):
     async def take_key(self, secret: Secret, role: KeyRole = KeyRole.EVENT) -> None:
         """Give the office an additional secret key."""
         await self._ask(lambda call: TakeKey(call, secret.expose(), role.value), Done)
+
+    async def set_keys(self, role: KeyRole, changes: Sequence[bytes]) -> None:
+        """Give an office of a live run the scenario's changes of its keys."""
+        await self._ask(lambda call: SetKeys(call, role.value, tuple(changes)), Done)
+
+    async def relay_entry(self, entry: SignedTransaction) -> None:
+        """Deliver an entry to an office of a live run as if a peer had relayed it."""
+        await self._ask(lambda call: RelayEntry(call, entry.body, entry.signature), Done)
 
     async def key_of(self, office: OfficeId, role: KeyRole = KeyRole.EVENT) -> KeyTold:
         """The newest key of an office, by this one's ledger."""

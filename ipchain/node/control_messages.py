@@ -152,6 +152,25 @@ class TakeKey(Struct, frozen=True, array_like=True, tag=222):
         return "TakeKey(not shown)"
 
 
+class SetKeys(Struct, frozen=True, array_like=True, tag=296):
+    """In a live run only: all changes so far of the office's event or consensus keys (`event_keys.replay_changes`)."""
+
+    call: int
+    role: str
+    changes: tuple[bytes, ...]
+
+    def __repr__(self) -> str:
+        return "SetKeys(not shown)"
+
+
+class RelayEntry(Struct, frozen=True, array_like=True, tag=297):
+    """In a live run only: deliver an entry as if a peer had relayed it."""
+
+    call: int
+    body: bytes
+    signature: bytes
+
+
 class WantKey(Struct, frozen=True, array_like=True, tag=223):
     """Request the current public key of an office for a role."""
 
@@ -184,6 +203,7 @@ class LawQuery(Struct, frozen=True, array_like=True, tag=228):
 Asked = (
     Begin | HandIn | WantCertificate | ShowCertificate | WantRight | StatusQuery | Follow | ShowEnd | Stop
     | SetClockErrors | WantProof | WantContents | ShowContents | TakeKey | WantKey | Copy | ReadRight | LawQuery
+    | SetKeys | RelayEntry
 )  # fmt: skip
 
 

@@ -9,7 +9,7 @@ A request is acknowledged only after it is on disk.
 
 import asyncio
 import socket
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from datetime import UTC, date, datetime, timedelta
 from fractions import Fraction
@@ -22,6 +22,7 @@ from msgspec import MsgspecError, Struct, msgpack
 from ipchain.encoding import encode
 from ipchain.errors import ComputerError, EncodingError, IpchainError
 from ipchain.identity.confidential import MOST_TEXT_BYTES, TextCipher
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_messages import (
@@ -45,9 +46,11 @@ from ipchain.node.control_messages import (
     NodeStatus,
     ReadRight,
     Refused,
+    RelayEntry,
     RequestAccepted,
     RightTold,
     SetClockErrors,
+    SetKeys,
     ShowCertificate,
     ShowContents,
     ShowEnd,
@@ -69,6 +72,7 @@ from ipchain.node.control_messages import (
 from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.office.confidential_request import ConfidentialRequest, sealed
 from ipchain.office.disclosure import Disclosure
+from ipchain.office.messages import Relay
 from ipchain.office.office import Office
 from ipchain.office.queries import (
     CertificateCheck,
@@ -86,6 +90,11 @@ from ipchain.trace import Event
 
 class ControlledNode(Protocol):
     """What the control server needs from the node. No method blocks."""
+
+    @property
+    def me(self) -> OfficeId:
+        """The code of the office."""
+        ...
 
     @property
     def host(self) -> AsyncOfficeHost | None:
@@ -137,6 +146,10 @@ class ControlledNode(Protocol):
 
     def take_key(self, seed: bytes, role: str) -> bool:
         """Add a secret key. False if keys cannot change."""
+        ...
+
+    def set_keys(self, role: str, changes: Sequence[bytes]) -> bool:
+        """Play a scenario's changes of keys. False outside a live run that changes keys."""
         ...
 
     def law_status(self, call: int) -> LawStatus:
@@ -313,6 +326,15 @@ class ControlServer:
                     client.reply(Done(call))
                 else:
                     client.reply(Refused(call, "key", "this office cannot take a key"))
+            case SetKeys(call, role, changes):
+                is_set = node.set_keys(role, changes)
+                client.reply(Done(call) if is_set else Refused(call, "key", "only a live run sets an office's keys"))
+            case RelayEntry(call, body, signature):
+                if node.host is None or not node.was_given_its_clock:
+                    client.reply(Refused(call, "entry", "this office takes entries from its peers only"))
+                else:
+                    node.host.hear(node.me, Relay((SignedTransaction(body, signature),)))
+                    client.reply(Done(call))
             case LawQuery(call):
                 client.reply(node.law_status(call))
             case WantKey(call, office, role):

@@ -288,6 +288,11 @@ class AsyncOfficeHost:
         self._own.append((request, told))
         self.wake()
 
+    def hear(self, sender: OfficeId, message: Message) -> None:
+        """Pass a message to the office that did not come through its port."""
+        self._own.append((Heard(sender, message), None))
+        self.wake()
+
     def wake(self) -> None:
         """Handle waiting inputs in the next iteration of the loop."""
         if not (self._is_scheduled or self._is_paused or self._is_over):

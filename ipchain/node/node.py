@@ -36,7 +36,7 @@ from ipchain.node.failpoints import FailingPort, FailingWriter
 from ipchain.node.host import AsyncOfficeHost, Port
 from ipchain.node.instances import Instances
 from ipchain.node.keys.confidential import SealingCipher
-from ipchain.node.keys.event_keys import put
+from ipchain.node.keys.event_keys import ALL_LOST, put, replay_changes
 from ipchain.node.keys.key_store import ON_LEDGER
 from ipchain.node.log import Log
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
@@ -60,6 +60,7 @@ from ipchain.recovery.restart import State
 from ipchain.rights.law import law_in
 from ipchain.scenario_driver.end_state import OfficeAtEnd as AtEnd
 from ipchain.scenario_driver.end_state import record_end_state
+from ipchain.scenario_driver.office_keys import simulated_network
 from ipchain.scenario_driver.office_setup import config_at_start
 from ipchain.trace import BlockCommitted, Event, OfficeStarted
 
@@ -110,6 +111,7 @@ class Node:
         self.office: Office = DeferredExecutionOffice(
             replace(office_config, records=records, archive=self._ledger), EXECUTES_AFTER_US
         )
+        self._rings = {KeyRole.EVENT.value: office_config.ring, KeyRole.CONSENSUS.value: office_config.consensus_ring}
         self._is_restart = opened.sound > 0
         registry = self.office.consensus_keys.keys
         frame_signer = (
@@ -240,6 +242,18 @@ class Node:
         if role not in {one.value for one in ON_LEDGER}:
             return False
         put(keys.ring_of(KeyRole(role)), self._config.consortium.network, self._config.me, Secret(seed))
+        return True
+
+    def set_keys(self, role: str, changes: Sequence[bytes]) -> bool:
+        """Play a scenario's changes of keys. False outside a live run that changes keys."""
+        config, ring = self._config, self._rings.get(role)
+        if (
+            ring is None
+            or config.keys is not None
+            or any(one != ALL_LOST and len(one) != SEED_BYTES for one in changes)
+        ):
+            return False
+        replay_changes(ring, simulated_network(config.scenario), self.me, changes)
         return True
 
     def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:

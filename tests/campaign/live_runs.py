@@ -6,7 +6,8 @@
     python tests/campaign/live_runs.py three-ledgers --transport mqtt
 
 Prints one line a scenario, and below it whatever differs. What a run leaves untested because this computer was too late
-is no difference; it is said, and the exit code is then 3. `three-ledgers` is tests/live/three-ledgers.ipchain.yaml.
+is no difference; it is said, and the exit code is then 3. `three-ledgers` and `stolen-keys` lie in tests/live.
+Of a comparison with several ledgers every cell is played once.
 """
 
 import argparse
@@ -18,20 +19,27 @@ from pathlib import Path
 from ipchain.errors import IpchainError
 from ipchain.experiment.transports import BY_PROCESSES, check_plays_live
 from ipchain.scenario.files import shipped_scenarios
-from ipchain.scenario.guarantees import changes_keys
-from ipchain.scenario.loader import load
+from ipchain.scenario.loader import cells_of, load
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "live"))
 
-from conformance import THREE_LEDGERS, both, committed, differences, facts_of_ledgers, messages
+from conformance import STOLEN_KEYS, THREE_LEDGERS, both, committed, differences, facts_of_ledgers, messages
+
+OF_THE_TESTS = {"three-ledgers": THREE_LEDGERS, "stolen-keys": STOLEN_KEYS}
+
+
+def named(names, overrides):
+    """Each scenario with the name of its line."""
+    for name in names or [*(name for name, _ in shipped_scenarios()), *OF_THE_TESTS]:
+        scenario = load(OF_THE_TESTS.get(name, name), overrides=overrides)
+        for one in cells_of(scenario) if scenario.ledgers else (scenario,):
+            yield " ".join((name, *(variant for _, variant in (one.cell if one.compare is None else ())))), one
 
 
 def in_the_way(scenario, transport):
     """Why the scenario cannot run with these settings; empty if it can."""
     if scenario.compare is not None:
         return "is a comparison"
-    if transport in BY_PROCESSES and changes_keys(scenario):
-        return "changes keys, which processes keep to themselves"
     try:
         check_plays_live(scenario, has_bytes=transport in BY_PROCESSES)
     except IpchainError:
@@ -62,8 +70,7 @@ def main() -> int:
     speed = wanted if wanted == "max" else Fraction(wanted)
     overrides = (f"consensus.model={chosen.model}",) if chosen.model else ()
     different = too_late = 0
-    for name in chosen.scenarios or [*(name for name, _ in shipped_scenarios()), "three-ledgers"]:
-        scenario = load(THREE_LEDGERS if name == "three-ledgers" else name, overrides=overrides)
+    for name, scenario in named(chosen.scenarios, overrides):
         why_not = in_the_way(scenario, chosen.transport)
         if why_not:
             print(f"left out {name:<24} {why_not}", flush=True)

@@ -9,6 +9,7 @@ from ipchain.rights.confidential_action import confidential_action_in
 from ipchain.trace import NEVER, EntryExecuted, Lost, OnLedger, PacketSettled, PacketTaken, Sent, StepDecided
 
 THREE_LEDGERS = Path(__file__).with_name("three-ledgers.ipchain.yaml")
+STOLEN_KEYS = Path(__file__).with_name("stolen-keys.ipchain.yaml")
 
 VOTED_IN = {
     "raft": ("AppendEntries", "AppendAccepted"),
@@ -20,7 +21,7 @@ VOTED_IN = {
 }
 """The messages of a decision, by consensus model."""
 
-AT_THE_BORDER = {"send", "take", "settle", "lock", "open"}
+AT_THE_BORDER = {"send", "take", "settle", "lock", "open", "release"}
 
 MOST_APART = 0.02
 """In real time a filing may just miss a block, and one message more be under way when the run ends."""
@@ -46,17 +47,20 @@ def _asked(payload):
 def facts_of_ledgers(result):
     """Of several ledgers: what came of each step and each packet, and what each ledger has entered of its own.
 
-    Not the entries at the border: which relayer carries a packet, and how often, depends on the moment.
+    Not the entries at the border: which relayer carries a packet, and how often, depends on the moment. So does
+    the block that a revocation names.
     """
     facts = Counter()
     for _, event in result.trace:
         if type(event) is StepDecided:
             facts[event.step, event.outcome, event.reason] += 1
         elif type(event) is OnLedger and isinstance(seen := event.seen, PacketTaken | PacketSettled):
-            if seen.kind != "heartbeat":
-                facts[event.ledger, type(seen).__name__, seen.kind, seen.right, seen.to_office, seen.reason] += 1
+            facts[event.ledger, type(seen).__name__, seen.kind, seen.right, seen.to_office, seen.reason] += 1
+    facts = Counter({fact: often for fact, often in facts.items() if "heartbeat" not in fact})
     for name, part in result.parts.items():
-        facts.update((name, *one) for one in committed(part.trace) if one[3] not in AT_THE_BORDER)
+        for office, reference, day, kind, asked in committed(part.trace):
+            if kind not in AT_THE_BORDER:
+                facts[name, office, reference, day, kind, "" if kind == "revoke-key" else asked] += 1
     return facts
 
 

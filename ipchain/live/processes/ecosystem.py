@@ -49,8 +49,7 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
         self._merger = self._run.merger(self.trace, {})
 
     def _relayer(self, link: LedgerLink, number: int) -> RemoteRelayer:
-        worlds = {name: self.worlds[name] for name in link.between}
-        relayer = RemoteRelayer(RelayerRequest(link.id, number), self._run, worlds, self._calendar, self.record)
+        relayer = RemoteRelayer(RelayerRequest(link.id, number), self._run, self.worlds, self._calendar, self.record)
         self.relayers.append(relayer)
         return relayer
 

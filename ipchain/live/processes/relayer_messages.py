@@ -12,6 +12,9 @@ class Situation(Struct, frozen=True):
     """To the relayer, at the start and after every change: what it would know in a simulation.
 
     `first_day` is the legal date at moment 0, after the jumps so far. `up` and `free` list offices by ledger.
+
+    A relayer that will lie also gets the changes of the offices' event `keys` (`MirroredRing.changes`), and the
+    `events` since the last `Situation` by which it follows thefts. Each event comes with its ledger.
     """
 
     started_ns: int
@@ -20,6 +23,8 @@ class Situation(Struct, frozen=True):
     faults: dict[str, RelayFault]
     up: dict[str, tuple[OfficeId, ...]]
     free: dict[str, tuple[OfficeId, ...]]
+    keys: tuple[tuple[str, OfficeId, tuple[bytes, ...]], ...]
+    events: tuple[tuple[str, bytes], ...]
 
 
 class Recorded(Struct, frozen=True, tag=True):

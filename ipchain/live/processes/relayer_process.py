@@ -15,7 +15,9 @@ from msgspec import json
 
 from ipchain.ecosystem.ends import End
 from ipchain.ecosystem.relayer import relayer_of
+from ipchain.ecosystem.second_story import FalseSigners
 from ipchain.ecosystem.setup import LedgerSetup
+from ipchain.identity.key_ring import KeyRing
 from ipchain.live.lateness import LatenessMeter
 from ipchain.live.processes.relayer_messages import Recorded, Report, Situation, WasLate
 from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
@@ -23,11 +25,13 @@ from ipchain.live.schedule import RunSchedule
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
-from ipchain.node.control_messages import packed, short_address
+from ipchain.node.control_messages import MOST_TOLD_BYTES, packed, short_address, unpacked
+from ipchain.node.keys.event_keys import replay_changes
 from ipchain.office.queries import Question
 from ipchain.office.state import Request
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import Calendar, OnAccepted, OnAnswer
+from ipchain.scenario_driver.office_keys import simulated_network
 from ipchain.scenario_driver.run_calendar import RunCalendar
 
 _SITUATIONS: Final = json.Decoder(Situation)
@@ -38,7 +42,7 @@ async def run_relayer(
 ) -> None:
     """Relay from the first `Situation` until the run closes the connection."""
     with short_address(layout.socket_of(request)) as address:
-        reader, writer = await asyncio.open_unix_connection(address)
+        reader, writer = await asyncio.open_unix_connection(address, limit=MOST_TOLD_BYTES)
     loop = asyncio.get_running_loop()
     failures: list[object] = []
 
@@ -57,8 +61,17 @@ async def run_relayer(
     between = next(link.between for link in scenario.links if link.id == request.link)
     ledgers = {name: _Offices(setups[name].scenario, layout.of_ledger(name), schedule) for name in between}
     first, second = (End(ledgers[name], setups[name].link(request.link)) for name in between)
+    rings = {
+        (name, office): KeyRing(signer) for name, setup in setups.items() for office, signer in setup.keys[0].items()
+    }
+    liars = FalseSigners(scenario, lambda ledger, office: rings[ledger, office])
     relayer = relayer_of(
-        scenario, request.number, (first, second), legal_date, lambda at, event: report(Recorded(at, packed(event)))
+        scenario,
+        request.number,
+        (first, second),
+        legal_date,
+        lambda at, event: report(Recorded(at, packed(event))),
+        liars,
     )
     relayer.begin()
     async for line in reader:
@@ -66,6 +79,12 @@ async def run_relayer(
         clock, calendar = RunClock(told.started_ns, Fraction(*told.speed)), RunCalendar(told.first_day)
         for name, offices in ledgers.items():
             offices.clock, offices.up, offices.free = clock, told.up[name], told.free[name]
+        for name, office, changes in told.keys:
+            replay_changes(rings[name, office], simulated_network(setups[name].scenario), office, changes)
+        for name, raw in told.events:
+            event = unpacked(raw)
+            for see in liars.listeners(name).get(type(event), ()):
+                see(clock.now(), event)
         for name in {**relayer.faults, **told.faults}:
             relayer.set_fault(name, told.faults.get(name))
         schedule.begin(clock)

@@ -17,8 +17,10 @@ from msgspec import msgpack
 from msgspec.structs import replace
 
 from ipchain.consensus.core import CoreStatus
+from ipchain.identity.purposes import KeyRole
 from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerProxy
 from ipchain.live.processes.fork_client import ForkClient, ForkedProcess, ProcessFailed
+from ipchain.live.processes.mirrored_ring import MirroredRing
 from ipchain.live.processes.run_layout import RunLayout, SpawnRequest
 from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
@@ -79,6 +81,8 @@ class RemoteOffice:
         """The last reported status of its core; None while it is down."""
         self.copy: FetchedCopy | None = None
         """Set by `show_end`, if it runs."""
+        self.rings: dict[KeyRole, MirroredRing] = {}
+        """Its keys, as far as the scenario has touched them."""
         self.unpaused = asyncio.Event()
         self.unpaused.set()
         self._ledger = ledger
@@ -122,6 +126,8 @@ class RemoteOffice:
             async with connect(self.data, self._receive, patience_s=_START_TIMEOUT_S) as control:
                 await control.follow()
                 self._report_missed_events()
+                for role in tuple(self.rings):
+                    await control.set_keys(role, self.rings[role].changes)
                 self._control.set_result(control)
                 await control.gone.wait()
             await process.ended
@@ -206,6 +212,11 @@ class RemoteOffice:
         if self.status is not None:
             with suppress(OfficeGone, RequestRefused):  # refused before `begin`, which then sends the errors
                 await (await self.control()).misread(errors)
+
+    async def send_keys(self, role: KeyRole) -> None:
+        """Tell the process of a change of its keys."""
+        with suppress(OfficeGone):  # `run` tells the next one
+            await (await self.control()).set_keys(role, self.rings[role].changes)
 
     async def show_end(self, on: date, rights: Sequence[RightId] = ()) -> tuple[Event, ...]:
         """Fetch the final state of a running office, and ignore its later events."""

@@ -3,33 +3,44 @@
 import asyncio
 from collections.abc import Callable, Mapping
 from contextlib import AsyncExitStack, suppress
+from functools import partial
 from typing import Final
 
 from msgspec import json
 
-from ipchain.ecosystem.world import LedgerWorld
+from ipchain.identity.purposes import KeyRole
 from ipchain.live.processes.fork_client import ForkClient, ProcessFailed
 from ipchain.live.processes.relayer_messages import Recorded, Report, Situation
 from ipchain.live.processes.run import ProcessRun
 from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
+from ipchain.live.processes.world import ProcessWorld
 from ipchain.names import Micros, OfficeId
-from ipchain.node.control_messages import short_address, unpacked
+from ipchain.node.control_messages import packed, short_address, unpacked
 from ipchain.scenario.faults import RelayFault
 from ipchain.scenario_driver.run_calendar import RunCalendar
-from ipchain.trace import CalendarJumped, Event, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
+from ipchain.trace import (
+    CalendarJumped,
+    Event,
+    FaultBegan,
+    KeyChanged,
+    OfficePaused,
+    OfficeResumed,
+    OfficeStarted,
+    OfficeStopped,
+)
 
 _CHANGES: Final = (OfficeStarted, OfficeStopped, OfficePaused, OfficeResumed, CalendarJumped)
 _REPORTS: Final[json.Decoder[Report]] = json.Decoder(Report)
 
 
 class RemoteRelayer:
-    """One relayer between the `worlds`. If its process exits before the end, the run fails."""
+    """One relayer. `worlds` are those of all ledgers. If its process exits before the end, the run fails."""
 
     def __init__(
         self,
         request: RelayerRequest,
         run: ProcessRun,
-        worlds: Mapping[str, LedgerWorld],
+        worlds: Mapping[str, ProcessWorld],
         calendar: RunCalendar,
         record: Callable[[Micros, Event], None],
     ) -> None:
@@ -39,14 +50,21 @@ class RemoteRelayer:
         self._calendar = calendar
         self._record = record
         self._faults: dict[str, RelayFault] = {}
+        self._will_lie = any(
+            isinstance(what := fault.what, RelayFault) and (what.link, what.how) == (request.link, "lying")
+            for fault in run.scenario.faults
+        )
+        self._events: list[tuple[str, bytes]] = []
         self._is_over = False
 
     # ---- Carrier ---------------------------------------------------------------------------------
 
     def begin(self) -> None:
-        """Watch the offices of both ledgers. An event may be recorded just before its change takes effect."""
-        for world in self._worlds.values():
-            world.listen(dict.fromkeys(_CHANGES, (lambda now, _event: self._run.at(now, lambda _now: self._tell()),)))
+        """Watch the ledgers."""
+        for name, world in self._worlds.items():
+            world.listen(dict.fromkeys(_CHANGES, (self._changed,)))
+            if self._will_lie:
+                world.listen(dict.fromkeys((FaultBegan, KeyChanged), (partial(self._pass_on, name),)))
 
     def set_fault(self, name: str, fault: RelayFault | None) -> None:
         """Begin the fault with this id, or end it."""
@@ -92,6 +110,14 @@ class RemoteRelayer:
 
     # ---- inside ----------------------------------------------------------------------------------
 
+    def _changed(self, now: Micros, _event: Event) -> None:
+        # An event may be recorded just before its change takes effect.
+        self._run.at(now, lambda _now: self._tell())
+
+    def _pass_on(self, ledger: str, now: Micros, event: Event) -> None:
+        self._events.append((ledger, packed(event)))
+        self._changed(now, event)
+
     def _tell(self) -> None:
         if self._is_over or self._writer.is_closing():
             return
@@ -103,7 +129,15 @@ class RemoteRelayer:
             self._faults,
             up={name: _offices(world, world.is_up) for name, world in worlds},
             free={name: _offices(world, world.is_free) for name, world in worlds},
+            keys=tuple(
+                (name, office, tuple(remote.rings[KeyRole.EVENT].changes))
+                for name, world in worlds
+                for office, remote in world.remotes.items()
+                if self._will_lie and KeyRole.EVENT in remote.rings
+            ),
+            events=tuple(self._events),
         )
+        self._events.clear()
         self._writer.write(json.encode(situation) + b"\n")
 
     async def _read(self, reader: asyncio.StreamReader) -> None:
@@ -122,5 +156,5 @@ class RemoteRelayer:
             self._run.fail(ProcessFailed(who, ended.result(), log, self.process.spawned_at))
 
 
-def _offices(world: LedgerWorld, test: Callable[[OfficeId], bool]) -> tuple[OfficeId, ...]:
+def _offices(world: ProcessWorld, test: Callable[[OfficeId], bool]) -> tuple[OfficeId, ...]:
     return tuple(office.code for office in world.scenario.offices if test(office.code))

@@ -6,13 +6,12 @@ connection.
 
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from fractions import Fraction
 from pathlib import Path
 from typing import Final
 
 from ipchain.consensus.core import CoreStatus
-from ipchain.errors import InvariantViolation
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
@@ -20,6 +19,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.processes.broker_proxy import BrokerProxy, endpoint_of
 from ipchain.live.processes.fork_client import ForkClient, ProcessFailed
 from ipchain.live.processes.link_emulator import LinkEmulator, OnFrame
+from ipchain.live.processes.mirrored_ring import MirroredRing
 from ipchain.live.processes.remote_office import FetchedCopy, RemoteOffice
 from ipchain.live.processes.run import NETWORK, ProcessRun
 from ipchain.live.processes.run_layout import RunLayout
@@ -94,7 +94,7 @@ class ProcessWorld:
         topology = topology_of(scenario)
         self._offices = topology.offices
         # Ideal signatures cannot be verified across processes.
-        _signers, self.verifier = signers_and_verifier(scenario, "ed25519")
+        self._signers, self.verifier = signers_and_verifier(scenario, "ed25519")
         shown = watchers(self.verifier) if callable(watchers) else watchers
         self.driver = ScenarioDriver(self, topology, calendar)
         self.trace = Trace(shown, keep_messages=keep_messages)
@@ -263,12 +263,21 @@ class ProcessWorld:
         self._spawn(file())
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """Not supported: `experiment.transports` refuses scenarios that change keys."""
-        raise InvariantViolation("processes.keep-their-keys", office=office, role=role.value)
+        """The run's copy of the office's key ring. Changes of it reach the process."""
+        remote = self.remotes[office]
+        if role not in remote.rings:
+            first = self._signers[office]
+            remote.rings[role] = MirroredRing(self.scenario, first, role, lambda: self._spawn(remote.send_keys(role)))
+        return remote.rings[role]
 
-    def relay_entry(self, _now: Micros, office: OfficeId, _entry: SignedTransaction) -> None:
-        """Not supported: only members can send frames."""
-        raise InvariantViolation("processes.hear-members-alone", office=office)
+    def relay_entry(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
+        """Deliver an entry as if a peer had relayed it."""
+
+        async def deliver() -> None:
+            with suppress(OfficeGone, RequestRefused):
+                await (await self.remotes[office].control()).relay_entry(entry)
+
+        self._spawn(deliver())
 
     def ask(self, _now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
         """Send a query over the office's control socket."""

@@ -11,6 +11,7 @@ change. The command that enters the change therefore leaves a marker beside the 
 Not here: keys replaced by the consortium file (`key_store`), valid changes (`ipchain.identity.key_history`).
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
@@ -33,6 +34,8 @@ from ipchain.node.keys.key_file import MODERATE, Cost, Label, claims, public_hal
 from ipchain.node.keys.key_store import FILES, NEXT, ON_LEDGER, later, later_names, open_file, private
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
+
+ALL_LOST: Final = b""
 
 _ENTERED: Final = "consensus.entered"
 """The marker file with the public consensus key that is on the ledger."""
@@ -160,3 +163,12 @@ def note_entered(folder: Path, key: bytes) -> None:
 def put(ring: KeyRing, network: str, office: OfficeId, secret: Secret) -> None:
     """Add a secret key to the ring."""
     ring.put(public_half(secret), Ed25519Signer(office, network, secret.expose()))
+
+
+def replay_changes(ring: KeyRing, network: str, office: OfficeId, changes: Iterable[bytes]) -> None:
+    """Play a scenario's changes on a ring: each is a new secret key, or `ALL_LOST`. A second replay changes nothing."""
+    for change in changes:
+        if change == ALL_LOST:
+            ring.lose()
+        else:
+            put(ring, network, office, Secret(change))

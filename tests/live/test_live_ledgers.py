@@ -1,0 +1,161 @@
+"""Several ledgers in real time do what they do in a simulation, and leave nothing behind."""
+
+import os
+import signal
+import subprocess
+import sys
+import time
+from contextlib import suppress
+from fractions import Fraction
+from functools import partial
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from conformance import STOLEN_KEYS, THREE_LEDGERS, both, differences, facts_of_ledgers, findings
+
+from ipchain.checkers.judge import judged_in_time
+from ipchain.checkers.verdict import Finding
+from ipchain.ecosystem.relayer import Relayer
+from ipchain.experiment.runner import run
+from ipchain.live.processes.ecosystem import ProcessEcosystem
+from ipchain.names import SECOND
+from ipchain.scenario.loader import cells_of, load
+from ipchain.scenario_driver.host import StopRun
+from ipchain.trace import FaultEnded, OnLedger, ProofRefused, ProofCarried, RunEnded, TitleShown
+from ipchain.trace.lateness import Lateness
+
+PATIENCE_S = 120
+
+
+def events(played, kind):
+    return [event for _, event in played.trace if type(event) is kind]
+
+
+@pytest.mark.parametrize("path", [THREE_LEDGERS, STOLEN_KEYS], ids=lambda path: path.name)
+def test_ledgers_in_one_process_have_the_verdicts_and_entries_of_simulated_ones(path):
+    simulated, live = both(load(path))
+
+    assert differences(simulated, live) == []
+    assert facts_of_ledgers(live)
+    assert {live.digest, *(part.digest for part in live.parts.values())} == {""}
+    assert [now for now, _ in live.trace] == sorted(now for now, _ in live.trace)
+
+
+def test_the_comparison_with_a_simulation_notices_relayers_that_do_nothing(monkeypatch):
+    scenario = load(THREE_LEDGERS)
+    simulated = run(scenario)
+    monkeypatch.setattr(Relayer, "begin", lambda _self: None)
+
+    told = differences(simulated, run(scenario, transport="memory", speed="max"))
+
+    assert "the-licence-counts: simulated HOLDS, live NOT TESTED" in told
+    assert any(line.startswith("only simulated: ('middle', 'PacketTaken'") for line in told)
+
+
+@pytest.mark.parametrize(("proof", "one_title"), [("members", "HOLDS"), ("hash-lock", "NOT TESTED")])
+def test_a_late_run_judges_only_what_a_link_promises_at_any_timing(proof, one_title):
+    cells = cells_of(load("title-in-transit", overrides=("duration=8 min",)))
+    scenario = next(one for one in cells if dict(one.cell) == {"links": proof, "faults": "receiver"})
+
+    verdicts = judged_in_time(scenario, run(scenario, measured=False).verdicts, Lateness(SECOND, 0, 1))
+
+    found = findings(SimpleNamespace(verdicts=verdicts))
+    assert found.get("never-two-never-none", found.get("one-title")) == one_title
+    assert found["nothing-lost-between"] == Finding.NOT_TESTED.value
+
+
+def as_processes(path, **how):
+    """The simulated run, and the run as processes. That one ends when it has done as much, however long it takes."""
+    simulated = run(load(path))
+    ecosystem = ProcessEcosystem(load(path, overrides=("duration=10 min",)), speed=Fraction(3), **how)
+    live = SimpleNamespace(trace=ecosystem.trace, parts=ecosystem.worlds)
+
+    def look(_now):
+        if len(events(live, FaultEnded)) == len(simulated.scenario.faults) and (
+            facts_of_ledgers(live) >= facts_of_ledgers(simulated)
+        ):
+            raise StopRun("completed")
+
+    ecosystem.run(look)
+    return simulated, live, ecosystem
+
+
+@pytest.mark.slow
+def test_three_ledgers_as_processes_enter_what_simulated_ones_enter():
+    simulated, live, ecosystem = as_processes(THREE_LEDGERS, secured=True)
+
+    assert facts_of_ledgers(live) == facts_of_ledgers(simulated)
+    titles = [{(one.ledger, one.title) for one in events(played, TitleShown)} for played in (live, simulated)]
+    assert titles[0] == titles[1] == {("west", "here"), ("middle", "elsewhere"), ("east", "elsewhere")}
+    assert len({os.getpid(), *(relayer.process.pid for relayer in ecosystem.relayers)}) == 4
+    assert {one.link for one in events(live, ProofCarried)} == {"first", "second"}
+    for trace in (live.trace, *(world.trace for world in live.parts.values())):
+        assert [now for now, _ in trace] == sorted(now for now, _ in trace)
+        assert trace.records[-1][1] == RunEnded("completed")
+
+
+@pytest.mark.slow
+def test_a_relayer_process_lies_with_a_key_that_an_office_process_got_before_its_crash():
+    simulated, live, _ = as_processes(STOLEN_KEYS)
+
+    assert facts_of_ledgers(live) == facts_of_ledgers(simulated)
+    assert "second-story" in {one.how for one in events(live, ProofCarried) if one.relayer == 1}
+    assert "two-stories" in {one.seen.reason for one in events(live, OnLedger) if type(one.seen) is ProofRefused}
+
+
+def running():
+    """The parent of every process that runs."""
+    parents = {}
+    for path in Path("/proc").glob("[0-9]*/stat"):
+        with suppress(OSError):
+            state, parent, *_ = path.read_bytes().rpartition(b")")[2].split()
+            if state != b"Z":
+                parents[int(path.parent.name)] = int(parent)
+    return parents
+
+
+def family_of(pid, parents):
+    """The process and all that descend from it."""
+    return {pid}.union(*(family_of(one, parents) for one, parent in parents.items() if parent == pid))
+
+
+LAUNCHER = """
+import sys
+from ipchain.errors import ComputerError
+from ipchain.live.processes.ecosystem import ProcessEcosystem
+from ipchain.scenario.loader import load
+ecosystem = ProcessEcosystem(load(sys.argv[1]))
+try:
+    ecosystem.run(lambda now: print(ecosystem.relayers[1].process.pid, flush=True))
+    print(*(world.trace.records[-1][1].why for world in (ecosystem, *ecosystem.worlds.values())))
+except ComputerError as error:
+    print(error)
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("victim", "ending", "said"),
+    [
+        ("launcher", signal.SIGINT, "interrupted interrupted interrupted"),
+        ("launcher", signal.SIGKILL, ""),
+        ("relayer", signal.SIGKILL, "the process of relayer 2 of the link 'bridge' ended by itself with code -9"),
+    ],
+)
+def test_no_process_and_no_file_is_left_however_the_run_ends(victim, ending, said, tmp_path):
+    # Tests that run in the background ignore SIGINT, and child processes would inherit that.
+    heeding = partial(signal.signal, signal.SIGINT, signal.SIG_DFL)
+    words, environment = [sys.executable, "-c", LAUNCHER, STOLEN_KEYS], {**os.environ, "TMPDIR": str(tmp_path)}
+    with subprocess.Popen(words, env=environment, stdout=subprocess.PIPE, text=True, preexec_fn=heeding) as launcher:  # noqa: PLW1509
+        relayer = int(launcher.stdout.readline())
+        offices = {int(lock.read_text()) for lock in tmp_path.glob("ipchain-run-*/*/*/data/lock")}
+        assert len(offices) == 6
+        family = family_of(launcher.pid, running())
+        assert family > {relayer, *offices}
+        os.kill(relayer if victim == "relayer" else launcher.pid, ending)
+        assert said in launcher.stdout.read()
+    latest = time.monotonic() + PATIENCE_S
+    while list(tmp_path.iterdir()) or family & running().keys():
+        assert time.monotonic() < latest
+        time.sleep(0.2)
