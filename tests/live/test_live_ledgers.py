@@ -22,7 +22,7 @@ from ipchain.live.processes.ecosystem import ProcessEcosystem
 from ipchain.names import SECOND
 from ipchain.scenario.loader import cells_of, load
 from ipchain.scenario_driver.host import StopRun
-from ipchain.trace import FaultEnded, OnLedger, ProofRefused, ProofCarried, RunEnded, TitleShown
+from ipchain.trace import FaultEnded, OnLedger, ProofCarried, ProofRefused, RunEnded, TitleShown
 from ipchain.trace.lateness import Lateness
 
 PATIENCE_S = 120
