@@ -5,7 +5,7 @@
     python tests/campaign/move_schedules.py --proof hash-lock --show 17
 
 Without `--proof`, the seed chooses the mechanism. Sales are tried on both ledgers all the while. A schedule holds if
-every check does and every packet has its answer. One that is not through after `SHORT_S` is played again for `LONG_S`.
+no check breaks and every step and packet has its result. One that is not through in time is played again for longer.
 Under `hash-lock`, two titles count as the known hole only if the checker names it and the packet's events show it.
 """
 
@@ -13,6 +13,7 @@ import argparse
 import sys
 import time
 from collections import Counter
+from dataclasses import replace
 
 from link_mistakes import MISTAKES
 from link_schedules import reached, violations
@@ -22,13 +23,14 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.plan import seeds_of
 from ipchain.experiment.runner import run
 from ipchain.metrics.packets import Journeys
+from ipchain.names import SECOND
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.loader import parse
 from ipchain.trace import FaultBegan, FaultEnded, Requested, StepDecided
 
 PROOFS = ("members", "notaries", "hash-lock")
 MOMENTS = ("submitted", "sent", "taken", "final")
-SHORT_S, LONG_S = 55, 300
+LONG_S = 200
 MOST_SEEDS_FOR_A_MISTAKE = 3000
 INVENTED = {"QM": "{name: Meridia, near: EM}", "QN": "{name: Nordia, near: JP}"}
 HOLE = "one-title.lock"
@@ -49,7 +51,7 @@ links:
 """
 
 
-def drawn(seed, proof=None, duration=LONG_S):
+def drawn(seed, proof=None):
     """The text of one scenario. A seed draws the same steps and faults under every mechanism."""
     chance, proof = RandomStream(seed, "move-schedule"), proof or PROOFS[seed % 3]
     models = {name: chance.choose(tuple(MODELS)) for name in ("west", "east")}
@@ -58,7 +60,7 @@ def drawn(seed, proof=None, duration=LONG_S):
         if MODELS[models[name]].trust == "may lie":
             seats[name].insert(2, fourth)
     notaries = [office for offices in seats.values() for office in offices[-3:]]
-    relayers, expires = chance.between(1, 2), chance.choose((6, 10, 15))
+    relayers, expires = chance.between(1, 2), chance.choose((5, 6, 8))
     link = f"proof: {proof}, relayers: {relayers}, expires: {expires} s"
     link += f", notaries: [{', '.join(notaries)}]" if proof == "notaries" else ""
     steps, faults = _moves(chance), []
@@ -69,7 +71,7 @@ def drawn(seed, proof=None, duration=LONG_S):
         faults.append(f"{_when(chance)}, {_relay(chance, relayers)}")
     ledger = chance.choose(tuple(seats))
     if models[ledger] != "hub":  # its one signer is all the trust there is
-        match chance.below(12):
+        match chance.below(16):
             case 0 | 1:
                 seats[ledger].insert(2, "GB")
                 steps += _expulsion(chance, seats[ledger])
@@ -83,15 +85,15 @@ def drawn(seed, proof=None, duration=LONG_S):
             case 5 if models["west"] != "hub":  # two keys would be enough, but the stolen one is replaced in time
                 steps[:1] = ["at: 1 s, rotate-key: {at_office: MT}", steps[0].replace("at: 2 s, ", "")]
                 lie = "relay: {link: bridge, what: lying, signers: [QM]}"
-                faults += [_theft(chance, "MT"), f"after: out, reaches: taken, for: 20 s, {lie}"]
+                faults += [_theft(chance, "MT"), f"after: out, reaches: taken, for: 12 s, {lie}"]
             case 4:
                 seats[ledger].insert(2, "GB")
                 link += ", heard_within: 20 s"
                 steps += [*_expulsion(chance, seats[ledger]), *_reopenings(seats)]
-                faults.append(f"at: 3 s, for: {chance.between(5, 35)} s, relay: {{link: bridge, what: silent}}")
+                faults.append(f"at: 3 s, for: {chance.between(10, 30)} s, relay: {{link: bridge, what: silent}}")
     head = HEAD.format(
         seed=seed,
-        duration=duration,
+        duration=LONG_S,
         offices=", ".join(f"{code}: {INVENTED.get(code, '{}')}" for offices in seats.values() for code in offices),
         west=", ".join(seats["west"]),
         east=", ".join(seats["east"]),
@@ -116,7 +118,7 @@ def _moves(chance):
     if chance.happens(1, 2):
         steps.append(f"id: back, {_after(chance, 2)}, move: {{right: mark, at_office: JP, to_office: EM}}")
     for office in ("EM", "JP"):
-        when = chance.choose((_after(chance), f"at: {chance.between(4000, 45_000)} ms"))
+        when = chance.choose((_after(chance), f"at: {chance.between(4000, 20_000)} ms"))
         steps.append(f"{when}, assign: {{right: mark, at_office: {office}, from: ann, to: ben, share: 1/10}}")
     return steps
 
@@ -127,8 +129,8 @@ def _after(chance, first=0):
 
 def _when(chance):
     """Mostly at a moment of the move; else by the clock, which also strikes between them."""
-    begins = _after(chance) if chance.happens(3, 4) else f"at: {chance.between(2000, 15_000)} ms"
-    return f"{begins}, for: {chance.between(500, 30_000)} ms"
+    begins = _after(chance) if chance.happens(3, 4) else f"at: {chance.between(2000, 10_000)} ms"
+    return f"{begins}, for: {chance.between(500, 20_000)} ms"
 
 
 def _halt(chance, offices):
@@ -138,12 +140,12 @@ def _halt(chance, offices):
 
 def _relay(chance, relayers):
     what = chance.choose(("silent", "slow", "repeating", "forging"))
-    delay = f", delay: {chance.between(1, 25)} s" if what == "slow" else ""
+    delay = f", delay: {chance.between(1, 12)} s" if what == "slow" else ""
     return f"relay: {{link: bridge, what: {what}, relayers: {chance.between(1, relayers)}{delay}}}"
 
 
 def _from_the_start(chance, what):
-    return f"at: 1 s, for: {chance.between(10, 35)} s, relay: {{link: bridge, what: {what}}}"
+    return f"at: 1 s, for: {chance.between(8, 20)} s, relay: {{link: bridge, what: {what}}}"
 
 
 def _motion(name, when, offices, what):
@@ -161,19 +163,21 @@ def _expulsion(chance, offices):
 
 def _reopenings(seats):
     what = "decision: upgrade, reopens: bridge"
-    return [step for name in seats for step in _motion(f"reopen-{name}", "at: 42 s", seats[name], what)]
+    return [step for name in seats for step in _motion(f"reopen-{name}", "at: 35 s", seats[name], what)]
 
 
 def _theft(chance, office):
-    return f"at: 500 ms, for: {chance.between(1, 25)} s, key: {{office: {office}, event: stolen}}"
+    return f"at: 500 ms, for: {chance.between(1, 15)} s, key: {{office: {office}, event: stolen}}"
 
 
 def played(seed, proof=None):
-    for duration in (SHORT_S, LONG_S):
-        scenario, problems = parse(drawn(seed, proof, duration), "move-schedule")
-        assert scenario is not None, [one.text() for one in problems]
-        result = run(scenario, keep_messages=False, measured=False)
-        if _is_through(result) and not unexplained(result):
+    scenario, problems = parse(drawn(seed, proof), "move-schedule")
+    assert scenario is not None, [one.text() for one in problems]
+    may_sleep = bool(scenario.links[0].heard_within_us)
+    short_us = 45 * SECOND if may_sleep else 18 * SECOND + max(fault.for_us for fault in scenario.faults)
+    for duration_us in (short_us, 2 * short_us, scenario.duration_us):
+        result = run(replace(scenario, duration_us=duration_us), keep_messages=False, measured=False)
+        if unexplained(result) or may_sleep or _is_through(result):
             break
     return result
 

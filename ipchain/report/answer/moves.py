@@ -1,0 +1,58 @@
+"""What the answer says of titles that move, and of links that were lied to, stopped or fell asleep."""
+
+from collections.abc import Iterator, Sequence
+
+from ipchain.metrics.packets import Journey
+from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.unverified import refusal_is_unverified
+from ipchain.report.answer.words import Text, Told, reason, rounded, say
+from ipchain.scenario.steps import Step
+from ipchain.trace import MembersBelieved, OnLedger, ProofCarried, ProofRefused
+
+_FALSE_LISTS = frozenset({"too-few-keys", "former-keys"})
+
+
+def of_move(run: RunFacts, step: Step, one: Journey) -> Told:
+    """Where the title of a move that was sent is, and how long nobody could deal in it."""
+    link = next(link for link in run.scenario.links if link.id == one.sent.link)
+    office, took = one.sent.to_office, rounded((one.arrived_at or run.end_us) - one.sent_at)
+    facts = {"right": run.right(one.sent.right), "sender": one.sender, "office": run.office(office), "took": took}
+    more: Text | None = say("move-no-dealing")
+    if one.arrived_at is None:
+        first, more = say("move-on-its-way", **facts), say("move-waits")
+    elif one.has_effect:
+        first = say("move-arrived", receiver=link.peer_of(one.sender), **facts)
+        heard = rounded((one.settled_at or run.end_us) - one.sent_at)
+        more = say("move-unheard" if one.settled_at is None else "move-heard", sender=one.sender, took=heard)
+    elif one.settled_as == "released":
+        first = say("move-released", **facts)
+    elif (cause := run.decisions[step.id][1].reason if step.id in run.decisions else one.settled_as) == "too-late":
+        first = say("move-lapsed" if link.proof == "hash-lock" else "move-late", **facts)
+    else:
+        facts["office"] = run.marked(office, unverified=refusal_is_unverified(run, step, office, cause))
+        first = say("move-refused", reason=reason(cause), **facts)
+    return Told("crossing", first, more, f"OnLedger of {step.id}", step.id, one.arrived_at)
+
+
+def remarks_on_links(run: RunFacts, journeys: Sequence[Journey]) -> Iterator[Text]:
+    """What a reader must know although the register may be whole."""
+    links = {link.id: link for link in run.scenario.links}
+    if released := [one for one in journeys if one.settled_as == "released" and one.sent.kind == "title"]:
+        first = released[0]
+        receiver = links[first.sent.link].peer_of(first.sender)
+        yield say("move-danger", right=run.right(first.sent.right), receiver=receiver, count=len(released))
+    false = {(one.ledger, one.reference) for _, one in run.events(ProofCarried) if one.how in _FALSE_LISTS}
+    closed: dict[tuple[str, str], Text] = {}
+    refused = 0
+    for at, event in run.events(OnLedger):
+        seen, ledger = event.seen, event.ledger
+        if type(seen) is ProofRefused:
+            refused += (ledger, seen.reference) in false
+            if seen.reason in {"two-stories", "link-asleep"}:
+                clause = say(f"closed-{seen.reason}", ledger=ledger, link=seen.link, at=rounded(at))
+                closed.setdefault((ledger, seen.link), clause)
+        elif type(seen) is MembersBelieved and not seen.signers and (ledger, seen.link) in closed:
+            yield say("closed-reopened", clause=closed.pop((ledger, seen.link)), at=rounded(at))
+    yield from (say("closed-still", clause=clause) for clause in closed.values())
+    if refused:
+        yield say("false-lists-refused", count=refused)
