@@ -74,6 +74,11 @@ class ByzantineOffice:
         self._later: dict[str, OutgoingMessage] = {}
         self._sequence = 0
 
+    @property
+    def twin(self) -> Office | None:
+        """The second copy, while two run side by side."""
+        return self._double if self._kind == "twins" else None
+
     def behave(self, now: Micros, behaviours: tuple[str, ...]) -> Sequence[Effect]:
         """Apply these behaviours in their order from now on. With none, the office is honest again."""
         was_lying, self._names = bool(self._names), behaviours

@@ -102,7 +102,7 @@ class NothingLostBetween(_OverLedgers):
             self._hear(seen.link, event.ledger, sent)
             fields = ("link", "number", "kind", "right", "to_office", "expires_at")
             if sent is None or any(getattr(sent, name) != getattr(seen, name) for name in fields):
-                self._break(now, "nothing-lost-between.not-sent", event, right=seen.right)
+                self._break(now, "nothing-lost-between.not-sent", event, right=seen.right or seen.kind)
         elif type(seen) is PacketSettled:
             self.tally.checks += 1
             if (waiting := self._open.pop(seen.packet, None)) is not None:
@@ -112,7 +112,7 @@ class NothingLostBetween(_OverLedgers):
                 return  # given up without an answer
             self._hear(seen.link, event.ledger, answer)
             if answer is None or answer.reason != seen.reason:
-                self._break(now, "nothing-lost-between.other-answer", event, right=seen.right)
+                self._break(now, "nothing-lost-between.other-answer", event, right=seen.right or seen.kind)
         elif type(seen) is ProofRefused and seen.reason == "two-stories":
             self._check_open(now)
             self._stopped.add((seen.link, event.ledger))
@@ -177,7 +177,7 @@ class TakenOnce(_OverLedgers):
             first = self._first.setdefault((type(seen), seen.packet), (now, event))
             if first[1] is not event:
                 key = "taken-once.taken" if type(seen) is PacketTaken else "taken-once.settled"
-                self._break(now, key, event, first, right=seen.right, first=first[0])
+                self._break(now, key, event, first, right=seen.right or seen.kind, first=first[0])
 
 
 class ExpiryKept(_OverLedgers):
@@ -206,17 +206,17 @@ class ExpiryKept(_OverLedgers):
                 self._late.add(seen.packet)
             if (seen.reason == TOO_LATE) != (seen.ledger_time >= expires_at):
                 key = "expiry-kept.early" if seen.reason == TOO_LATE else "expiry-kept.late"
-                self._break(now, key, event, right=seen.right, time=seen.ledger_time, expiry=expires_at)
+                self._break(now, key, event, right=seen.right or seen.kind, time=seen.ledger_time, expiry=expires_at)
         elif type(seen) is PacketSettled and self._is_locked(seen):
             self.tally.checks += 1
             lapses_at = self._expires_at[seen.packet] + self._links[seen.link].expires_us
             if bool(seen.reason) != (seen.ledger_time >= lapses_at):
                 key = "expiry-kept.early" if seen.reason else "expiry-kept.late"
-                self._break(now, key, event, right=seen.right, time=seen.ledger_time, expiry=lapses_at)
+                self._break(now, key, event, right=seen.right or seen.kind, time=seen.ledger_time, expiry=lapses_at)
         elif type(seen) is PacketSettled and seen.reason == TOO_LATE:
             self.tally.checks += 1
             if seen.packet not in self._late:
-                self._break(now, "expiry-kept.unanswered", event, right=seen.right)
+                self._break(now, "expiry-kept.unanswered", event, right=seen.right or seen.kind)
 
 
 class MembersVouch(_OverLedgers):

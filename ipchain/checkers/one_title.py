@@ -25,6 +25,7 @@ class _Title:
     packet: str = ""
     awaited: dict[str, str] = field(default_factory=dict)
     """By ledger: the packet with which the title last left it, until that is settled or the title is back."""
+    sent: set[str] = field(default_factory=set)
     heights: dict[str, Height] = field(default_factory=dict)
     """By ledger: the height at which the title last came or left."""
 
@@ -83,6 +84,7 @@ class OneTitle:
             if title.holder != ledger:
                 return "two" if title.holder else "second"
             title.holder, title.packet, title.awaited[ledger] = "", seen.packet, seen.packet
+            title.sent.add(seen.packet)
             return ""
         is_on_its_way = title.packet == seen.packet
         if isinstance(seen, PacketTaken):
@@ -98,11 +100,9 @@ class OneTitle:
         if is_on_its_way:
             title.holder, title.packet = ledger, ""
             return ""
-        if not title.holder:
-            return "second"
-        if seen.link in self._by_lock:
+        if seen.link in self._by_lock and seen.packet in title.sent:
             return "lock"
-        return "released" if seen.reason == "released" else "two"
+        return "released" if seen.reason == "released" else "two" if title.holder else "second"
 
     def _shown(self, now: Micros, event: TitleShown) -> None:
         title = self._titles.get(event.right)

@@ -2,6 +2,7 @@
 
 A relayer brings the lock to the addressed office. The owner opens it there with the secret, and a relayer brings the
 secret back to the sender. If the sender's lock lapses first, the owner takes the title back, wherever else it is.
+The owner also tries that once too early, so that a run shows whether the lock holds.
 
 Not here: the locks (`ipchain.interop.hash_lock`).
 """
@@ -55,6 +56,7 @@ class LockOwner:
         self._packet: Packet | None = None
         self._next_try_at: Micros = 0
         self._tries = 0
+        self._has_tried_early = False
 
     def begin(self, now: Micros, sent: PacketSent) -> None:
         """The title is locked at the sender."""
@@ -94,6 +96,8 @@ class LockOwner:
         link, reference = packet.link, f"{self._step}/lock/{self._tries}"
         if now >= packet.expires_at + self._sender.link.expires_us:
             return self._submit(now, self._sender, reference, Open(link, packet))
+        if now >= packet.expires_at and not self._has_tried_early:
+            self._has_tried_early = self._submit(now, self._sender, f"{reference}/early", Open(link, packet))
         if self._stage == "locked":
             return now < packet.expires_at and self._submit(
                 now, self._receiver, reference, Open(link, packet, self._secret)

@@ -43,6 +43,7 @@ class LinkMeasured(Struct, frozen=True, kw_only=True):
     fewest_to_lie: Annotated[int, Meta(description="members of the sender whose common lie the receiver would enter")]
     fewest_to_stop: Annotated[int, Meta(description="offices of one ledger whose silence stops the link")]
     legal_gap: Annotated[int, Meta(description="licences on record at the sender that the receiver refused")]
+    proof: Annotated[str, Meta(description="members, notaries or hash-lock")] = "members"
 
 
 def links_measured(result: Result) -> tuple[LinkMeasured, ...]:
@@ -65,5 +66,6 @@ def _measured(one: Direction) -> LinkMeasured:
         crossing_us={part: round(mean) for part, mean in zip(PARTS, one.mean_parts_us, strict=False)},
         fewest_to_lie=one.fewest_to_lie,
         fewest_to_stop=one.fewest_to_stop,
+        proof=one.link.proof,
         legal_gap=sum(journey.is_legal_gap for journey in one.journeys),
     )

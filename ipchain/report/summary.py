@@ -41,6 +41,7 @@ BEYOND: Final = (
 )
 NOBODY_LIED: Final = "No office lied in this run."
 SIMULATED: Final = "Simulated, no legal effect."
+TERRITORIAL: Final = "Rights are territorial: what moves is the record of title."
 LIVE: Final = "Live, not reproducible bit by bit; invented requests, no legal effect."
 
 CheckWord = Literal["holds", "does-not-hold", "not-tested"]
@@ -257,6 +258,12 @@ def made_from(result: Result, resolved: bytes) -> MadeFrom:
     )
 
 
+def note_of(scenarios: Iterable[Scenario], *, is_live: bool) -> str:
+    """What every report of these scenarios ends with."""
+    moves = any(step.verb == "move" for scenario in scenarios for step in scenario.whole.steps)
+    return (LIVE if is_live else SIMULATED) + (f" {TERRITORIAL}" if moves else "")
+
+
 def _cautions(scenario: Scenario) -> tuple[str, ...]:
     """The model's caution, and whether this run stayed within its assumptions about liars."""
     model = MODELS[scenario.consensus.model]
@@ -295,7 +302,7 @@ def summarise(result: Result, origin: MadeFrom, differs: Differs | None) -> Summ
     lost = [(one, lost_votes(one.trace.compact)) for one in result.parts.values() or (result,)]
     return Summary(
         schema=FORMAT,
-        note=SIMULATED if result.live is None else LIVE,
+        note=note_of((result.scenario,), is_live=result.live is not None),
         title=scenario.title,
         description=scenario.description,
         answer=answer_of_ledgers(result, answers) if answers else answer_of(result),

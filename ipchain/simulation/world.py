@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
+from ipchain.adversary.byzantine_office import ByzantineOffice
 from ipchain.consensus.core import CoreStatus, Effect, Message
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer, Verifier
@@ -22,7 +23,7 @@ from ipchain.office.config import SharedExecution
 from ipchain.office.history import blocks_of
 from ipchain.office.messages import BlockRecord, Relay
 from ipchain.office.office import Office
-from ipchain.office.queries import Question, answer
+from ipchain.office.queries import ProofQuery, Question, answer
 from ipchain.office.state import Request
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
@@ -276,10 +277,13 @@ class SimulatedWorld:
         host.enqueue(now, call)
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
-        """Answer a query at once from the office's own copy."""
+        """Answer a query at once from the office's own copy. Asked for a signature, a twin gives its own as well."""
         host = self.hosts[office]
         assert host.office is not None
         answered(now, answer(host.office, self.ciphers[office], question))
+        handler = host.input_handler
+        if type(question) is ProofQuery and isinstance(handler, ByzantineOffice) and handler.twin is not None:
+            answered(now, answer(handler.twin, self.ciphers[office], question))
 
     # ---- FaultTarget -----------------------------------------------------------------------------
 

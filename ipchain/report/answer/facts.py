@@ -230,7 +230,7 @@ class RunFacts:
             case License():
                 key = "act-exclusive-licence" if act.exclusive else "act-licence"
                 return say(key, right=self.right(act.right), to=self.party(act.licensee))
-            case _ if step.verb in ("register", "extend", "oppose", "renew"):
+            case _ if step.verb in ("register", "extend", "oppose", "renew", "move"):
                 return say(f"act-{step.verb}", right=self.right(getattr(act, "right", "")))
             case _:
                 return say("act-step", step=step.id)

@@ -17,6 +17,7 @@ from ipchain.report.answer.expected import expected_of
 from ipchain.report.answer.failures import of_break
 from ipchain.report.answer.following import of_decision, of_registry
 from ipchain.report.answer.model import Answer, RegisterState, StepLine
+from ipchain.report.answer.moves import of_move, remarks_on_links
 from ipchain.report.answer.steps import when_decided
 from ipchain.report.answer.unverified import effect_is_unverified, refusal_is_unverified
 from ipchain.report.answer.words import (
@@ -34,7 +35,7 @@ from ipchain.report.answer.words import (
 from ipchain.report.data.localized import in_every_language
 from ipchain.scenario.expectations import LINK_GUARANTEES, Always, Expectation, Limit, Outcome, is_needed
 from ipchain.scenario.parts import offices_abroad
-from ipchain.scenario.steps import Extend, Recognise, Step
+from ipchain.scenario.steps import Extend, Move, Recognise, Step
 from ipchain.trace import EffectShown, OnLedger, PacketTaken, Requested, TitleShown
 
 
@@ -49,7 +50,7 @@ def answer_of_ledgers(result: Result, of_parts: Mapping[str, Answer]) -> Answer:
         sentences=tuple(map(as_sentence, filter(None, (told.first, told.more)))),
         register=register,
         law=as_sentence(run.law()),
-        remarks=tuple(map(as_sentence, remarks)),
+        remarks=tuple(map(as_sentence, (*remarks_on_links(run.facts, run.journeys), *remarks))),
         expected=expected_of(run.facts, register),
         steps=tuple(run.step_lines()),
         topic=told.topic,
@@ -75,9 +76,9 @@ class _Run:
         self._scenario = scenario = result.scenario
         self._answers = answers
         self._parts = {name: facts_of(part) for name, part in result.parts.items()}
-        self._journeys = list(Journeys(result.trace.compact))
+        self.journeys = list(Journeys(result.trace.compact))
         self._by_step: dict[str, list[Journey]] = {}
-        for one in self._journeys:
+        for one in self.journeys:
             self._by_step.setdefault(one.step, []).append(one)
         self._crossing = [step for step in scenario.steps if offices_abroad(step, scenario)]
         self._due = {event.request: event.due for _, event in self.facts.events(Requested)}
@@ -140,10 +141,10 @@ class _Run:
         for step in self._scenario.steps:
             if step.id != told.step and step not in self._crossing and run.outcome(step.id) == "refused":
                 yield _on(step.ledger, checks.of_outcome(self._parts[step.ledger], step).first)
-        times = [one.settled_at - one.sent_at for one in self._journeys if one.settled_at is not None]
-        if len(self._journeys) > 1 and times:
-            count = sum(one.has_effect for one in self._journeys)
-            yield say("link-count", count=count, total=len(self._journeys), slowest=rounded(max(times), up=True))
+        times = [one.settled_at - one.sent_at for one in self.journeys if one.settled_at is not None]
+        if len(self.journeys) > 1 and times:
+            count = sum(one.has_effect for one in self.journeys)
+            yield say("link-count", count=count, total=len(self.journeys), slowest=rounded(max(times), up=True))
 
     def _of_check(self, check: Expectation, verdict: Verdict) -> Told:
         if isinstance(check.check, Outcome) and (step := self.facts.steps[check.check.step]) in self._crossing:
@@ -163,6 +164,8 @@ class _Run:
         run, act = self.facts, step.act
         if isinstance(act, Recognise) and act.decision_of:
             return of_decision(run, step)
+        if isinstance(act, Move) and step.id in self._by_step:
+            return of_move(run, step, self._by_step[step.id][0])
         source = run.steps[act.entry_of] if isinstance(act, Recognise) else step
         what = {"act": run.act(source), "ledger": source.ledger}
         abroad = offices_abroad(step, self._scenario)
@@ -197,11 +200,18 @@ class _Run:
             if rows := [row for row in self._effects() if row.has_effect == answer]:
                 marked = (run.marked(row.office, unverified=effect_is_unverified(row)) for row in rows)
                 clauses.append(say(f"link-effect-{answer}", offices=listed(dict.fromkeys(marked))))
-        if gaps := [one for one in self._journeys if one.is_legal_gap]:
+        if gaps := [one for one in self.journeys if one.is_legal_gap]:
             clauses.append(say("link-gap", count=len(gaps), offices=run.offices(one.sent.to_office for one in gaps)))
         kept = [event for _, event in run.events(TitleShown) if event.title == "here"]
         if len(kept) == 1:
-            clauses.append(say("link-title", right=run.right(kept[0].right), ledger=kept[0].ledger))
+            has_moved = any(one.sent.kind == "title" for one in self.journeys)
+            clauses.append(
+                say(
+                    "link-title-moved" if has_moved else "link-title",
+                    right=run.right(kept[0].right),
+                    ledger=kept[0].ledger,
+                )
+            )
         return joined(clauses) if clauses else say("link-own-law")
 
     def _effects(self) -> Iterator[EffectShown]:

@@ -169,6 +169,9 @@ class _Picture:
             axis.add(fault.from_us, fault.ledgers, 0, max(map(text_width, self._word(fault)), default=0) + 4)
             if fault.until_us < self._end_us:
                 axis.add(fault.until_us, fault.ledgers)
+        for row in data.titles:
+            for span in row.spans if any(one.tone != "title" for one in row.spans) else ():
+                axis.add(span.from_us, row.right.en, 0, min(text_width(words.said(span.label)) + 16, 150))
         self.drawing = Drawing(width=axis.place(self._end_us))
         self._times()
         self._lanes()
@@ -269,7 +272,7 @@ class _Picture:
             name = wrapped(self._words.title_of(self._said(row.right)), LEFT - 4, 1)
             drawing.labels.append(Label(0, y + 16, name, "row", "start"))
             for span in row.spans:
-                box = self._bar(span, y, "title")
+                box = self._bar(span, y, span.tone)
                 lines = wrapped(self._said(span.label), box.width - 12, 1) if box.width > 40 else ()
                 drawing.labels.append(Label(box.x + 8, y + 16, lines, "on-bar", "start"))
             y += _BAR + 8

@@ -18,7 +18,7 @@ from ipchain.report.comparison.wording import FEWEST_SEEDS
 from ipchain.report.data.localized import LocalizedText, in_every_language
 from ipchain.report.page.words import Words
 from ipchain.report.summary import BREAKABLE
-from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, GUARANTEES, NEVER
+from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, GUARANTEES, NEVER
 from ipchain.sentences.catalogue import LANGUAGES, find
 from ipchain.sentences.sentence import Sentence, format_fact, translate
 
@@ -27,10 +27,11 @@ _BREAKS: Final = {
     _SAME_LEDGER: "compared.split",
     "nothing-lost": "compared.lost",
     "one-owner": "compared.two-owners",
+    "one-title": "compared.two-titles",
     AGREE_AFTER_FAULTS: "compared.stalled",
 }
 _WORST_FIRST: Final = (
-    *dict.fromkeys(name for name in (*_BREAKS, *GUARANTEES) if name not in {AGREE_AFTER_FAULTS, "faults-strike"}),
+    *dict.fromkeys(name for name in (*_BREAKS, *ANY_GUARANTEE) if name not in {AGREE_AFTER_FAULTS, "faults-strike"}),
     "",
     AGREE_AFTER_FAULTS,
 )
@@ -181,7 +182,7 @@ class _Writer:
             if one.guarantee in _BREAKS:
                 what = self._say(_BREAKS[one.guarantee], runs=runs)
             elif one.guarantee:
-                meaning = Sentence(GUARANTEES[one.guarantee], "guarantees", one.guarantee)
+                meaning = Sentence(ANY_GUARANTEE[one.guarantee], "guarantees", one.guarantee)
                 what = self._say("compared.broke", guarantee=translate(meaning, self._words.language), runs=runs)
             else:
                 what = self._say("compared.broke-unnamed", runs=runs)

@@ -33,11 +33,12 @@ from ipchain.report.comparison.summary import (
     Spread,
     WarmUp,
 )
-from ipchain.report.summary import LIVE, SIMULATED
+from ipchain.report.summary import note_of
 from ipchain.scenario.comparison import Compared
 from ipchain.scenario.expectations import Always, Decision, Expectation, Outcome, Runs
 from ipchain.scenario.figures import share_text
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of, models_of, promise_of_models
 from ipchain.scenario.requirements import promise_of
 from ipchain.scenario.writer import every_expectation, kept_source, resolved
 from ipchain.version import VERSION
@@ -61,7 +62,7 @@ def comparison_summary(
     captions = {step.id: " ".join(step.say.split()) for cell in comparison.cells.values() for step in cell.steps}
     summary = ComparisonSummary(
         schema=FORMAT,
-        note=SIMULATED if comparison.transport == "simulated" else LIVE,
+        note=note_of(comparison.cells.values(), is_live=comparison.transport != "simulated"),
         title=scenario.title,
         description=scenario.description,
         made_from=compared_from(comparison),
@@ -135,7 +136,6 @@ def _variants(comparison: Comparison, axis: str) -> tuple[str, ...]:
 
 
 def _cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
-    model = MODELS[cell.consensus.model]
     runs = comparison.runs_of(name)
     return CellTold(
         name=name,
@@ -144,10 +144,10 @@ def _cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
         runs=len(runs),
         left_over=len(comparison.seeds) - len(runs),
         holding=sum(comparison.word_of(run) == "holds" for run in runs),
-        model=model.name,
+        model=models_of(cell),
         governance=cell.governance.model,
-        promise=model.promise(len(cell.consensus.members)),
-        caution=model.caution,
+        promise=promise_of_models(cell),
+        caution=" ".join(dict.fromkeys(MODELS[one.consensus.model].caution for one in ledgers_of(cell))),
         resolved_sha256=data_of(cell),
     )
 

@@ -9,11 +9,21 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.comparison import Comparison
 from ipchain.report.comparison.build_summary import number
 from ipchain.report.comparison.summary import ComparisonSummary, Number
-from ipchain.report.data.localized import LocalizedText, authors_text, localized, model_promise, with_names
+from ipchain.report.data.localized import (
+    LocalizedText,
+    authors_text,
+    in_every_language,
+    localized,
+    model_promise,
+    with_names,
+)
 from ipchain.report.provenance import reproduce
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.requirements import promise_of, requirement
 from ipchain.scenario.writer import every_expectation
 from ipchain.sentences.catalogue import Language, or_english
@@ -95,18 +105,28 @@ def gather_comparison(
             figure.metric: localized(Sentence(figure.definition, "metrics", figure.metric))
             for figure in summary.figures
         },
-        withstands={
-            told.name: model_promise(told.promise, told.model, len(comparison.cells[told.name].consensus.members))
-            for told in summary.cells
-        },
+        withstands={name: _withstands(cell) for name, cell in comparison.cells.items()},
         cautions=tuple(
-            localized(Sentence(english, "models", f"caution-{model}"))
-            for model, english in dict.fromkeys((told.model, told.caution) for told in summary.cells)
+            localized(Sentence(MODELS[model].caution, "models", f"caution-{model}"))
+            for model in dict.fromkeys(part.consensus.model for cell in cells for part in ledgers_of(cell))
         ),
         examples=_examples(comparison),
         numbers=tuple(_numbers(comparison, summary)),
         broken=tuple(_broken(comparison, kept)),
         command=command,
+    )
+
+
+def _withstands(cell: Scenario) -> LocalizedText:
+    promises = {
+        part.ledger: model_promise(MODELS[model].promise(members), model, members)
+        for part in ledgers_of(cell)
+        for model, members in ((part.consensus.model, len(part.consensus.members)),)
+    }
+    if not cell.ledgers:
+        return promises[""]
+    return in_every_language(
+        lambda language: " ".join(f"{name}: {one.in_language(language)}" for name, one in promises.items())
     )
 
 

@@ -21,7 +21,7 @@ from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.data.localized import LocalizedText
 from ipchain.report.page.frame import Part, Top, framed, own_in, rendered
 from ipchain.report.page.setting import TRANSPORTS
-from ipchain.report.page.verdict import VERDICT_WORDS
+from ipchain.report.page.verdict import VERDICT_WORDS, territorial
 from ipchain.report.page.words import Words
 from ipchain.report.summary import CheckWord, VerdictWord
 from ipchain.sentences.catalogue import Language
@@ -195,6 +195,7 @@ def _remarks(shown: ComparisonShown, words: Words) -> Iterator[str]:
         yield words.say("comparison.left-over", count=summary.left_over, total=total)
     if summary.strict:
         yield words.say("verdict.strict")
+    yield from territorial(summary.note, words)
 
 
 def _first(shown: ComparisonShown, words: Words) -> Iterator[str]:

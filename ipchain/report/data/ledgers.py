@@ -6,7 +6,6 @@ from typing import Final, Literal
 
 from msgspec import Struct, json
 
-from ipchain.checkers.title import TAKES_EFFECT
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Result
 from ipchain.metrics.packets import Journey, Journeys
@@ -14,9 +13,10 @@ from ipchain.names import Micros
 from ipchain.report.answer.compose import facts_of
 from ipchain.report.answer.facts import RunFacts
 from ipchain.report.answer.model import StepLine
-from ipchain.report.answer.words import listed, plain, reason, say
+from ipchain.report.answer.words import plain, reason, say
 from ipchain.report.data.localized import LocalizedText, authors_text, model_promise, with_names
 from ipchain.report.data.must_hold import MustHold, gather_must_hold
+from ipchain.report.data.title_places import Tone, title_places
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Summary
 from ipchain.report.visible_text import json_visible
@@ -27,7 +27,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import offices_abroad
 from ipchain.scenario.steps import Assign, License, Recognise, Register, Step
 from ipchain.sentences.catalogue import Language
-from ipchain.trace import EntryExecuted, OnLedger, ProofCarried, ProofRefused
+from ipchain.trace import OnLedger, PacketSettled, ProofCarried, ProofRefused
 
 FILE: Final = "data/ledgers.json"
 FOLDER: Final = "ledgers"
@@ -85,6 +85,7 @@ class Span(Struct, frozen=True, kw_only=True):
     ledgers: tuple[str, ...]
     label: LocalizedText
     word: LocalizedText | None = None
+    tone: Tone = "title"
 
 
 class TitleRow(Struct, frozen=True, kw_only=True):
@@ -157,7 +158,7 @@ def collect_ledgers_data(result: Result, summary: Summary, language: Language) -
             for one in scenario.ledgers
             for model, members in ((one.consensus.model, len(one.consensus.members)),)
         ),
-        marks=(*_marks(run, numbers, {arrow.number for arrow in arrows}), *_proofs_not_believed(run)),
+        marks=(*_marks(run, numbers, {arrow.number for arrow in arrows}), *_proofs_not_believed(run), *_turns(run)),
         arrows=arrows,
         faults=faults[:_MOST_FAULTS_DRAWN],
         titles=titles[:_MOST_TITLES_DRAWN],
@@ -236,7 +237,7 @@ def _arrows(run: RunFacts, numbers: dict[str, int]) -> Iterator[Arrow]:
             is_refused=bool(one.reason),
             sent_us=one.sent_at,
             taken_us=one.taken_at,
-            settled_us=one.settled_at,
+            settled_us=one.settled_at if one.taken_at is not None and one.settled_as == one.reason else None,
         )
 
 
@@ -292,19 +293,22 @@ def _proofs_not_believed(run: RunFacts) -> Iterator[Mark]:
         )
 
 
-def _titles(run: RunFacts) -> Iterator[TitleRow]:
-    """Each filing and each sale that took effect begins a span."""
-    changes: dict[str, list[tuple[Micros, str, LocalizedText]]] = {}
+def _turns(run: RunFacts) -> Iterator[Mark]:
+    """A mark where a link stopped, and where a title was taken back without an answer."""
     for at, event in run.events(OnLedger):
         seen = event.seen
-        if type(seen) is EntryExecuted and seen.verb in {"register", "assign"} and seen.outcome in TAKES_EFFECT:
-            owners = listed(run.party(party) for party, _, _ in seen.owners)
-            label = say("mark-title", ledger=event.ledger, owners=owners)
-            changes.setdefault(seen.right, []).append((at, event.ledger, label))
-    for right, held in changes.items():
-        ends = [*(at for at, _, _ in held[1:]), run.end_us]
+        if type(seen) is ProofRefused and seen.reason == "two-stories":
+            yield Mark(at_us=at, ledger=event.ledger, number=0, label=say("mark-stopped"), is_refused=True)
+        elif type(seen) is PacketSettled and seen.reason and not seen.signers:
+            label = say("mark-lapsed", code=seen.reason)
+            yield Mark(at_us=at, ledger=event.ledger, number=0, label=label, is_refused=True)
+
+
+def _titles(run: RunFacts) -> Iterator[TitleRow]:
+    for right, places in title_places(run):
+        ends = [*(at for at, *_ in places[1:]), run.end_us]
         spans = tuple(
-            Span(from_us=at, until_us=until, ledgers=(ledger,), label=label)
-            for (at, ledger, label), until in zip(held, ends, strict=True)
+            Span(from_us=at, until_us=until, ledgers=ledgers, label=label, tone=tone)
+            for (at, tone, ledgers, label), until in zip(places, ends, strict=True)
         )
         yield TitleRow(right=run.right(right), spans=spans)

@@ -56,7 +56,9 @@ def title_places(run: RunFacts) -> Iterator[tuple[str, list[Place]]]:
         if type(seen) is EntryExecuted and seen.verb in {"register", "assign"} and seen.outcome in TAKES_EFFECT:
             owners = listed(run.party(party) for party, _, _ in seen.owners)
             titles.setdefault(seen.right, _Title(owners, [event.ledger])).owners = owners
-        elif isinstance(seen, PacketSent | PacketTaken | PacketSettled) and seen.kind == "title" and seen.right in titles:
+        elif (
+            isinstance(seen, PacketSent | PacketTaken | PacketSettled) and seen.kind == "title" and seen.right in titles
+        ):
             titles[seen.right].follow(event.ledger, seen)
         else:
             continue

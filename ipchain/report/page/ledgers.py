@@ -15,7 +15,7 @@ from ipchain.report.page import must_hold
 from ipchain.report.page.following import following_parts
 from ipchain.report.page.frame import Part, Top, framed, own_in, rendered
 from ipchain.report.page.sections import Reader
-from ipchain.report.page.verdict import VERDICT_WORDS
+from ipchain.report.page.verdict import VERDICT_WORDS, territorial
 from ipchain.report.page.words import Words
 from ipchain.sentences.catalogue import Language
 
@@ -39,7 +39,7 @@ def ledgers_page(data: LedgersData, language: Language, reader: Reader = "member
     words, summary = Words(language), data.summary
     answer, origin = summary.answer, summary.made_from
     assert answer is not None
-    law = words.sentences(*map(words.said, (answer.law, *answer.remarks)))
+    law = words.sentences(*map(words.said, (answer.law, *answer.remarks)), *territorial(summary.note, words))
     top = Top(
         tab=f"{answer.tab(language)} · {origin.scenario}",
         question=own_in(summary.title, data.authors_language, words),
@@ -150,7 +150,10 @@ def _direction(one: LinkMeasured, words: Words) -> dict[str, object]:
             (weakest, *layers) if layers else unmeasured,
             (words.length(sum(one.crossing_us.values())), *parts) if parts else unmeasured,
             (
-                words.say("ledgers.to-lie", count=one.fewest_to_lie),
+                words.say(
+                    "ledgers.to-lie-notaries" if one.proof == "notaries" else "ledgers.to-lie", count=one.fewest_to_lie
+                ),
+                *((words.say("ledgers.by-lock"),) if one.proof == "hash-lock" else ()),
                 words.say("ledgers.to-stop", count=one.fewest_to_stop),
             ),
             (words.say("ledgers.licences", count=one.legal_gap),) if one.answered else unmeasured,

@@ -19,7 +19,7 @@ from ipchain.report.page.frame import Top, own_in
 from ipchain.report.page.names import DisplayNames
 from ipchain.report.page.power import finding
 from ipchain.report.page.words import Words
-from ipchain.report.summary import CheckWord, VerdictWord, shows_a_break
+from ipchain.report.summary import TERRITORIAL, CheckWord, VerdictWord, shows_a_break
 
 VERDICT_WORDS: Final[Mapping[VerdictWord, str]] = {
     "holds": "verdict.holds",
@@ -65,7 +65,9 @@ def top(dossier: RunData, words: Words) -> Top:
     head, held, answer = dossier.head, dossier.must_hold, dossier.answer
     broken = _broken(held)
     question, banner = own_in(head.title, head.language, words), words.say("page.live") if head.live else ""
-    notes = [(words.say("verdict.note"), remark) for remark in _remarks(dossier, words)]
+    notes = [
+        (words.say("verdict.note"), remark) for remark in (*_remarks(dossier, words), *territorial(dossier.note, words))
+    ]
     if answer is None:
         word = words.say("verdict.holds-but" if broken and held.verdict == "holds" else VERDICT_WORDS[held.verdict])
         is_alarm = bool(broken) or held.verdict == "does-not-hold"
@@ -136,6 +138,11 @@ def _of_guarantees(held: MustHold, words: Words) -> str:
 
 def _count(checks: Sequence[Shown], word: CheckWord | str) -> int:
     return sum(check.verdict == word for check in checks)
+
+
+def territorial(note: str, words: Words) -> tuple[str, ...]:
+    """The sentence on titles that move, in the page's language, if the note of the summary has it."""
+    return (words.say("ledgers.territorial"),) if TERRITORIAL in note else ()
 
 
 def _remarks(dossier: RunData, words: Words) -> Iterator[str]:

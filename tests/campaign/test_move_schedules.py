@@ -1,0 +1,41 @@
+"""A slice of `move_schedules.py` and of `move_table.py`."""
+
+import pytest
+from move_mistakes import MOVE_MISTAKES
+from move_schedules import PROOFS, failures, first_catch, hole, played
+from move_table import row
+
+FOUND_AT = {
+    "any-secret-opens": 45,
+    "an-old-answer-takes-it-away": 39,
+    "a-replaced-key-believed": 686,
+    "a-silent-link-never-sleeps": 87,
+}
+"""Where the search of `--planted` ends for the mistakes that take it longest."""
+
+
+@pytest.mark.parametrize("proof", PROOFS)
+def test_drawn_moves_hold(proof):
+    assert [failures(played(seed, proof)) for seed in range(1, 7)] == [[]] * 6
+
+
+def test_one_schedule_doubles_the_title_only_under_the_hash_lock():
+    results = {proof: played(47, proof) for proof in PROOFS}
+
+    assert [proof for proof, result in results.items() if hole(result)] == ["hash-lock"]
+    assert not any(map(failures, results.values()))
+
+
+@pytest.mark.parametrize("mistake", MOVE_MISTAKES)
+def test_a_planted_mistake_in_a_move_is_found_by_its_guarantee(mistake):
+    first = FOUND_AT.get(mistake, 1)
+
+    assert first_catch(mistake, range(first, first + 10))
+
+
+def test_the_table_shows_what_a_halt_of_the_sender_does():
+    assert [row(proof, "sender halts once it is taken", [1])[-1] for proof in PROOFS] == [
+        "1 moved",
+        "1 moved",
+        "1 TWO TITLES",
+    ]
