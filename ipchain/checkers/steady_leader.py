@@ -2,8 +2,8 @@
 
 A mistake in a timer often breaks no safety rule and only costs changes of leader, which a liveness bound tolerates.
 
-The network is calm when no fault and no change of members has been in effect for `QUIET` leader timeouts. Under Raft
-with pre-votes and quorum checks, it is also calm while a tolerated number of followers is stopped or cut off
+The network is calm when no fault and no change of members or keys has been in effect for `QUIET` leader timeouts. Under
+Raft with pre-votes and quorum checks, it is also calm while a tolerated number of followers is stopped or cut off
 (dissertation, 4.2.3 and 9.6). A regular rotation of leaders does not count.
 
 The guarantee presumes links that are fast compared with the timeouts, so it is not built in.
@@ -24,6 +24,7 @@ from ipchain.trace import (
     Event,
     FaultBegan,
     FaultEnded,
+    KeyChanged,
     LeaderChosen,
     RoundEntered,
     SteppedDown,
@@ -46,6 +47,7 @@ class SteadyLeader:
     name: Final = "steady-leader"
     watches: Final[tuple[type[Event], ...]] = (
         VoteCast, BlockCommitted, RoundEntered, LeaderChosen, SteppedDown, FaultBegan, FaultEnded, DecisionEnacted,
+        KeyChanged,
     )  # fmt: skip
 
     def __init__(self, scenario: Scenario) -> None:
@@ -91,6 +93,9 @@ class SteadyLeader:
                 self._hit(now, self._active.pop(event.fault, ()))
             case DecisionEnacted(kind="admit-office" | "expel-office"):
                 self._tolerated = 0
+                self._hit(now, self._offices)
+            case KeyChanged():
+                # A peer drops an entry under a key that it does not know yet, and gets it again only later.
                 self._hit(now, self._offices)
             case _:
                 pass

@@ -13,7 +13,16 @@ from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
 from ipchain.experiment.generated_scenarios import generated_scenario, uniform_network
 from ipchain.names import HOUR
 from ipchain.scenario.faults import Crash, Fault
-from ipchain.trace import DecisionEnacted, FaultBegan, FaultEnded, Rejected, RoundEntered, SteppedDown, VoteCast
+from ipchain.trace import (
+    DecisionEnacted,
+    FaultBegan,
+    FaultEnded,
+    KeyChanged,
+    Rejected,
+    RoundEntered,
+    SteppedDown,
+    VoteCast,
+)
 
 OFFICES = ("QM", "QN", "QO", "QP")
 GIVES_UP = {
@@ -45,6 +54,7 @@ def test_a_fault_or_a_change_of_members_excuses_for_a_while(model):
     assert not breaks(model, fault[0], (HOUR, GIVES_UP[model]))
     assert not breaks(model, *fault, (HOUR + quiet_us - 1, GIVES_UP[model]))
     assert not breaks(model, members, (HOUR + quiet_us - 1, GIVES_UP[model]))
+    assert not breaks(model, (HOUR, KeyChanged("QN", 2, "QN", "event", "", "", False)), (HOUR, GIVES_UP[model]))
     assert breaks(model, *fault, (HOUR + quiet_us, GIVES_UP[model]))
 
 
