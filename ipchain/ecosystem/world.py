@@ -8,6 +8,7 @@ Not here: how time passes (`simulated`, and `ipchain.live` for real time).
 """
 
 from abc import ABC, abstractmethod
+from collections import defaultdict
 from collections.abc import Callable, Mapping
 from datetime import date
 from functools import partial
@@ -15,6 +16,7 @@ from typing import Final, Generic, Protocol, TypeVar, get_args
 
 import msgspec
 
+from ipchain.ecosystem.block_order import BlockOrder
 from ipchain.ecosystem.crossing_steps import CrossingSteps
 from ipchain.ecosystem.ends import End
 from ipchain.ecosystem.heartbeats import beat
@@ -145,6 +147,7 @@ class Ecosystem(ABC, Generic[World_co]):
         self._waiting: dict[tuple[str, str], list[Action]] = {}
         """What waits here for a milestone of a step."""
         self._milestones: set[tuple[str, str]] = set()
+        self._orders: defaultdict[tuple[str, OfficeId], BlockOrder] = defaultdict(BlockOrder)
         self._seen: set[tuple[str, bytes]] = set()
         for name, world in self.worlds.items():
             world.driver.tell_milestones(self._reached)
@@ -275,22 +278,16 @@ class Ecosystem(ABC, Generic[World_co]):
 
     def _seen_on(self, ledger: str, now: Micros, event: Event) -> None:
         """Every office records the same; keep the first, and any that differs. The background load is left out."""
-        if (
-            type(event) is EntryExecuted
-            and event.verb not in HOLDER_VERBS
-            and (event.verb in _AT_THE_BORDER or not self._is_named(event.right))
-        ):
+        if type(event) is EntryExecuted and event.verb not in HOLDER_VERBS and not self._is_named(event.right):
             return
         assert isinstance(event, SeenOnLedger)
-        key = (ledger, msgspec.msgpack.encode(msgspec.structs.replace(event, office=_NOBODY)))
-        if key not in self._seen:
-            self._seen.add(key)
-            self.record(now, OnLedger(ledger, event))
+        for seen in self._orders[ledger, event.office].push(event):
+            assert isinstance(seen, SeenOnLedger)
+            key = (ledger, msgspec.msgpack.encode(msgspec.structs.replace(seen, office=_NOBODY)))
+            if key not in self._seen:
+                self._seen.add(key)
+                self.record(now, OnLedger(ledger, seen))
 
     def _is_named(self, right: str) -> bool:
         """True for a right of the file, or one that was split off it."""
         return RightId(right.partition("/")[0]) in self._rights
-
-
-_AT_THE_BORDER: Final = frozenset({"send", "take", "settle", "open", "release"})
-"""These entries have events of their own."""

@@ -5,6 +5,8 @@ from move_mistakes import MOVE_MISTAKES
 from move_schedules import PROOFS, failures, first_catch, hole, played
 from move_table import row
 
+from ipchain.trace import EntryExecuted, OnLedger, PacketTaken
+
 FOUND_AT = {
     "any-secret-opens": 45,
     "an-old-answer-takes-it-away": 39,
@@ -17,6 +19,17 @@ FOUND_AT = {
 @pytest.mark.parametrize("proof", PROOFS)
 def test_drawn_moves_hold(proof):
     assert [failures(played(seed, proof)) for seed in range(1, 7)] == [[]] * 6
+
+
+def test_a_sale_in_the_block_in_which_the_title_arrives_is_no_alarm():
+    result = played(465, "members")
+    *_, arrival, sale = (
+        one.seen
+        for _, one in result.trace
+        if type(one) is OnLedger and one.ledger == "west" and isinstance(one.seen, PacketTaken | EntryExecuted)
+    )
+
+    assert (type(arrival), sale.verb, sale.height, failures(result)) == (PacketTaken, "assign", arrival.height, [])
 
 
 def test_one_schedule_doubles_the_title_only_under_the_hash_lock():
