@@ -27,7 +27,7 @@ from ipchain.scenario.parsed import Leaf, ParsedMapping, PluginNode, ProblemRepo
 from ipchain.scenario.scalars import SCALARS
 from ipchain.scenario.yaml.problems import Position, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
-from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.values import InvalidValue, damaged
 
 NOTE_PREFIX: Final = "x-"
@@ -163,6 +163,9 @@ class Reader:
         return ParsedMapping(spot, key_positions, fields)
 
     def _by_form(self, node: Node, shape: ByForm, what: str, spot: Position) -> Value | None:
+        if keyed := _only_with_key(node, shape):
+            self._report.add("E206", node.spot, f"'{what}' needs a key for a single value", f"write '{what}: {keyed}'")
+            return None
         match node:
             case ScalarNode():
                 fitting: Shape | None = shape.single
@@ -224,13 +227,17 @@ class Reader:
     def _fields(self, node: MapNode, shape: Group | Choice, what: str) -> tuple[dict[str, Position], dict[str, Value]]:
         key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
-        for entry in node.entries:
+        for before, entry in zip((None, *node.entries), node.entries, strict=False):
             key = entry.key.text
             if key.startswith(NOTE_PREFIX):
                 continue
             known = shape.field(key)
             if known is None:
-                self._unknown_key(entry.key, shape, what)
+                if whole := _cut_text(before, entry, shape):
+                    said = f"a comma ends the text, so '{shortened(key)}' is read as a key"
+                    self._report.add("E201", entry.key.spot, said, f'put the text in quotes: "{shortened(whole)}"')
+                else:
+                    self._unknown_key(entry.key, shape, what)
                 continue
             key_positions[key] = entry.key.spot
             if known.unavailable:
@@ -249,7 +256,9 @@ class Reader:
             words = [one.key for one in (*shape.words, *shape.common)]
             article = "an" if shape.name[0] in "aeiou" else "a"
             said = f"unknown word '{shortened(key.text)}' in {article} {shape.name}"
-            self._report.add("E202", key.spot, said, did_you_mean(key.text, words), shape.hint)
+            known = f"Known here: {listed((one.key for one in shape.words if not one.unavailable), 40)}."
+            guess = did_you_mean(key.text, words)
+            self._report.add("E202", key.spot, said, guess, shape.hint if guess.endswith("?") else known)
             return
         words = [one.key for one in shape.fields]
         where = "at the top of a scenario" if shape is self._top else f"in '{what}'"
@@ -363,6 +372,29 @@ def _plain_in(node: MapNode, shape: ByForm) -> str:
         return ""
     asked = {field.key for field in shape.group.fields if field.required}
     return only.value.text if only.key.text in asked and len(asked) > 1 else ""
+
+
+def _cut_text(before: Entry | None, entry: Entry, shape: Group | Choice) -> str:
+    """The free text that a comma cut in two, as in `{name: Acme, Inc.}`; else empty."""
+    if before is None or not isinstance(before.value, ScalarNode) or getattr(entry.value, "text", None) != "":
+        return ""
+    known, spot = shape.field(before.key.text), entry.key.spot
+    is_prose = known is not None and isinstance(known.shape, Scalar) and SCALARS[known.shape.kind].prose
+    has_colon = spot.source.lines[spot.line - 1][spot.column - 1 + spot.length :].startswith(":")
+    is_plain = not before.value.quoted and not damaged(entry.key.text)
+    is_cut = is_prose and is_plain and not has_colon and before.value.spot.line == spot.line
+    return f"{before.value.text}, {entry.key.text}" if is_cut else ""
+
+
+def _only_with_key(node: Node, shape: ByForm) -> str:
+    """`{isolate: DE}` for `DE`, `[DE]` and `[[DE]]`, where a list needs several entries; else empty."""
+    if shape.single or not isinstance(shape.items, Items) or shape.items.least < 2:
+        return ""
+    while isinstance(node, ListNode) and len(node.items) == 1:
+        node = node.items[0]
+    if isinstance(node, ScalarNode) and node.text and isinstance(shape.group, Group):
+        return f"{{{shape.group.fields[0].key}: {shortened(node.text)}}}"
+    return ""
 
 
 def _wanted(shape: Shape) -> str:

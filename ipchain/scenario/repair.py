@@ -1,4 +1,4 @@
-"""Parse a scenario in spite of tabs and curly quotes, and rewrite a file as it was understood (`ipchain check --fix`).
+"""Parse a scenario in spite of tabs, bullets and curly quotes, and rewrite it as understood (`ipchain check --fix`).
 
 Rewriting replaces only the corrected characters, so comments, layout, line ends and encoding stay.
 """
@@ -29,6 +29,13 @@ _QUOTED: Final = re.compile(
     r"(?= *(?:$|[,\]}#]))"
 )
 
+_ODD_SPACES: Final = {"\u00a0": " ", "\u202f": " ", "\u2007": " ", "\u2009": " ", "\u3000": "  ", "\u200b": ""}
+_BULLETS: Final = "\u2022\u2023\u2043\u25aa\u25a0\u25cb\u25cf\u25e6\u00b7\u30fb\uf0a7\uf0b7"
+_DASHES: Final = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\uff0d"
+_SPACE: Final = f"[ {''.join(_ODD_SPACES)}]"
+_LINE_START: Final = re.compile(rf"({_SPACE}*)(?:([{_BULLETS}{_DASHES}]|[*-](?={_SPACE}))({_SPACE}*))?")
+_KEY_WITH_TEXT: Final = re.compile(r"[\w-]+: +[^\s#\[{]")
+
 _Parse = Callable[[bytes], tuple[Node | None, tuple[Problem, ...]]]
 
 
@@ -47,13 +54,13 @@ class Repaired(NamedTuple):
 def repaired_tree(raw: bytes, name: str, *, allow_large: bool) -> Repaired:
     """Parse a scenario. A tab remains an error, but the rest of the file is still read."""
     parse = partial(scenario_tree, name=name, allow_large=allow_large)
-    first = _with_straight_quotes(raw, parse)
+    first = _with_plain_characters(raw, parse)
     if first.tree is not None or first.problems[0].code != "E109":
         return first
     tab = first.problems[0]
     lines = tab.spot.source.lines
     texts = dict.fromkeys("\n".join(_without_tabs(line, width) for line in lines) for width in _TAB_WIDTHS)
-    attempts = [_with_straight_quotes(f"{text}\n".encode(), parse) for text in texts]
+    attempts = [_with_plain_characters(f"{text}\n".encode(), parse) for text in texts]
     # Prefer the tree with the fewest errors, or else the syntax error that is furthest down.
     ranks = [(1, -one.problems[-1].line) if one.tree is None else (0, len(_errors(one))) for one in attempts]
     best, *equal = (one for one, rank in zip(attempts, ranks, strict=True) if rank == min(ranks))
@@ -69,9 +76,45 @@ def _without_tabs(line: str, width: int) -> str:
     return line[:indent].expandtabs(width) + line[indent:].replace("\t", " ")
 
 
-def _with_straight_quotes(raw: bytes, parse: _Parse) -> Repaired:
-    """Straighten the quotes on lines where curly ones cause an error. In valid free text they are part of the text."""
+def _with_plain_characters(raw: bytes, parse: _Parse) -> Repaired:
+    """Undo what a word processor did to the beginnings of lines and to quotes. A valid file stays as it is."""
     found = Repaired(*parse(raw))
+    source = (found.tree or found.problems[0]).spot.source
+    # Text that is too large, unreadable or has tabs was not parsed at all.
+    is_text = not any(one.code in {"E107", "E108", "E109"} for one in found.problems)
+    if is_text and (repairs := tuple(_odd_line_starts(source))) and _errors(found):
+        edited = "\n".join((*_edited(source.lines, repairs), "")).encode()
+        more = (f"{len(repairs):,} lines begin with such characters.",) if repairs[1:] else ()
+        found = Repaired(*parse(edited), (replace(repairs[0], advice=more),))
+    return _with_straight_quotes(found, parse)
+
+
+def _odd_line_starts(source: Source) -> Iterable[Problem]:
+    """Bullets, dashes and unusual spaces at the beginning of a line, unless the line continues a text."""
+    text_below = None
+    for number, line in enumerate(source.lines, 1):
+        if not line.strip(" ") or (text_below is not None and len(line) - len(line.lstrip(" ")) > text_below):
+            continue
+        start = _LINE_START.match(line)
+        if start is None:
+            continue
+        indent, gap = ((part or "").translate(str.maketrans(_ODD_SPACES)) for part in (start[1], start[3]))
+        plain = f"{indent}-{gap or ' '}" if start[2] else indent
+        if text_below is None or len(indent) <= text_below:
+            text_below = len(plain) if _KEY_WITH_TEXT.match(line, start.end()) else None
+        elif start[2]:
+            plain = indent + start[2] + gap
+        if plain != start[0]:
+            if start[2] and start[2] not in plain:
+                what, how = f"'{start[2]}' is understood as the beginning of a list entry", "write a plain hyphen (-)"
+            else:
+                what, how = "a non-breaking or other special space is understood", "indent with ordinary spaces"
+            spot = Position(source, number, 1, start.end())
+            yield Problem("W607", spot, f"{what}; {how}", how, edits=(Edit(spot, plain),))
+
+
+def _with_straight_quotes(found: Repaired, parse: _Parse) -> Repaired:
+    """Straighten the quotes on lines where curly ones cause an error. In valid free text they are part of the text."""
     source = (found.tree or found.problems[0]).spot.source
     for _ in range(_MOST_PASSES):
         candidates = [advice for number in range(len(source.lines)) for advice in _curly_values(source, number + 1)]

@@ -80,7 +80,9 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "kill": ("crash",),
         "stop": ("crash",),
         "split": ("partition",),
-        "disconnect": ("partition",),
+        **dict.fromkeys(("disconnect", "cut", "cut-off", "isolate", "offline", "unreachable"), ("partition",)),
+        **dict.fromkeys(("down", "outage", "shutdown", "power-cut", "fail"), ("crash",)),
+        **dict.fromkeys(("injunction", "seize", "seizure"), ("freeze",)),
         "delay": ("slow",),
         "malicious": ("byzantine",),
         "less_than": ("below",),
@@ -132,6 +134,14 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
 
 CUT_OFF = 0.6
 
+_NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
+    "pledges and other security interests": ("pledg", "mortgag", "lien", "collateral", "security-interest"),
+    "inheritance": ("inherit", "bequeath", "heir"),
+    "bankruptcy": ("bankrupt", "insolven"),
+    "seniority": ("seniority",),
+}
+"""Dealings that the registers lack, with the beginnings of their words. A similar spelling would mislead."""
+
 
 def nearest(word: str, known: Iterable[str]) -> str | None:
     """The known word that was probably meant, or None."""
@@ -146,7 +156,12 @@ def nearest(word: str, known: Iterable[str]) -> str | None:
 
 def did_you_mean(word: str, known: Iterable[str]) -> str:
     """The suggestion beside a marker; empty if nothing is near."""
-    meant = nearest(word, known)
+    words = list(known)
+    meant = nearest(word, words)
+    for dealing, stems in _NOT_MODELLED.items():
+        # The user's own names may have such a stem.
+        if _plain(word).startswith(stems) and not any(stem in _plain(meant or "") for stem in stems):
+            return f"ipchain does not model {dealing}"
     return f"did you mean '{meant}'?" if meant else ""
 
 

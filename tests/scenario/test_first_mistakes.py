@@ -1,0 +1,79 @@
+"""What a word processor or a first attempt does to a file is understood, or gets a message that names the cause."""
+
+import pytest
+from small_scenario import whole
+
+from ipchain.scenario.loader import parse
+from ipchain.scenario.repair import rewritten
+
+FILE = """\
+ipchain: 1
+title: A sale
+description: >
+  \u2022 a point in a text
+  \u2013 and another
+offices:
+  - EM
+  - JP
+parties:
+  aurora: {name: Aurora, home: EM}
+steps:
+  - id: filing
+    say: a long caption
+      \u2013 on two lines
+    register: {right: m, kind: design, at_office: EM, owner: aurora}
+  - {at: 30 s, surrender: {right: m, at_office: EM}}
+"""
+
+
+@pytest.mark.parametrize(
+    ("plain", "written"),
+    [
+        *(("  - ", f"  {mark} ") for mark in "\u2022\u25e6\uf0b7\u2013\u2014\u2212*"),
+        ("  - id", "  \u2013id"),
+        ("  - id", "  -\u00a0id"),
+        ("  - {", "\u00a0\u00a0\u2022\u00a0{"),
+        ("  aurora", "\u00a0\u00a0aurora"),
+        ("  aurora", "\u3000aurora"),
+        ("    register", " \u00a0 \u00a0register"),
+    ],
+)
+def test_bullets_dashes_and_special_spaces_at_the_start_of_a_line_are_understood(plain, written):
+    text = FILE.replace(f"\n{plain}", f"\n{written}")
+    scenario, problems = parse(text, "x")
+
+    assert [problem.code for problem in problems] == ["W607"]
+    assert scenario.description == parse(FILE, "x")[0].description
+    assert rewritten(text.encode(), "x", problems).decode() == FILE
+
+
+def test_a_bullet_with_its_tab_leaves_only_the_tab_as_an_error():
+    text = FILE.replace("  - ", "  \u2022\t")
+    problems = parse(text, "x")[1]
+
+    assert [problem.code for problem in problems if problem.severity == "error"] == ["E109"]
+    assert rewritten(text.encode(), "x", problems).decode() == FILE
+
+
+def test_a_bullet_hides_no_other_mistake():
+    problems = parse(FILE.replace("  - ", "  \u2022 ").replace("owner: aurora", "owner: nobody"), "x")[1]
+    assert [problem.code for problem in problems] == ["W607", "E402"]
+
+
+@pytest.mark.parametrize(
+    ("written", "note"),
+    [
+        ("parties: {aurora: {name: Acme Pumps, Inc., home: EM}}", '"Acme Pumps, Inc."'),
+        ("steps: [{pledge: {right: m}}]", "does not model pledges"),
+        ("faults: [{at: 1 s, cut off: RU}]", "'partition'"),
+        *((f"faults: [{{at: 1 s, partition: {one}}}]", "{isolate: RU}") for one in ("RU", "[RU]", "[[RU]]")),
+    ],
+)
+def test_a_first_attempt_is_told_what_to_write(written, note):
+    (problem,) = (one for one in parse(whole(written), "x")[1] if one.severity == "error")
+    assert note in problem.note
+
+
+def test_an_action_that_resembles_none_gets_the_list_of_all():
+    (problem,) = parse(whole("steps: [{xyz: {right: m}}]"), "x")[1]
+    assert all(word in problem.advice[0] for word in ("surrender", "freeze", "oppose"))
