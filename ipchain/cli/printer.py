@@ -88,8 +88,9 @@ class Printer:
 
     def print_repetition(self, batch: Batch, folder: Path) -> None:
         """If the batch repeats a stored run, say how the new folder compares with it."""
-        if batch.compare is not None and not self.output.quiet:
-            self.print_lines([*map(visible_text, batch.compare(folder)), ""])
+        lines = [] if batch.compare is None else list(batch.compare(folder))
+        if lines and not self.output.quiet:
+            self.print_lines([*map(visible_text, lines), ""])
 
     def conclude(self, finished: Sequence[Done], planned: int, code: Exit) -> None:
         """The last lines."""

@@ -4,11 +4,12 @@ import os
 import sys
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
-from typing import Annotated, Final, Literal
+from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 import msgspec
 from cyclopts import Parameter
@@ -21,7 +22,16 @@ from ipchain.cli.options import PLAIN, AllowLarge, Output, RunsFolder, flag
 from ipchain.cli.play import Batch, ComparisonDone, Done, RunSettings, one_by_one
 from ipchain.cli.printer import Printer
 from ipchain.errors import UsageError
-from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun, Selection, is_stored_run, plan, seeds_of
+from ipchain.experiment.plan import (
+    Plan,
+    PlannedComparison,
+    PlannedRun,
+    Selection,
+    is_archive,
+    is_stored_run,
+    plan,
+    seeds_of,
+)
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import BY_PROCESSES, Speed, Transport
 from ipchain.report.folder import PAGE, point_latest, ready, writable, write_whole
@@ -36,6 +46,9 @@ from ipchain.scenario.explain import timeline
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import models_of, promise_of_models
 from ipchain.sentences.catalogue import language_of
+
+if TYPE_CHECKING:
+    from ipchain.cli.reproduce import Reproduction
 
 
 def print_plan(
@@ -208,13 +221,22 @@ _FILE_FLAGS: Final = FileFlags()
 
 
 def run(
-    *scenarios: Annotated[str, Parameter(help="Scenario files, folders or shipped names; or a run folder to repeat.")],
+    *scenarios: Annotated[
+        str, Parameter(help="Scenario files, folders or shipped names; or a run folder or archive to repeat.")
+    ],
     choice: Choice = _CHOICE,
     flags: RunFlags = _RUN_FLAGS,
     files: FileFlags = _FILE_FLAGS,
     output: Output = PLAIN,
 ) -> Exit:
     """Run scenarios, judge them and save the results."""
+    with ExitStack() as unpacked:
+        return _run(scenarios, choice, flags, files, output, unpacked)
+
+
+def _run(
+    scenarios: Sequence[str], choice: Choice, flags: RunFlags, files: FileFlags, output: Output, unpacked: ExitStack
+) -> Exit:
     transport, speed = transport_and_speed(flags.transport, flags.speed)
     if flags.jobs is not None and flags.jobs < 1:
         raise UsageError(f"--jobs {flags.jobs} is too few; write --jobs 1 or more")
@@ -224,7 +246,10 @@ def run(
         raise UsageError("--jobs and --scheduler exclude each other: a cluster knows how many workers it has")
     command = ("ipchain", *sys.argv[1:])
     settings = RunSettings(files.runs, flags.signatures, files.trace, flags.strict, command, language, transport, speed)
-    batches = list(_batches(scenarios, choice, settings))
+    archives = {name: _archive(name, choice, settings, unpacked) for name in scenarios if is_archive(Path(name))}
+    others = [name for name in scenarios if name not in archives]
+    batches = list(_batches(others, choice, settings)) if others or not archives else []
+    batches += [batch for archive in archives.values() for batch in archive.batches]
     planned = tuple(one for batch in batches for one in batch.runs)
     comparisons = [one for batch in batches for one in batch.comparisons]
     if flags.scheduler and any(batch.comparisons and batch.settings.transport != "simulated" for batch in batches):
@@ -248,10 +273,11 @@ def run(
     finally:
         # Write the reports of finished runs even after an error.
         _write_reports(finished, compared, files)
-    code = _code(finished, compared, len(planned), len(comparisons), flags)
+    code = _code(finished, compared, len(planned), len(comparisons), flags, [one.code for one in archives.values()])
     if planned:
         printer.conclude(finished, len(planned), code)
     printer.voice.say(line for done in compared for line in done.last)
+    printer.print_lines(visible_text(line) for one in archives.values() for line in one.conclusion())
     if output.json:
         summaries = [done.shown.summary for done in finished]
         if summaries:
@@ -290,9 +316,20 @@ def _batches(named: Sequence[str], choice: Choice, settings: RunSettings) -> Ite
     for name in stored.values():
         from ipchain.cli.repeat import StoredRun  # noqa: PLC0415 - loads the code of comparisons
 
-        if replace(choice, allow_large=False) != _CHOICE:
-            raise UsageError(f"{name} is repeated as it was; for other seeds, cells or settings, run its scenario file")
+        _refuse_changes(name, choice)
         yield StoredRun(Path(name)).batch(settings)
+
+
+def _archive(name: str, choice: Choice, settings: RunSettings, unpacked: ExitStack) -> "Reproduction":
+    from ipchain.cli.reproduce import reproduction  # noqa: PLC0415 - loads the code of comparisons
+
+    _refuse_changes(name, choice)
+    return unpacked.enter_context(reproduction(name, settings, allow_large=choice.allow_large))
+
+
+def _refuse_changes(name: str, choice: Choice) -> None:
+    if replace(choice, allow_large=False) != _CHOICE:
+        raise UsageError(f"{name} is repeated as it was; for other seeds, cells or settings, run its scenario file")
 
 
 def _results(
@@ -344,9 +381,14 @@ def _played(
 
 
 def _code(
-    finished: Sequence[Done], compared: Sequence[ComparisonDone], planned: int, comparisons: int, flags: RunFlags
+    finished: Sequence[Done],
+    compared: Sequence[ComparisonDone],
+    planned: int,
+    comparisons: int,
+    flags: RunFlags,
+    of_archives: Sequence[Exit],
 ) -> Exit:
-    codes = [*(done.code for done in finished), *(done.code for done in compared)]
+    codes = [*(done.code for done in finished), *(done.code for done in compared), *of_archives]
     if len(finished) < planned or len(compared) < comparisons:
         # Runs that never started count as not tested.
         codes.append(Exit.NOT_TESTED)

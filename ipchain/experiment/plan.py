@@ -172,6 +172,17 @@ def is_stored_run(folder: Path) -> bool:
     return sum((folder / name).is_file() for name in ("provenance.json", "scenario.resolved.yaml", "summary.json")) > 1
 
 
+def is_archive(file: Path) -> bool:
+    """True for a ZIP file, under any name, and for a file that is named like one."""
+    if not file.is_file():
+        return False
+    try:
+        with file.open("rb") as opened:
+            return file.suffix.lower() == ".zip" or opened.read(4) == b"PK\x03\x04"
+    except OSError:
+        return False
+
+
 def is_stored_input(file: Path) -> bool:
     """True for a run folder's copy of a file that its scenario named. It is not collected as a scenario."""
     return any(folder.name == "beside" and is_stored_run(folder.parent) for folder in file.parents)

@@ -15,7 +15,7 @@ from typing import Final
 
 from msgspec import MsgspecError, Struct, json
 
-from ipchain.experiment.plan import is_stored_run
+from ipchain.experiment.plan import is_archive, is_stored_run
 from ipchain.report.build import commit, dependencies, python_line
 from ipchain.report.checksums import Damaged
 from ipchain.report.folder import PROVENANCE
@@ -123,7 +123,7 @@ def reproduce(
 
 def reproduce_run(summary: Summary, scenario: str) -> str:
     """The command that makes the run of this summary again."""
-    if is_stored_run(Path(scenario)):
+    if is_stored_run(Path(scenario)) or is_archive(Path(scenario)):
         return shlex.join(("ipchain", "run", scenario))
     origin = summary.made_from
     return reproduce(

@@ -1,0 +1,44 @@
+"""`ipchain archive`: stored runs as one file that others can read, cite and repeat."""
+
+from pathlib import Path
+from typing import Annotated
+
+from cyclopts import Parameter
+
+from ipchain.cli.exit_codes import Exit
+from ipchain.cli.options import Force, Quiet, flag
+from ipchain.errors import UsageError
+from ipchain.report.archive.citation import bibtex
+from ipchain.report.archive.writing import citation_of, run_folders, write_archive
+from ipchain.report.visible_text import visible_text
+
+
+def archive(
+    *runs: Annotated[Path, Parameter(help="Folders of runs or comparisons, or folders that hold some; else runs/.")],
+    out: Annotated[Path | None, flag("--out", help="The file to write; else NAME.ipchain.zip.")] = None,
+    title: Annotated[str, flag("--title", help="The title in the citation; else the scenarios'.")] = "",
+    authors: Annotated[tuple[str, ...], flag("--author", help="An author; else the scenarios'. Repeatable.")] = (),
+    force: Force = False,
+    quiet: Quiet = False,
+) -> Exit:
+    """Pack runs with their scenarios, inputs, versions and a citation into one file."""
+    folders = run_folders(runs or [Path("runs")])
+    name = f"{next(iter(folders)) if len(folders) == 1 else 'runs'}.ipchain.zip"
+    path = Path(name) if out is None else out / name if out.is_dir() else out
+    if path.exists() and not path.is_file():
+        raise UsageError(f"{path} is no ordinary file; name another with --out FILE")
+    if path.exists() and not force:
+        raise UsageError(f"{path} is there already; write --force to replace it, or --out FILE")
+    citation = citation_of(folders, title, [one.strip() for one in authors if one.strip()])
+    write_archive(path, folders, citation)
+    if not quiet:
+        lines = [f"{path}  {path.stat().st_size / 1000:,.0f} kB"]
+        lines += [
+            f"  {one}  {run.trace_sha256 or 'live: kept, but not repeated'}" for one, run in citation.runs.items()
+        ]
+        lines += ["", *bibtex(citation).splitlines(), ""]
+        if not citation.authors:
+            lines.append("The scenarios name no author; add --author NAME.")
+        lines.append("Give this file to 'ipchain run' to repeat its runs.")
+        print("\n".join(map(visible_text, lines)))
+    return Exit.HELD

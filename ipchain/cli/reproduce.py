@@ -1,0 +1,185 @@
+"""`ipchain run ARCHIVE`: repeat the runs of an archive, and say whether they give its results.
+
+Unlike one's own run folder, an archive is not trusted. The size limits of scenarios apply, it starts no live run, and
+none of its text is offered as a command.
+"""
+
+import shlex
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Final
+
+import msgspec
+
+from ipchain.cli.exit_codes import Exit, strongest
+from ipchain.cli.play import Batch, RunSettings
+from ipchain.cli.repeat import StoredRun
+from ipchain.errors import NothingToRun, UsageError
+from ipchain.report.archive.citation import build_of
+from ipchain.report.archive.reading import unpack
+from ipchain.report.data import ledgers
+from ipchain.report.data.file import FILE
+from ipchain.report.rewrite import SHOWN
+from ipchain.report.run_folder import DamagedRun, read_file, read_inputs
+from ipchain.report.summary import Summary
+from ipchain.scenario.comparison import MOST_RUNS
+from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.loader import load_text
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.yaml.problems import ScenarioError
+from ipchain.sentences.catalogue import language_of
+from ipchain.version import VERSION, code_sha256
+
+_MOST_NAMED: Final = 5
+_TOO_LARGE: Final = frozenset({"E107", "E604"})
+
+
+class _PageData(msgspec.Struct):
+    language: str
+
+
+class _ComparisonPageData(_PageData):
+    command: str
+
+
+class ArchivedRun(StoredRun):
+    """A stored run whose files may say anything, whatever their checksums."""
+
+    def __init__(self, folder: Path, name: str = "", *, allow_large: bool = False) -> None:
+        """Raises UsageError for a damaged folder."""
+        super().__init__(folder)
+        self._name = name
+        self._allow_large = allow_large
+
+    @property
+    def is_live(self) -> bool:
+        """True if it has no trace hash."""
+        return self._summary.made_from.transport != "simulated"
+
+    @property
+    def other_build(self) -> str:
+        """The build of ipchain that made it; empty if that is this one."""
+        return "" if self._provenance.code_sha256 == code_sha256() else build_of(self._provenance)
+
+    def batch(self, settings: RunSettings) -> Batch:
+        """The work that repeats it. Raises UsageError and ScenarioError."""
+        for file, kind in ((FILE, _PageData), (ledgers.FILE, _PageData), (SHOWN, _ComparisonPageData)):
+            if file in self._provenance.files_sha256:
+                language_of(read_file(self._folder, file, msgspec.json.Decoder(kind).decode).language)
+        return super().batch(settings)
+
+    def _scenario(self) -> Scenario:
+        if not self._allow_large:
+            self._check_size()
+        scenario, summary = super()._scenario(), self._summary
+        if isinstance(summary, Summary):
+            fits = scenario.compare is None and summary.made_from.seed >= 0 and summary.live is None
+        else:
+            cells, seeds = summary.made_from.cells, summary.made_from.seeds
+            known = {cell.name for cell in scenario.compare.cells} if scenario.compare else set()
+            fits = bool(cells) and set(cells) <= known and min(seeds, default=-1) >= 0 and len(set(seeds)) == len(seeds)
+        if not fits:
+            raise DamagedRun(f"{self._folder} is damaged: its summary does not fit its scenario")
+        return scenario
+
+    def _check_size(self) -> None:
+        """Check both texts that may be played."""
+        summary, inputs = self._summary, read_inputs(self._folder)
+        runs = 1 if isinstance(summary, Summary) else len(summary.made_from.cells) * len(summary.made_from.seeds)
+        if runs > MOST_RUNS:
+            raise UsageError(f"{self._folder} has {runs:,} runs; more than {MOST_RUNS:,} need --allow-large")
+        for file, overrides in (("scenario.yaml", summary.made_from.overrides), ("scenario.resolved.yaml", ())):
+            try:
+                load_text(ScenarioText("archived", file, read_file(self._folder, file, bytes), inputs, overrides))
+            except ScenarioError as error:
+                for problem in (one for one in error.problems if one.code in _TOO_LARGE):
+                    raise UsageError(f"{self._folder / file}: {problem.message}; add --allow-large") from None
+
+    def outcome(self, folder: Path) -> tuple[Exit, list[str]]:
+        """Whether the repetition confirms this run, contradicts it or neither; and the result files that differ."""
+        new = ArchivedRun(folder)
+        was, now = self._provenance.files_sha256, new._provenance.files_sha256
+        data = (name for name in sorted(was.keys() & now.keys()) if name.endswith((".csv", ".jsonl")))
+        files = [] if self._findings() == new._findings() else ["summary.json"]
+        # Other code may write the same run in other words.
+        files = [] if self.other_build else files + [name for name in data if was[name] != now[name]]
+        if self._provenance.trace_sha256 == new._provenance.trace_sha256 and not files:
+            return Exit.HELD, files
+        is_open = self.other_build or {self._summary.ended, new._summary.ended} != {"completed"}
+        return Exit.NOT_TESTED if is_open else Exit.NOT_HELD, files
+
+    def _findings(self) -> msgspec.Struct:
+        """The summary without its neighbours in the folder of runs, and without the form its scenario was read in."""
+        summary = self._summary
+        origin = msgspec.structs.replace(summary.made_from, overrides=(), scenario_sha256="", resolved_sha256="")
+        neighbour = {"differs": None} if isinstance(summary, Summary) else {"beside": ""}
+        return msgspec.structs.replace(summary, made_from=origin, **neighbour)
+
+
+class Reproduction:
+    """The repetition of one archive: its work, and what has come of it."""
+
+    def __init__(self, name: str, runs: dict[str, ArchivedRun], settings: RunSettings) -> None:
+        self._name = name
+        self._live = [run for run, stored in runs.items() if stored.is_live]
+        self._other_builds = sorted({one.other_build for one in runs.values() if one.other_build and not one.is_live})
+        self._outcomes: list[Exit] = []
+        self._differences: list[str] = []
+        self.batches = [self._batch(run, stored, settings) for run, stored in runs.items() if not stored.is_live]
+        if not self.batches:
+            raise NothingToRun(f"{name} has no simulated run; unpack it to read what it has")
+
+    def _batch(self, run: str, stored: ArchivedRun, settings: RunSettings) -> Batch:
+        batch, command = stored.batch(settings), shlex.join(("ipchain", "run", self._name))
+        return Batch(
+            tuple((replace(one, scenario=self._name), scenario) for one, scenario in batch.runs),
+            tuple(replace(one, named=self._name, command=command) for one in batch.comparisons),
+            batch.settings,
+            partial(self._compare, run, stored),
+        )
+
+    def _compare(self, run: str, stored: ArchivedRun, folder: Path) -> list[str]:
+        lines = list(stored.compare(folder))
+        outcome, files = stored.outcome(folder)
+        self._outcomes.append(outcome)
+        if outcome is not Exit.HELD:
+            self._differences += [line for line in lines if line.startswith("Repeated")]
+        if files:
+            self._differences.append(f"  {run}: results differ from the new ones: {', '.join(files[:_MOST_NAMED])}")
+        return lines
+
+    @property
+    def code(self) -> Exit:
+        """Whether the runs repeated so far were reproduced."""
+        return strongest([Exit.HELD, *self._outcomes])
+
+    def conclusion(self) -> Iterator[str]:
+        """The last lines."""
+        yield from self._differences
+        if self._live:
+            yield f"Not repeated, because live runs have no trace hash: {', '.join(self._live)}."
+        for build in self._other_builds:
+            yield f"Another version made this archive: {build}. This is ipchain {VERSION}, code {code_sha256()[:12]}."
+        same, count = self._outcomes.count(Exit.HELD), len(self.batches)
+        what = "trace hash" if self._other_builds else "trace hash and results"
+        yield f"{'Reproduced' if same == count else 'NOT reproduced'} {self._name}: same {what} in {same} of {count}."
+
+
+@contextmanager
+def reproduction(name: str, settings: RunSettings, *, allow_large: bool) -> Iterator[Reproduction]:
+    """Unpack the archive for as long as the block lasts. Raises UsageError, ScenarioError and NothingToRun."""
+    with TemporaryDirectory(prefix="ipchain-") as temporary:
+        scratch = Path(temporary).resolve()
+        try:
+            folders = unpack(Path(name), scratch, allow_large=allow_large).items()
+            runs = {run: ArchivedRun(folder, f"{run} of {name}", allow_large=allow_large) for run, folder in folders}
+            planned = Reproduction(name, runs, settings)
+        except UsageError as error:
+            if str(scratch) not in str(error):
+                raise
+            raise UsageError(str(error).replace(str(scratch), name)) from error
+        yield planned

@@ -1,0 +1,1 @@
+"""One ZIP file with stored runs, their versions and a citation."""

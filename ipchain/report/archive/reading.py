@@ -1,0 +1,109 @@
+"""Unpack an archive that may come from a stranger.
+
+Only files that the manifest lists are read. Their names and sizes are checked first, and they become plain files, never
+links. `zipfile` reads no more of a stored or deflated file than its stated size.
+"""
+
+import hashlib
+import zipfile
+import zlib
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from ipchain.errors import UsageError
+from ipchain.report.archive.manifest import FORMAT, MANIFEST, MOST_BYTES, MOST_FILES, RUNS, Manifest, is_plain_path
+from ipchain.report.checksums import Damaged
+from ipchain.report.folder import PROVENANCE, on_this_computer
+from ipchain.scenario.yaml.problems import shortened
+
+_MOST_MANIFEST_BYTES: Final = 64 << 20
+_PIECE: Final = 1 << 20
+_NO_ZIP: Final = (zipfile.BadZipFile, zlib.error, NotImplementedError, EOFError, ValueError, OverflowError, OSError)
+_ENCRYPTED: Final = 0x61
+
+
+class _Schema(msgspec.Struct):
+    schema: str
+
+
+def unpack(path: Path, into: Path, *, allow_large: bool = False) -> dict[str, Path]:
+    """Verify and unpack into an empty folder; return the run folders by name. Raises UsageError and ComputerError."""
+    with path.open("rb") as file:
+        try:
+            with zipfile.ZipFile(file) as archive:
+                return _Reader(archive, path).unpack(into, allow_large=allow_large)
+        except _NO_ZIP as error:
+            raise Damaged(f"{path} is damaged or no ZIP file: {shortened(str(error))}; get it again") from None
+
+
+class _Reader:
+    def __init__(self, archive: zipfile.ZipFile, path: Path) -> None:
+        self._archive = archive
+        self._path = path
+        # An archive that was unpacked and packed again has a folder around its files.
+        manifests = (name for name in archive.namelist() if name.rpartition("/")[2] == MANIFEST)
+        manifest = min(manifests, key=len, default=None)
+        if manifest is None:
+            raise UsageError(f"{path} is no archive of ipchain: it has no {MANIFEST}; 'ipchain archive' makes one")
+        self._prefix = manifest.removesuffix(MANIFEST)
+
+    def unpack(self, into: Path, *, allow_large: bool) -> dict[str, Path]:
+        manifest = self._manifest()
+        members = {name: self._member(name) for name in manifest.files_sha256}
+        size_bytes = sum(member.file_size for member in members.values())
+        if not allow_large and (size_bytes > MOST_BYTES or len(members) > MOST_FILES):
+            raise UsageError(
+                f"{self._path} unpacks to {size_bytes >> 20:,} MiB in {len(members):,} files; more than "
+                f"{MOST_BYTES >> 20:,} MiB or {MOST_FILES:,} files need --allow-large"
+            )
+        for name, member in members.items():
+            if self._copy(member, into / name) != manifest.files_sha256[name]:
+                raise self._damaged(f"{name} is not the file that was archived")
+        return {name: into / RUNS / name for name in manifest.runs}
+
+    def _manifest(self) -> Manifest:
+        member = self._member(MANIFEST)
+        if member.file_size > _MOST_MANIFEST_BYTES:
+            raise self._damaged(f"{MANIFEST} is larger than {_MOST_MANIFEST_BYTES >> 20} MiB")
+        with self._archive.open(member) as packed:
+            raw = packed.read(_MOST_MANIFEST_BYTES)
+        try:
+            schema = msgspec.json.decode(raw, type=_Schema).schema
+            if schema != FORMAT:
+                raise UsageError(f"{self._path} has the format '{shortened(schema)}', not {FORMAT}; upgrade ipchain")
+            manifest = msgspec.json.decode(raw, type=Manifest)
+        except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
+            raise self._damaged(f"{MANIFEST} cannot be read: {error}") from None
+        for name in manifest.files_sha256:
+            if not is_plain_path(name):
+                raise self._damaged(f"'{shortened(name)}' is not the plain name of a file inside it")
+        for name in manifest.runs:
+            if f"{RUNS}/{name}/{PROVENANCE}" not in manifest.files_sha256:
+                raise self._damaged(f"it lacks the run '{shortened(name)}'")
+        return manifest
+
+    def _member(self, name: str) -> zipfile.ZipInfo:
+        try:
+            member = self._archive.getinfo(self._prefix + name)
+        except KeyError:
+            raise self._damaged(f"it lacks {name}") from None
+        if member.flag_bits & _ENCRYPTED or member.compress_type not in {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED}:
+            raise self._damaged(f"{name} is encrypted, or packed by an unusual method")
+        return member
+
+    def _copy(self, member: zipfile.ZipInfo, path: Path) -> str:
+        if path.exists() or any(folder.is_file() for folder in path.parents):
+            raise self._damaged(f"two of its files have the place of {member.filename}")
+        whole = hashlib.sha256()
+        with self._archive.open(member) as packed, on_this_computer(path, "another temporary folder with TMPDIR"):
+            path.parent.mkdir(parents=True, exist_ok=True)
+            with path.open("xb") as file:
+                while piece := packed.read(_PIECE):
+                    whole.update(piece)
+                    file.write(piece)
+        return whole.hexdigest()
+
+    def _damaged(self, why: str) -> Damaged:
+        return Damaged(f"{self._path} is damaged: {why}")
