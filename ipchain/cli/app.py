@@ -77,6 +77,13 @@ VERBS: Final = (
         "Exit codes: 0 done, 2 wrong usage, 4 disk problem or missing extra.",
     ),
     Verb(
+        "archive",
+        "ipchain.cli.archive:archive",
+        "Study",
+        "Pack runs into one file that others can cite and reproduce.",
+        "Exit codes: 0 done, 2 wrong usage or damaged run folder, 4 disk problem, 5 no run.",
+    ),
+    Verb(
         "validate",
         "ipchain.cli.validate:validate",
         "Study",

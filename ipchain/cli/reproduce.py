@@ -137,7 +137,10 @@ class Reproduction:
         batch, command = stored.batch(settings), shlex.join(("ipchain", "run", self._name))
         return Batch(
             tuple((replace(one, scenario=self._name), scenario) for one, scenario in batch.runs),
-            tuple(replace(one, named=self._name, command=command) for one in batch.comparisons),
+            tuple(
+                replace(one, named=self._name, command=command + " --allow-code" * one.scenario.has_code)
+                for one in batch.comparisons
+            ),
             batch.settings,
             partial(self._compare, run, stored),
         )

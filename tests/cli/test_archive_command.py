@@ -134,6 +134,19 @@ def test_a_wrong_archive_is_refused_before_anything_runs(home, tmp_path, changes
     assert [path.name for path in tmp_path.iterdir()] == ["a.zip"]
 
 
+def test_the_code_in_an_archive_runs_only_when_it_is_allowed(tmp_path):
+    mark = tmp_path / "ran"
+    (tmp_path / "mine.py").write_text(f"open({str(mark)!r}, 'w').close()\ndef size(events):\n    return len(events)\n")
+    write(tmp_path, own=HEALTHY + "plugins: {size: {metric: 'mine.py:size'}}\n")
+    assert ipchain("run", "own", "--allow-code", cwd=tmp_path).code == 0
+    mark.unlink()
+    (tmp_path / "mine.py").unlink()
+    assert ipchain("archive", "--out", "a.zip", cwd=tmp_path).code == 0
+    said = ipchain("run", "a.zip", cwd=tmp_path)
+    assert (said.code, "mine.py" in said.err, mark.exists()) == (2, True, False)
+    assert "Reproduced" in ipchain("run", "a.zip", "--allow-code", cwd=tmp_path).out
+
+
 def test_damage_and_size_are_named(home, tmp_path, monkeypatch):
     assert "not the file that was archived" in run_changed(home, tmp_path, {"README.md": b""}, resealed=False).err
     monkeypatch.setattr("ipchain.report.archive.reading.MOST_BYTES", 1000)
