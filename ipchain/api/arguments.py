@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from contextlib import suppress
 from fractions import Fraction
+from importlib.util import find_spec
 from typing import TypeVar
 
-from ipchain.errors import UsageError
+from ipchain.errors import ComputerError, UsageError
 
 Option = TypeVar("Option", bound=str)
 
@@ -34,6 +35,12 @@ def speed_factor(value: object) -> Fraction:
         if (speed := Fraction(str(value))) > 0:
             return speed
     raise UsageError(f"speed is a number above 0, or 'max'; {value!r} is not")
+
+
+def need_matplotlib() -> None:
+    """Raise ComputerError if it is not installed."""
+    if find_spec("matplotlib") is None:
+        raise ComputerError("plots need Matplotlib, which is not installed: pip install 'ipchain[plot]'")
 
 
 def one_of(value: Option, what: str, options: Sequence[Option]) -> Option:

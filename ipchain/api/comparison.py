@@ -12,16 +12,17 @@ from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
 from pathlib import Path
-from typing import Final, Literal, get_args
+from typing import TYPE_CHECKING, Final, Literal, get_args
 
 from markupsafe import Markup
 
-from ipchain.api.arguments import one_of, whole_number
+from ipchain.api.arguments import need_matplotlib, one_of, whole_number
 from ipchain.api.comparison_tables import Baseline, difference_table, summary_table
 from ipchain.api.handover import Handed, Several
 from ipchain.api.notebook_html import rendered
 from ipchain.api.play import Playable, asked_of
 from ipchain.api.scenario import Scenario
+from ipchain.api.sweep import settings_of
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment import comparison as experiment
@@ -39,12 +40,15 @@ from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.comparison.tables import expectations_table, runs_table
 from ipchain.report.comparison.wording import verdict_word
 
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
+
 Watching = bool | Callable[[Standing], None] | None
 """True prints progress; a function is called after every run."""
 
 _NAMES: Final = (
     *("answer", "baseline", "cells", "difference", "ended", "expectations", "figures", "left_over", "made", "ok"),
-    *("runs", "scenario", "seeds", "summary", "verdict", "verdict_of"),
+    *("plot", "runs", "scenario", "seeds", "summary", "verdict", "verdict_of"),
 )
 
 
@@ -189,6 +193,28 @@ class Comparison:
         if not paired:
             raise UsageError("the cells share their seeds, so only paired differences are offered: paired=True")
         return Table(difference_table(self._made, figure, Baseline(self._made, baseline)))
+
+    def plot(
+        self,
+        figure: str = "",
+        *,
+        kind: Literal["lines", "distribution"] = "lines",
+        x: str = "",
+        line: str = "",
+        log: bool = False,
+    ) -> "Figure":
+        """Plot a figure, by default the first compared one: means with intervals, or its distribution over the seeds.
+
+        `x` and `line` name settings that vary, such as `offices` or `network.delay`; the others get panels. `log` makes
+        the figure's axis logarithmic. Raises UsageError, and ComputerError without Matplotlib.
+        """
+        need_matplotlib()
+        from ipchain.api.plots.of_comparison import plot_comparison  # noqa: PLC0415 - an optional dependency
+
+        summary = self.summary(figure or self._made.comparing.figures[0].name)
+        settings = settings_of(self._made.scenario, self._made.cells)
+        kind = one_of(kind, "kind", ("lines", "distribution"))
+        return plot_comparison(summary, self.runs, settings, kind, x, line, log=log)
 
     def __repr__(self) -> str:
         made = f"{len(self.cells)} cells, {len(self.seeds)} seeds, {len(self._made.runs)} runs"

@@ -5,7 +5,7 @@ Both work while an event loop runs, as in a notebook. `arun` uses a worker threa
 
 import asyncio
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from datetime import UTC, datetime
 from fractions import Fraction
@@ -26,8 +26,8 @@ from ipchain.report import progress as progress_shown
 from ipchain.report.provenance import Making
 from ipchain.scenario import model
 
-Playable = Scenario | model.Scenario | str | Path
-"""A scenario that was loaded, or the path or shipped name of one."""
+Playable = Scenario | model.Scenario | str | Path | Mapping[str, object]
+"""A scenario that was loaded, or whatever `load` takes."""
 
 Speed = Fraction | float | Literal["max"]
 """How fast a live run is played."""

@@ -7,11 +7,12 @@ r.answer, r.verdict, r.expectations, r.metrics["time_to_final"].p95, r.right("au
 from collections.abc import Iterator, Mapping
 from functools import cached_property
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final, Literal
 
 import msgspec
 from markupsafe import Markup, escape
 
+from ipchain.api.arguments import need_matplotlib, one_of
 from ipchain.api.errors import DoesNotHold, NoSuchName
 from ipchain.api.governance import Governance
 from ipchain.api.ledger import Ledger
@@ -52,6 +53,9 @@ from ipchain.report.visible_text import visible_text
 from ipchain.scenario.writer import resolved
 from ipchain.sentences.catalogue import Language, language_of, or_english
 from ipchain.trace import Trace
+
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
 
 
 class Page:
@@ -180,6 +184,7 @@ _NAMES: Final = (
         "ok",
         "parts",
         "path",
+        "plot",
         "provenance",
         "report",
         "requests",
@@ -410,6 +415,19 @@ class Result:
             return Page(ledgers_page(data, language, reader, None), language)
         language = language_of(lang) if lang else self._dossier.language
         return Page(page(self._dossier, language, reader), language)
+
+    def plot(self, kind: Literal["timeline", "distribution"] = "timeline", *, by: str | None = None) -> "Figure":
+        """Plot each request's time to final: over the run, with its faults, or as a distribution.
+
+        `by` is a column of `requests`, such as `verb`, or "" for one series. Raises UsageError, and ComputerError
+        without Matplotlib.
+        """
+        need_matplotlib()
+        from ipchain.api.plots.of_run import plot_run  # noqa: PLC0415 - an optional dependency
+
+        requests, end = self.requests, self.ended_at_us
+        faults = [(one.began_us, one.ended_us or end) for one in self._story.faults if one.began_us is not None]
+        return plot_run(requests, faults, end, one_of(kind, "kind", ("timeline", "distribution")), by)
 
     @property
     def path(self) -> Path | None:

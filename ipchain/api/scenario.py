@@ -3,7 +3,7 @@
     s = ipchain.load("cable-cut")
     s.set("network.loss", "1 %").set("seed", 7)
 
-It is immutable: `set` and `with_seeds` return a copy. `set` takes the keys and values of `--set`.
+It is immutable: `set`, `sweep` and `with_seeds` return a copy. `set` takes the keys and values of `--set`.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -11,17 +11,20 @@ from dataclasses import replace
 from numbers import Number
 from os import fspath
 from pathlib import Path
+from textwrap import dedent
 
 from markupsafe import Markup
 
 from ipchain.api.arguments import native, whole_number
 from ipchain.api.handover import Handed, Handover, Several
 from ipchain.api.notebook_html import rendered
+from ipchain.api.scenario_data import data_of, one_line, yaml_of
+from ipchain.api.sweep import sweep_overrides
 from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.scenario import model
 from ipchain.scenario.explain import explain_scenario
-from ipchain.scenario.files import CodeAccess, ScenarioText, find
+from ipchain.scenario.files import IN_CODE, CodeAccess, Found, ScenarioText, find, in_code
 from ipchain.scenario.loader import cell_of, cells_of, load_text, text_of
 from ipchain.scenario.loader import load as load_value
 from ipchain.scenario.parts import models_of
@@ -33,7 +36,7 @@ Plain = str | int | float | bool
 
 _NAMES = (
     *("cells", "compares", "description", "duration_us", "explain", "name", "offices", "overrides", "path"),
-    *("resolved", "seed", "seeds", "set", "tags", "title", "to_yaml", "value", "with_seeds"),
+    *("resolved", "seed", "seeds", "set", "sweep", "tags", "title", "to_yaml", "value", "with_seeds"),
 )
 
 
@@ -159,6 +162,33 @@ class Scenario:
             changed = replace(changed, seed=self._value.seed)
         return Scenario(changed, allow_large=self._allow_large, seeds=self._seeds)
 
+    def sweep(
+        self,
+        values: Mapping[str, Iterable[object]] | None = None,
+        *,
+        seeds: Iterable[int] | None = None,
+        metrics: Sequence[str] = (),
+    ) -> "Scenario":
+        """A comparison with a cell for each combination: `sweep({"offices": [4, 7], "network.loss": ["0 %", "1 %"]})`.
+
+        The paths are those of `set`. Without any, there is one cell. `seeds` are 1 to 30 by default, and `metrics` are
+        the figures that the comparison's answer is about. Raises UsageError and ScenarioError.
+        """
+        if self._value.cell:
+            raise UsageError("this is one cell of a comparison; sweep the comparison")
+        if not values and not self.compares:
+            values = {"built_in": ["on" if self._value.built_in else "off"]}
+        overrides = list(sweep_overrides(self._value, values or {}))
+        chosen = self._seeds if seeds is None else _seeds_of(seeds)
+        if chosen:
+            is_range = chosen == tuple(range(chosen[0], chosen[0] + len(chosen)))
+            overrides.append(f"compare.seeds={f'{chosen[0]}-{chosen[-1]}' if is_range else list(chosen)}")
+        if metrics:
+            overrides.append(f"compare.metrics={one_line(data_of([metrics] if isinstance(metrics, str) else metrics))}")
+        text = text_of(self._value, allow_large=self._allow_large)
+        changed = _read(replace(text, overrides=(*text.overrides, *overrides)))
+        return Scenario(replace(changed, seed=self._value.seed), allow_large=self._allow_large)
+
     def with_seeds(self, seeds: Iterable[int]) -> "Scenario":
         """The comparison with these seeds in every cell, in their order and without repeats.
 
@@ -166,12 +196,7 @@ class Scenario:
         """
         if not self.compares:
             raise UsageError(f"'{self.name}' compares nothing, so it has one seed: ipchain.run(s, seed=7)")
-        if not isinstance(native(seeds), Iterable):
-            raise UsageError(f"with_seeds takes several seeds, such as range(1, 31); {seeds!r} is not")
-        chosen = tuple(dict.fromkeys(whole_number(seed, "a seed", 0) for seed in seeds))
-        if not chosen:
-            raise UsageError("a seed is a whole number from 0; none was given")
-        return Scenario(self._value, allow_large=self._allow_large, seeds=chosen)
+        return Scenario(self._value, allow_large=self._allow_large, seeds=_seeds_of(seeds, "with_seeds"))
 
     # ---- how it shows itself -----------------------------------------------------------------------
 
@@ -190,7 +215,7 @@ class Scenario:
 
 
 def load(
-    name_or_path: str | Path,
+    name_or_path: str | Path | Mapping[str, object],
     *,
     seed: int | None = None,
     overrides: Sequence[str] = (),
@@ -203,7 +228,7 @@ def load(
     loads: Several = (),
     delays: Several = (),
 ) -> Scenario:
-    """The scenario of that path, or the shipped one of that name.
+    """The scenario of that path or shipped name, or one written as a dictionary or as lines of YAML.
 
     `seed` replaces the file's seed; `overrides` are `path=value`, as `--set` gives them; `allow_large` lifts the caps
     on size. Raises ScenarioError with every problem, UsageError where there is no such file, ComputerError where it
@@ -216,9 +241,26 @@ def load(
     overrides = [str(one) for one in ([overrides] if isinstance(overrides, str) else overrides)]
     handover = Handover(Handed(models, checks, metrics, governance, loads, delays))
     code = handover.access(CodeAccess(allows_all=allow_code is True))
-    path, overrides = str(fspath(name_or_path)), [*handover.overrides, *overrides]
+    path, overrides = _found(name_or_path), [*handover.overrides, *overrides]
     value = load_value(path, seed=seed, overrides=overrides, allow_large=allow_large, code=code)
     return _with_overrides(Scenario(value, allow_large=allow_large), handover.replacements(value), code)
+
+
+def _found(given: str | Path | Mapping[str, object]) -> Found:
+    if isinstance(given, Mapping):
+        given = yaml_of(given)
+    if isinstance(given, str) and ("\n" in given.strip() or given.lstrip().startswith("{ipchain:")):
+        return in_code(dedent(given).encode(errors="surrogatepass"))
+    return find(str(fspath(given)))
+
+
+def _seeds_of(seeds: Iterable[int], taker: str = "'seeds'") -> tuple[int, ...]:
+    if not isinstance(native(seeds), Iterable):
+        raise UsageError(f"{taker} takes several seeds, such as range(1, 31); {seeds!r} is not")
+    chosen = tuple(dict.fromkeys(whole_number(seed, "a seed", 0) for seed in seeds))
+    if not chosen:
+        raise UsageError("a seed is a whole number from 0; none was given")
+    return chosen
 
 
 def with_handed(scenario: Scenario, handed: Handed, *, allow_code: bool) -> Scenario:
@@ -249,9 +291,10 @@ def _read(text: ScenarioText) -> model.Scenario:
     try:
         return load_text(text)
     except ScenarioError:
-        if not _is_unchanged(text):
+        if text.path != IN_CODE and not _is_unchanged(text):
             raise
-        return load_value(text.path, overrides=text.overrides, allow_large=text.allow_large, code=text.code)
+        found = in_code(text.source) if text.path == IN_CODE else text.path
+        return load_value(found, overrides=text.overrides, allow_large=text.allow_large, code=text.code)
 
 
 def _is_unchanged(text: ScenarioText) -> bool:

@@ -17,7 +17,7 @@ from ipchain.node.control_client import ControlClient, Listener, OfficeGone, Req
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.presence import is_present
 from ipchain.node.storage.disk import check_access
-from ipchain.scenario.offices import INVENTED_CODES, known_codes, unknown_office
+from ipchain.scenario.offices import ALL_INVENTED_CODES, known_codes, unknown_office
 from ipchain.scenario.parsed import ProblemReport
 from ipchain.scenario.yaml.problems import Position, Problem, Source
 from ipchain.scenario.yaml.values import InvalidValue
@@ -37,7 +37,7 @@ Data = Annotated[Path | None, flag("--data", help="Its data; 'data' in its folde
 
 def office_code(text: str) -> OfficeId:
     """A known office code. Raises UsageError with the same advice as for a scenario file."""
-    if text not in (*known_codes(), *INVENTED_CODES):
+    if text not in (*known_codes(), *ALL_INVENTED_CODES):
         report = ProblemReport()
         unknown_office(text, Position(Source.of("command line", text), 1, 1), report)
         raise mistyped(report.problems[0])

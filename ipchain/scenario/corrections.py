@@ -28,7 +28,7 @@ from ipchain.scenario.expectations import bound_of
 from ipchain.scenario.figures import term_text
 from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.scenario.model import DEFAULT_CALENDAR
-from ipchain.scenario.offices import INVENTED_CODES, known_codes, offices_called
+from ipchain.scenario.offices import ALL_INVENTED_CODES, known_codes, offices_called
 from ipchain.scenario.parsed import ProblemReport
 from ipchain.scenario.reader import NOTE_PREFIX
 from ipchain.scenario.scalars import SCALARS
@@ -215,9 +215,9 @@ class _Corrector:
         plain = _plain(text)
         if plain.lower() in roles or ("leader" in roles and plain.lower().startswith("random")):
             return plain.lower()
-        if plain.upper() in known_codes() or plain.upper() in INVENTED_CODES:
+        if plain.upper() in known_codes() or plain.upper() in ALL_INVENTED_CODES:
             return plain.upper()
-        invented = self._offices.get(text.casefold(), set()).intersection(INVENTED_CODES)
+        invented = self._offices.get(text.casefold(), set()).intersection(ALL_INVENTED_CODES)
         called = invented.union(offices_called(text), offices_called(plain))
         # `the U.S.`, `UK IPO`
         bare = re.sub(r"(?i)\Athe +", "", plain).replace(".", "")

@@ -34,7 +34,7 @@ from ipchain.scenario.binding import (
     write_value,
 )
 from ipchain.scenario.network import link_key
-from ipchain.scenario.offices import INVENTED_CODES
+from ipchain.scenario.offices import ALL_INVENTED_CODES
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Random, Slowing
 from ipchain.scenario.steps import KEY_ROLE, ON_LEDGER, REACHES, Reaches, with_ids
@@ -441,7 +441,7 @@ def _check_skew(_fields: Fields, block: ParsedMapping, context: Context) -> None
 
 
 def _check_byzantine(fields: Fields, block: ParsedMapping, context: Context) -> None:
-    if "office" in fields and fields["office"] not in INVENTED_CODES:
+    if "office" in fields and fields["office"] not in ALL_INVENTED_CODES:
         said = f"{fields['office']} is a real office, and no real office is shown lying"
         context.report.add("E605", block.fields["office"].spot, said, "let an invented one lie: QM to QY are free")
 
@@ -454,7 +454,7 @@ def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None
         said = "'signers' is about lying relayers"
         context.report.add("E209", block.key_positions["signers"], said, "write 'what: lying', or take it away")
     for leaf in block.items("signers"):
-        if isinstance(leaf, Leaf) and leaf.text not in INVENTED_CODES:
+        if isinstance(leaf, Leaf) and leaf.text not in ALL_INVENTED_CODES:
             said = f"{leaf.text} is a real office, and no real office is shown lying"
             context.report.add("E605", leaf.spot, said, "let an invented one lie, or let its key be stolen")
 

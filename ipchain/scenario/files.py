@@ -145,6 +145,15 @@ def find(name_or_path: str | Path) -> Found:
     raise UsageError(f"there is no {what} '{shortened(wanted)}'; {hint}")
 
 
+IN_CODE: Final = "scenario.yaml"
+"""The path of a scenario that a program wrote. Its run folder keeps it under this name."""
+
+
+def in_code(raw: bytes) -> Found:
+    """A scenario without a file. It refers to files in the working folder."""
+    return Found(short_name(IN_CODE), IN_CODE, raw, _beside(Path()), _folders_beside(Path()))
+
+
 def short_name(file_name: str) -> str:
     """`cable-cut` for `cable-cut.ipchain.yaml`."""
     for suffix in (SUFFIX, ".yaml", ".yml", ".json"):

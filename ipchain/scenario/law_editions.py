@@ -22,7 +22,7 @@ from ipchain.rights.law import law_in
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.scenario.files import shipped
 from ipchain.scenario.office_law import LAW_KEYS, legal_profile
-from ipchain.scenario.offices import INVENTED_CODES, known_codes, law_tree
+from ipchain.scenario.offices import ALL_INVENTED_CODES, known_codes, law_tree
 from ipchain.scenario.yaml.forms import FACT_KEYS, form
 from ipchain.scenario.yaml.guard import MOST_DEPTH
 from ipchain.scenario.yaml.problems import Problem, ScenarioError, shortened
@@ -145,7 +145,7 @@ def _facts(law: str, office: OfficeId) -> Facts:
 
 
 def _name(office: OfficeId) -> str:
-    return INVENTED if office in INVENTED_CODES else office
+    return INVENTED if office in ALL_INVENTED_CODES else office
 
 
 @cache

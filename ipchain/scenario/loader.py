@@ -55,6 +55,7 @@ from ipchain.scenario.ledgers import Ledger, block_time_us, check_links, parse_l
 from ipchain.scenario.limits import check_caps
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import parse_network_settings
+from ipchain.scenario.office_count import with_counted_offices
 from ipchain.scenario.offices import check_courts, parse_offices, parties_of
 from ipchain.scenario.overrides import extended, overridden
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
@@ -78,7 +79,7 @@ _LAW_LINE = re.compile(rb"^law: (.*)\n", re.MULTILINE)
 
 
 def load(
-    name_or_path: str | Path,
+    name_or_path: str | Path | Found,
     *,
     seed: int | None = None,
     overrides: Sequence[str] = (),
@@ -98,10 +99,15 @@ def load(
 
 
 def examine(
-    name_or_path: str | Path, *, overrides: Sequence[str] = (), allow_large: bool = False, code: CodeAccess = NO_CODE
+    name_or_path: str | Path | Found,
+    *,
+    overrides: Sequence[str] = (),
+    allow_large: bool = False,
+    code: CodeAccess = NO_CODE,
 ) -> tuple[Scenario | None, tuple[Problem, ...]]:
     """Like `load`, with the problems as values, advice included. The scenario is None if one of them is an error."""
-    return _examined(with_code(find(name_or_path), code, overrides), tuple(overrides), allow_large=allow_large)
+    found = name_or_path if isinstance(name_or_path, Found) else find(name_or_path)
+    return _examined(with_code(found, code, overrides), tuple(overrides), allow_large=allow_large)
 
 
 def parse(
@@ -208,7 +214,7 @@ def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport, *, al
         tree = _with_base(tree, found, report, allow_large=allow_large)
     # Without its base, a file would only get misleading errors about missing keys.
     tree = corrected(overridden(tree, overrides, report), report) if tree is not None else None
-    return with_plugins(tree, found, report) if isinstance(tree, MapNode) else tree
+    return with_plugins(with_counted_offices(tree), found, report) if isinstance(tree, MapNode) else tree
 
 
 def _compared(

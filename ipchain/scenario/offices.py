@@ -13,6 +13,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
+from string import ascii_uppercase, digits
 from typing import Final
 
 from ipchain.errors import UsageError
@@ -23,6 +24,7 @@ from ipchain.rights.legal_profile import (
 from ipchain.scenario.files import shipped
 from ipchain.scenario.office_law import LAW_KEYS, legal_profile
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row
+from ipchain.scenario.scalars import MOST_COUNTED_OFFICES
 from ipchain.scenario.yaml.forms import Form, form, listed
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.suggestions import listed as joined
@@ -69,6 +71,12 @@ LANGUAGES: Final = ("en", "fr", "es", "ru", "ar", "zh")
 REGIONS: Final = ("africa", "asia", "europe", "latin-america", "north-america", "oceania", "international")
 
 INVENTED_CODES: Final = tuple(OfficeId(f"Q{letter}") for letter in "MNOPQRSTUVWXY")
+
+ALL_INVENTED_CODES: Final = (
+    *INVENTED_CODES,
+    *(OfficeId(f"{letter}{digit}") for letter in ascii_uppercase for digit in digits),
+)[:MOST_COUNTED_OFFICES]
+"""Further invented offices have a letter and a digit, which no real office has."""
 
 _HEAD_KEYS: Final = (
     "code", "name", "names", "machine_made", "known_as", "city", "latitude", "longitude", "time_zone", "region",
@@ -136,9 +144,9 @@ def invented_profile(
 ) -> OfficeProfile:
     """An office that does not exist, in the city of one that does, with the generic law of `nodes/invented.yaml`.
 
-    Every legal value of it is marked unverified. Raises UsageError unless the code is one of `INVENTED_CODES`.
+    Every legal value of it is marked unverified. Raises UsageError unless the code is in `ALL_INVENTED_CODES`.
     """
-    if code not in INVENTED_CODES:
+    if code not in ALL_INVENTED_CODES:
         raise UsageError(f"'{shortened(code)}' is no code for an invented office; those are QM to QY")
     neighbour = load_profile(near)
     return replace(
@@ -248,14 +256,14 @@ def parse_offices(top: ParsedMapping, report: ProblemReport) -> tuple[OfficeProf
     found = top.fields.get("offices")
     profiles: dict[OfficeId, OfficeProfile] = {}
     if isinstance(found, Row):
-        invented = [item for item in found.items if isinstance(item, Leaf) and item.text in INVENTED_CODES]
+        invented = [item for item in found.items if isinstance(item, Leaf) and item.text in ALL_INVENTED_CODES]
         if invented:
             _want_names(invented, report)
         for item in found.items:
             if isinstance(item, Leaf):
                 if item.text in profiles:
                     report.add("E408", item.spot, f"the office '{item.text}' stands twice", "take one of the two away")
-                elif item.text not in INVENTED_CODES and (profile := _listed(item.text, item.spot, report)):
+                elif item.text not in ALL_INVENTED_CODES and (profile := _listed(item.text, item.spot, report)):
                     profiles[profile.code] = profile
     elif isinstance(found, ParsedMapping):
         for code, details in found.fields.items():
@@ -334,7 +342,7 @@ def _detailed(code: str, spot: Position, details: ParsedMapping, report: Problem
     if weight == 0:
         report.add("E302", details.fields["weight"].spot, "an office has a weight of at least 1", "write 1 or more")
     review_us: Micros = details.get("review", int) or 0
-    if code not in INVENTED_CODES:
+    if code not in ALL_INVENTED_CODES:
         if profile := _listed(code, spot, report):
             for key in ("name", "near", "role"):
                 if key in details.key_positions:

@@ -24,7 +24,7 @@ from ipchain.scenario.expectations import ANY_GUARANTEE, NEVER
 from ipchain.scenario.lexicon import is_later
 from ipchain.scenario.limits import LONGEST_RUN_US, MOST_FAULTS, MOST_REQUESTS, MOST_STEPS
 from ipchain.scenario.metric_words import ANY_METRIC, STATS
-from ipchain.scenario.offices import INVENTED_CODES, known_codes
+from ipchain.scenario.offices import ALL_INVENTED_CODES, MOST_OFFICES, known_codes
 from ipchain.scenario.scalars import SCALARS
 from ipchain.scenario.top_level import TOP
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO, MOST_DEPTH, SCENARIO
@@ -141,6 +141,7 @@ def _limits() -> Iterator[str]:
 
 Of | At most | With `--allow-large`
 ---|---|---
+offices | {MOST_OFFICES} | {len(ALL_INVENTED_CODES)}
 steps | {MOST_STEPS:,} | any
 faults, written or drawn | {MOST_FAULTS:,} | any
 requests of `load` | {MOST_REQUESTS:,} | any
@@ -150,6 +151,6 @@ runs of a comparison | {MOST_RUNS:,} | {MOST_SEEDS:,} per cell
 file size | {SCENARIO.size_bytes >> 20} MiB | {LARGE_SCENARIO.size_bytes >> 20} MiB
 keys, values and brackets | {SCENARIO.events:,} | {LARGE_SCENARIO.events:,}
 
-There are codes for {len(known_codes())} real and {len(INVENTED_CODES)} invented offices.
+There are codes for {len(known_codes())} real and {len(ALL_INVENTED_CODES)} invented offices.
 A text has at most {LONGEST_TEXT:,} characters, a name {LONGEST_NAME}, and a file {MOST_DEPTH} levels of nesting.
 """

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from ipchain.names import OfficeId
 from ipchain.rights.actions import VERBS
-from ipchain.scenario.offices import known_codes, names_of, unknown_office
+from ipchain.scenario.offices import ALL_INVENTED_CODES, known_codes, names_of, unknown_office
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Value, leaves
 from ipchain.scenario.scalars import Moment
 from ipchain.scenario.yaml.problems import MOST_PROBLEMS, Position, shortened
@@ -74,7 +74,7 @@ def _office(leaf: Leaf, offices: tuple[OfficeId, ...], report: ProblemReport) ->
 
 
 def _check_code(code: str, spot: Position, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
-    if code in known_codes() or (len(code) == 2 and code.startswith("Q")):
+    if code in known_codes() or code in ALL_INVENTED_CODES or (len(code) == 2 and code.startswith("Q")):
         if offices:
             report.add("E401", spot, f"{code} takes no part in this scenario", f"offices here: {listed(offices)}")
         return

@@ -25,7 +25,7 @@ ScalarName = Literal[
     "concerned-office",
     "party", "right", "new-right", "step", "fault", "moment-name", "ledger", "link",
     "spread", "slowing", "bound", "how-often", "axis-cell", "metric-name", "path", "seeds", "selection",
-    "drift", "shift", "wanted-offices", "law", "identifier", "code",
+    "drift", "shift", "wanted-offices", "law", "office-count", "identifier", "code",
 ]  # fmt: skip
 """The kinds of single value."""
 
@@ -78,6 +78,20 @@ def nice_class(text: str) -> int | InvalidValue:
     number = values.whole(text)
     if isinstance(number, int) and not 1 <= number <= 45:
         return InvalidValue("E302", f"there is no Nice class {number}", "classes go from 1 to 45")
+    return number
+
+
+MOST_COUNTED_OFFICES: Final = 256
+
+
+def office_count(text: str) -> int | InvalidValue:
+    """How many invented offices take part."""
+    number = values.whole(text)
+    if isinstance(number, InvalidValue):
+        said = f"'{shortened(text)}' is neither a list of offices nor their number"
+        return InvalidValue("E206", said, "write 'offices: [EM, JP]' or 'offices: 4'")
+    if not 1 <= number <= MOST_COUNTED_OFFICES:
+        return InvalidValue("E302", f"there cannot be {number:,} offices", f"write 1 to {MOST_COUNTED_OFFICES}")
     return number
 
 
@@ -251,7 +265,7 @@ def metric_name(text: str) -> str | InvalidValue:
 _TIME: Final = r"^\s*(\d+(\.\d+)?\s*(us|ms|s|min|h|days?)\s*)+$"
 _TERM: Final = r"^\s*(\d+\s*(days?|months?|years?)\s*)+$"
 _NAME: Final = r"^[A-Za-z0-9][A-Za-z0-9-]{0,63}$"
-_CODE: Final = r"^[A-Z]{2}$"
+_CODE: Final = r"^[A-Z][A-Z0-9]$"
 
 SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
     {
@@ -284,8 +298,9 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "format-version": ScalarKind(format_version, "1", r"^1$"),
         "nice-class": ScalarKind(nice_class, "a Nice class, 1 to 45", r"^([1-9]|[1-3]\d|4[0-5])$"),
         "office": ScalarKind(as_written, "the code of an office, such as EM", _CODE),
-        "office-or-all": ScalarKind(as_written, "all, or the code of an office", r"^(all|[A-Z]{2})$"),
-        "office-or-any": ScalarKind(as_written, "any, or the code of an office", r"^(any|[A-Z]{2})$"),
+        "office-count": ScalarKind(office_count, "a number of invented offices, such as 100", r"^\d+$"),
+        "office-or-all": ScalarKind(as_written, "all, or the code of an office", r"^(all|[A-Z][A-Z0-9])$"),
+        "office-or-any": ScalarKind(as_written, "any, or the code of an office", r"^(any|[A-Z][A-Z0-9])$"),
         "home-office": ScalarKind(as_written, "the code of an office, such as EM", _CODE),
         "concerned-office": ScalarKind(as_written, "the code of an office, such as EM", _CODE),
         "party": ScalarKind(as_written, "the name of a party of this file", _NAME),

@@ -124,8 +124,8 @@ TOP: Final = Group(
         PLUGINS,
         Key(
             "offices",
-            ByForm(items=Items(Scalar("office")), group=Keyed(Scalar("office"), OFFICE)),
-            "who takes part: codes of WIPO ST.3, or codes with details",
+            ByForm(single=Scalar("office-count"), items=Items(Scalar("office")), group=Keyed(Scalar("office"), OFFICE)),
+            "who takes part: codes of WIPO ST.3, codes with details, or a number of invented offices",
             required=True,
         ),
         Key(

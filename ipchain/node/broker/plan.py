@@ -51,7 +51,7 @@ class Plan:
                 "use 1 to 40 small letters, digits and hyphens, for example offices-2027"
             )
         for office in self.offices:
-            invariant(re.fullmatch(r"[A-Z]{2}", office) is not None, "broker.office-code", office=office)
+            invariant(re.fullmatch(r"[A-Z][A-Z0-9]", office) is not None, "broker.office-code", office=office)
         if not self.secured and not is_loopback(self.address):
             raise UsageError(
                 f"a broker without certificates would be open to everybody who reaches {self.address}; "

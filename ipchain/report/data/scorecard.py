@@ -26,7 +26,7 @@ from ipchain.names import SECOND
 from ipchain.report.data.governance import Governance
 from ipchain.report.data.power import PowerShown
 from ipchain.scenario.expectations import Always, Outcome
-from ipchain.scenario.offices import INVENTED_CODES, known_codes
+from ipchain.scenario.offices import ALL_INVENTED_CODES, known_codes
 from ipchain.trace import CertificateChecked, CertificateIssued, EntryExecuted, StepDecided
 
 Stream = Literal["regulation", "governance", "technical-standards", "use-cases"]
@@ -248,7 +248,7 @@ def _schema_valid(seen: Seen) -> Judged:
 def _office_codes(seen: Seen) -> Judged:
     """Codes of ST.3, or those the scenario format keeps free for invented offices."""
     codes = [office.code for office in seen.result.scenario.offices]
-    known = {*known_codes(), *INVENTED_CODES}
+    known = {*known_codes(), *ALL_INVENTED_CODES}
     return _part(sum(code in known for code in codes), len(codes))
 
 

@@ -1,0 +1,105 @@
+"""Python values as the text of a scenario, and the text of a scenario as Python values."""
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date, timedelta
+from decimal import Decimal
+from numbers import Number
+from pathlib import PurePath
+from typing import Final, TypeAlias
+
+from ipchain.api.arguments import native
+from ipchain.errors import UsageError
+from ipchain.scenario import model
+from ipchain.scenario.corrections import corrected
+from ipchain.scenario.figures import span_text
+from ipchain.scenario.overrides import extended, overridden
+from ipchain.scenario.parsed import ProblemReport
+from ipchain.scenario.repair import repaired_tree
+from ipchain.scenario.yaml.guard import MOST_DEPTH
+from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.writing import quoted
+
+Data: TypeAlias = str | list["Data"] | dict[str, "Data"]
+"""All single values are text, as in a scenario file."""
+
+_DEFAULTS: Final = {"ipchain": 1, "title": "A scenario written in Python"}
+
+
+def data_of(value: object, depth: int = 0) -> Data:
+    """The value with all its parts as text. A key whose value is None is left out. Raises UsageError."""
+    if depth > MOST_DEPTH:
+        raise UsageError(f"this value is nested more than {MOST_DEPTH} levels deep, or contains itself")
+    match value := native(value):
+        case bool():
+            return "yes" if value else "no"
+        case float():
+            return str(int(value)) if value.is_integer() else format(Decimal(str(value)), "f")
+        case timedelta():
+            return span_text(value // timedelta(microseconds=1))
+        case PurePath():
+            return value.as_posix()
+        case str() | Number() | date():
+            return str(value)
+        case Mapping():
+            return {str(key): data_of(one, depth + 1) for key, one in value.items() if one is not None}
+        case set() | frozenset():
+            return sorted((data_of(one, depth + 1) for one in value), key=str)
+        case Iterable() if not isinstance(value, bytes):
+            return [data_of(one, depth + 1) for one in value]
+        case _:
+            raise UsageError(f"{value!r} is no value of a scenario; write a number, a list, or text such as '30 s'")
+
+
+def one_line(data: Data) -> str:
+    """YAML in brackets and braces. Text stays text, whatever signs it has."""
+    if isinstance(data, dict):
+        return f"{{{', '.join(f'{one_line(key)}: {one_line(one)}' for key, one in data.items())}}}"
+    if isinstance(data, list):
+        return f"[{', '.join(map(one_line, data))}]"
+    # YAML takes these for line breaks.
+    return re.sub("[\x85\u2028\u2029]", lambda found: json.dumps(found[0])[1:-1], quoted(data, in_flow=True))
+
+
+def yaml_of(scenario: Mapping[str, object]) -> str:
+    """A scenario file with these keys. `ipchain` and `title` have defaults. Raises UsageError."""
+    data = data_of({**({"ipchain": 1} if "extends" in scenario else _DEFAULTS), **scenario})
+    assert isinstance(data, dict)
+    return "".join(f"{line}\n" for key, value in data.items() for line in _lines(one_line(key), value))
+
+
+def _lines(key: str, value: Data) -> Iterator[str]:
+    """One line for each entry, so that an error shows only its own."""
+    if isinstance(value, dict) and value:
+        yield f"{key}:"
+        yield from (f"  {one_line(name)}: {one_line(one)}" for name, one in value.items())
+    elif isinstance(value, list) and any(isinstance(one, dict) for one in value):
+        yield f"{key}:"
+        yield from (f"  - {one_line(one)}" for one in value)
+    else:
+        yield f"{key}: {one_line(value)}"
+
+
+def written(scenario: model.Scenario, more: tuple[str, ...] = ()) -> tuple[dict[str, Data], ProblemReport]:
+    """What the scenario states, with its base, its overrides and `more` of them; and the problems of these."""
+    report = ProblemReport()
+    tree = repaired_tree(scenario.source, scenario.path, allow_large=True)[0]
+    assert isinstance(tree, MapNode)
+    if isinstance(named := tree.get("extends"), ScalarNode):
+        base = repaired_tree(dict(scenario.beside)[named.text], named.text, allow_large=True)[0]
+        assert isinstance(base, MapNode)
+        tree = extended(base, tree)
+    data = _data(corrected(overridden(tree, (*scenario.overrides, *more), report), report))
+    assert isinstance(data, dict)
+    return data, report
+
+
+def _data(node: Node) -> Data:
+    match node:
+        case ScalarNode():
+            return node.text
+        case ListNode():
+            return [_data(item) for item in node.items]
+        case MapNode():
+            return {entry.key.text: _data(entry.value) for entry in node.entries}

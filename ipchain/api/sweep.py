@@ -1,0 +1,99 @@
+"""A sweep as the `variants` and `compare` of a scenario, and the settings in which the cells of a comparison differ.
+
+Paths below one top-level key share one axis, whose variants are all their combinations.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import count, product
+from math import prod
+
+from ipchain.api.scenario_data import Data, data_of, one_line, written
+from ipchain.errors import UsageError
+from ipchain.scenario import model
+from ipchain.scenario.comparison import MOST_COMBINATIONS
+from ipchain.scenario.yaml.problems import ScenarioError, has_errors
+
+Settings = dict[str, dict[str, str]]
+"""For each setting that varies, its value in each cell."""
+
+
+def sweep_overrides(scenario: model.Scenario, values: Mapping[str, Iterable[object]]) -> Iterator[str]:
+    """The overrides that vary each path over its values. Raises UsageError and ScenarioError."""
+    if not isinstance(values, Mapping):
+        raise UsageError("sweep takes paths with their values: sweep({'network.loss': ['0 %', '1 %']})")
+    listed = {path: _values(path, several) for path, several in values.items()}
+    if (cells := prod(map(len, listed.values()))) > MOST_COMBINATIONS:
+        raise UsageError(f"{cells:,} combinations are more than {MOST_COMBINATIONS:,}")
+    varied = {axis.key for axis in scenario.compare.axes} if scenario.compare else set()
+    for key in dict.fromkeys(path.partition(".")[0] for path in listed):
+        if key in varied:
+            raise UsageError(f"'{key}' varies already; name all its paths in one sweep")
+        paths = [path for path in listed if path.partition(".")[0] == key]
+        variants: dict[str, Data] = {}
+        for chosen in product(*(listed[path] for path in paths)):
+            variants[_name(chosen, variants)] = _variant(scenario, key, dict(zip(paths, chosen, strict=True)))
+        yield f"variants.{key}={one_line(variants)}"
+        yield f"compare.axes.{key}={one_line([*variants])}"
+
+
+def _values(path: object, several: object) -> list[Data]:
+    if not isinstance(path, str) or not re.fullmatch(r"[\w.-]+", path):
+        raise UsageError(f"{path!r} is no path of keys, such as 'network.loss'")
+    values = data_of(several)
+    if not isinstance(values, list) or not values:
+        raise UsageError(f"'{path}' needs a list of values, such as [1, 2]")
+    return list({one_line(value): value for value in values}.values())
+
+
+def _variant(scenario: model.Scenario, key: str, chosen: Mapping[str, Data]) -> Data:
+    data, report = written(scenario, tuple(f"{path}={one_line(value)}" for path, value in chosen.items()))
+    if has_errors(report.problems):
+        raise ScenarioError(report.problems)
+    if key != "ledgers" and scenario.ledgers and data["ledgers"] != written(scenario)[0]["ledgers"]:
+        raise UsageError(f"ledgers have their own '{key}' here; vary 'ledgers.NAME.{next(iter(chosen))}'")
+    if key not in data:
+        raise UsageError(f"a scenario has no key '{key}'; 'ipchain explain {key}' may know which is meant")
+    if key == "steps" and any(step.confidential for step in scenario.steps):
+        raise UsageError("steps with confidential texts cannot vary, because results record what varies")
+    return data[key]
+
+
+def _name(chosen: Iterable[Data], taken: Mapping[str, Data]) -> str:
+    """`10ms` for `10 ms`; a number where the values give no short name."""
+    words = (re.sub(r"(?<=\d) ", "", one) if isinstance(one, str) else "" for one in chosen)
+    plain = re.sub(r"[^a-z0-9]+", "-", "-".join(words).lower()).strip("-")[:40].removeprefix("x-")
+    numbered = (f"{plain}-{number}".lstrip("-") for number in count(2 if plain else 1))
+    return plain if plain and plain not in taken else next(name for name in numbered if name not in taken)
+
+
+def settings_of(scenario: model.Scenario, cells: Mapping[str, model.Scenario]) -> Settings:
+    """What varies: the paths of an axis if its variants are exactly their combinations, else the axis itself."""
+    assert scenario.compare is not None
+    variants, settings = written(scenario)[0]["variants"], Settings()
+    for axis in scenario.compare.axes:
+        names = {cell: dict(one.cell)[axis.key] for cell, one in cells.items()}
+        assert isinstance(variants, dict)
+        group = variants[axis.key]
+        assert isinstance(group, dict)
+        leaves = {name: dict(_leaves(axis.key, group[name])) for name in names.values()}
+        every = dict.fromkeys(path for one in leaves.values() for path in one)
+        values = {path: {one.get(path) for one in leaves.values()} for path in every}
+        paths = [path for path in every if len(values[path]) > 1]
+        is_grid = prod(len(values[path]) for path in paths) == len(leaves)
+        if paths and is_grid and not any(None in values[path] for path in paths):
+            settings |= {path: {cell: leaves[name][path] for cell, name in names.items()} for path in paths}
+        else:
+            settings[axis.key] = names
+    return settings
+
+
+def _leaves(path: str, data: Data) -> Iterator[tuple[str, str]]:
+    if isinstance(data, str):
+        yield path, data
+    elif isinstance(data, dict):
+        for key, value in data.items():
+            yield from _leaves(f"{path}.{key}", value)
+    else:
+        for number, value in enumerate(data):
+            yield from _leaves(f"{path}.{value.get('id', number) if isinstance(value, dict) else number}", value)

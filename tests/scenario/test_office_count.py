@@ -1,0 +1,36 @@
+"""`offices: 100`."""
+
+import jsonschema
+import pytest
+import yaml
+from ipchain.scenario.yaml.problems import ScenarioError
+
+import ipchain
+from ipchain.scenario.json_schema import scenario_schema
+
+
+def test_a_number_gives_so_many_invented_offices_which_the_resolved_file_lists():
+    scenario = ipchain.load({"offices": 128})
+    assert len(set(scenario.offices)) == 128
+    assert scenario.offices[12:15] == ("QY", "A0", "A1")
+    assert all(office.invented for office in scenario.value.offices)
+    assert ipchain.load(scenario.resolved()).value.offices == scenario.value.offices
+    for text in (scenario.to_yaml(), "{ipchain: 1, title: T, offices: {A0: {name: N, near: EM}}}"):
+        jsonschema.validate(yaml.safe_load(text), scenario_schema())
+
+
+def test_a_numbered_office_files_and_may_lie():
+    load = {"register": {"kind": "patent"}, "rate": "2 / s", "at_offices": ["A0"], "until": "2 s"}
+    fault = {"at": "1 s", "byzantine": {"office": "A1", "behaviour": "silent"}}
+    result = ipchain.run({"offices": 15, "duration": "8 s", "consensus": "pbft", "load": [load], "faults": [fault]})
+    assert set(result.requests["outcome"]) == {"final"}
+    assert "does-not-hold" not in result.expectations["verdict"]
+
+
+@pytest.mark.parametrize(
+    ("count", "code"), [(0, "E302"), (129, "E604"), (257, "E302"), (10**17, "E302"), ("4.5", "E206")]
+)
+def test_a_wrong_number_is_one_error(count, code):
+    with pytest.raises(ScenarioError) as raised:
+        ipchain.load({"offices": count})
+    assert [problem.code for problem in raised.value.problems if problem.severity == "error"] == [code]
