@@ -37,6 +37,7 @@ class RevokedEverywhere:
         self._fold = Identities(scenario)
         self._first_key: dict[OfficeId, str] = {}
         self._issued: set[str] = {""}
+        self._ended: set[str] = set()
         self._last_change: KeyChanged | None = None
         self._revokes: dict[str, KeyChanged] = {}
         """By packet: the revocation that it brings."""
@@ -70,6 +71,7 @@ class RevokedEverywhere:
         if event.ledger == self._registry:
             self._first_key.setdefault(seen.owner, seen.old)
             self._issued.add(seen.new)
+            self._ended.add(seen.old)
             self._last_change = seen
             for name, offices in self._seats.items():
                 if seen.revoked and name != self._registry and seen.owner in offices:
@@ -78,7 +80,8 @@ class RevokedEverywhere:
             self.tally.checks += 1
             if seen.revoked:
                 self._not_ended.pop((event.ledger, seen.old), None)
-            if seen.new not in self._issued or (event.ledger, seen.new) in self._ends_after:
+            is_registrys = seen.old in self._ended and seen.new in self._issued
+            if not is_registrys or (event.ledger, seen.new) in self._ends_after:
                 self._break(now, "revoked.other-key", event, event.ledger, seen.owner)
 
     def close(self, end: Micros) -> None:

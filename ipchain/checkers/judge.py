@@ -174,7 +174,7 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     ON_STRIKES: lambda _scenario, _verifier: FaultsStrike(),
     "keys-end-in-time": lambda _scenario, _verifier: KeysEndInTime(),
     "registers-agree-after-faults": lambda scenario, _verifier: RegistersAgreeAfterFaults(
-        entry_us=backlog_entry_us(scenario)
+        entry_us=backlog_entry_us(scenario), forged=_forged(scenario)
     ),
     "honest-proofs-hold": lambda scenario, _verifier: HonestProofsHold(byzantine_offices(scenario)),
     "steady-leader": lambda scenario, _verifier: SteadyLeader(scenario),
@@ -274,10 +274,14 @@ def _open_for(scenario: Scenario, proposal: str) -> Micros:
     return act.open_for_us or scenario.governance.constitution.rule_for(KIND_OF[type(act.content)]).period_us
 
 
+def _forged(scenario: Scenario) -> frozenset[str]:
+    return frozenset(step.id for step in scenario.steps if step.by_thief)
+
+
 def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, names: Names) -> Checker:
     match expectation.check:
         case Always(guarantee) if guarantee == AGREE_AFTER_FAULTS and expectation.within_us is not None:
-            agreement = RegistersAgreeAfterFaults(expectation.within_us, backlog_entry_us(scenario))
+            agreement = RegistersAgreeAfterFaults(expectation.within_us, backlog_entry_us(scenario), _forged(scenario))
             return GuaranteeChecker(agreement, expectation)
         case Always(guarantee):
             return GuaranteeChecker(_guarantee(guarantee, scenario, verifier), expectation)

@@ -16,6 +16,7 @@ for the requests ahead of it at T, or at its due time. A request whose deadline 
 """
 
 from bisect import bisect_right
+from collections.abc import Collection
 from fractions import Fraction
 from typing import Final
 
@@ -51,12 +52,13 @@ Question = tuple[OfficeId, str]
 class RegistersAgreeAfterFaults:
     """Every running office reaches in time what was committed, and decides what was asked.
 
-    `entry_us` is how long blocks need for one entry when many wait (`scenario.capacity`).
+    `entry_us` is how long blocks need for one entry when many wait (`scenario.capacity`). `forged` are the steps of
+    a thief, who hands an entry in once: no office owes a decision on one that was lost.
     """
 
     __slots__ = (
-        "_apart", "_asked", "_blocks", "_bound_us", "_decided_at", "_done", "_entry_us", "_faults", "_halted",
-        "_heights", "_on_ledger", "_quarantine", "_quiet_since", "_refused", "_stopped", "tally",
+        "_apart", "_asked", "_blocks", "_bound_us", "_decided_at", "_done", "_entry_us", "_faults", "_forged",
+        "_halted", "_heights", "_on_ledger", "_quarantine", "_quiet_since", "_refused", "_stopped", "tally",
     )  # fmt: skip
     name: Final = "registers-agree-after-faults"
     watches: Final[tuple[type[Event], ...]] = (
@@ -72,7 +74,10 @@ class RegistersAgreeAfterFaults:
         StepDecided,
     )
 
-    def __init__(self, bound_us: Micros = BOUND_US, entry_us: Fraction = Fraction(0)) -> None:
+    def __init__(
+        self, bound_us: Micros = BOUND_US, entry_us: Fraction = Fraction(0), forged: Collection[str] = ()
+    ) -> None:
+        self._forged = forged
         self.tally = CheckCount()
         self._bound_us = bound_us
         self._entry_us = entry_us
@@ -218,7 +223,7 @@ class RegistersAgreeAfterFaults:
         if done is not None and done <= bound:
             return False
         height = self._on_ledger.get(question)
-        if height is None and self._refused.get(request, bound + 1) <= bound:
+        if height is None and (request in self._forged or self._refused.get(request, bound + 1) <= bound):
             return False
         return height is None or self._heights.of_office(office, bound) < height
 

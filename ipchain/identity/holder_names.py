@@ -2,7 +2,7 @@
 
 Two spellings match if their countries are equal, their legal forms do not differ, and
 - the names are equal and the addresses do not differ, or
-- the names are one typing error apart, or one has initials for the other's words, and the addresses agree.
+- the names are one typing error apart, or one abbreviates words of the other, and the addresses agree.
 
 The rule prefers two identifiers for one holder to one identifier for two: the second gives a stranger's rights away.
 It reads only ASCII, so every replica decides alike under any version of Unicode. The enrolling office transliterates.
@@ -13,6 +13,8 @@ Not here: identifiers, merging and splitting (`holders`).
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from enum import IntEnum
+from itertools import product
 from typing import Final
 
 from msgspec import Struct
@@ -23,7 +25,8 @@ _LEGAL_FORMS: Final = {
     "llc": (
         "limited liability company", "llc", "obshchestvo s ogranichennoy otvetstvennostyu", "ooo",
         "gesellschaft mit beschrankter haftung", "gesellschaft mit beschraenkter haftung", "gmbh", "gmbkh",
-        "societe a responsabilite limitee", "sarl", "srl", "sp z oo",
+        "godo kaisha", "gk",
+        "societe a responsabilite limitee", "sarl", "sa rl", "srl", "sp z oo",
     ),
     "jsc": (
         "joint stock company", "jsc", "aktsionernoe obshchestvo", "ao", "aktiengesellschaft", "ag",
@@ -33,9 +36,13 @@ _LEGAL_FORMS: Final = {
     "plc": ("public limited company", "plc"),
     "kg": ("gmbh co kg", "kommanditgesellschaft", "kg"),
     "kk": ("kabushiki kaisha", "kk"),
+    "sas": ("societe par actions simplifiee", "sas"),
     "bv": ("besloten vennootschap", "bv"),
 }  # fmt: skip
 """Words for one kind of company. Countries must be equal anyway, so a form shares a row with its translations."""
+
+_TRANSLATED: Final = {("JP", "ltd"): "kk", ("JP", "inc"): "kk", ("RU", "ltd"): "llc"}
+"""English words that stand for another form in these countries."""
 
 _FORM_OF: Final = {tuple(words.split()): form for form, spellings in _LEGAL_FORMS.items() for words in spellings}
 _LONGEST_FORM: Final = max(map(len, _FORM_OF))
@@ -44,6 +51,7 @@ _SHORT: Final = {
     "intl": "international", "mfg": "manufacturing", "bros": "brothers", "tech": "technologies",
     "technology": "technologies", "labs": "laboratories", "pharma": "pharmaceuticals", "ind": "industries",
     "co": "company", "univ": "university", "inst": "institute",
+    "ii": "2", "iii": "3", "iv": "4", "vi": "6", "vii": "7", "viii": "8", "ix": "9",
 }  # fmt: skip
 _IDLE: Final = frozenset({"the", "and", "und", "et", "of", "dr", "mr", "mrs", "ms", "prof"})
 _IDLE_IN_ADDRESS: Final = frozenset(
@@ -51,12 +59,24 @@ _IDLE_IN_ADDRESS: Final = frozenset(
 )
 _SAME_SOUND: Final = (
     ("shch", "sh"), ("sch", "sh"), ("kh", "h"), ("ph", "f"), ("ts", "c"), ("tz", "c"), ("x", "ks"), ("w", "v"),
-    ("j", "i"), ("y", "i"), ("ae", "a"), ("oe", "o"), ("ue", "u"),
+    ("j", "i"), ("y", "i"), ("ae", "a"), ("oe", "o"), ("ue", "u"), ("c", "k"), ("q", "k"),
 )  # fmt: skip
 """Where systems of transliteration differ."""
 
-SHORTEST_WITH_ERROR: Final = 8
+SHORTEST_WITH_ERROR: Final = 5
 """In a shorter name one letter makes another name."""
+
+
+class Likeness(IntEnum):
+    """From `NAME_ONLY` up, two spellings match."""
+
+    NAMESAKE = -1
+    """Equal names, with another address or legal form."""
+    NONE = 0
+    NAME_ONLY = 1
+    """Equal names, and an address is missing."""
+    SIMILAR = 2
+    EQUAL = 3
 
 
 class Spelling(Struct, frozen=True, array_like=True):
@@ -86,15 +106,12 @@ class Compared:
     numbers: frozenset[str]
 
     def keys(self) -> Iterator[tuple[str, ...]]:
-        """Two spellings that match share at least one of these."""
+        """Keys for an index: the name, and the first words and numbers of the address."""
         yield self.country, "letters", self.letters
         yield self.country, "words", *self.words
-        if self.address or self.numbers:
-            yield self.country, "initials", *sorted(word[0] for word in self.words), *sorted(self.numbers)
-            if len(self.letters) >= SHORTEST_WITH_ERROR:
-                # One error leaves the first or the last three letters alone.
-                yield self.country, "first", self.letters[:3], *sorted(self.numbers)
-                yield self.country, "last", self.letters[-3:], *sorted(self.numbers)
+        for word, number in product(sorted(self.address)[:4] or [""], sorted(self.numbers)[:3] or [""]):
+            if word or number:
+                yield self.country, "address", word, number
 
 
 def compared(spelling: Spelling) -> Compared:
@@ -104,7 +121,7 @@ def compared(spelling: Spelling) -> Compared:
     address = [word for word in _words(spelling.address) if word not in _IDLE_IN_ADDRESS]
     return Compared(
         spelling.country,
-        form,
+        _TRANSLATED.get((spelling.country, form), form),
         tuple(sorted(words)),
         "".join(words),
         frozenset(_folded(word) for word in address if not word.isdigit()),
@@ -112,17 +129,35 @@ def compared(spelling: Spelling) -> Compared:
     )
 
 
-def likeness(one: Compared, other: Compared) -> int:
-    """3 for equal names at one address, 2 for like names there, 1 for equal ones without an address; else 0."""
-    if one.country != other.country or (one.form and other.form and one.form != other.form):
-        return 0
+def likeness(one: Compared, other: Compared) -> Likeness:
+    """How two spellings compare."""
+    if one.country != other.country:
+        return Likeness.NONE
     is_equal = one.letters == other.letters or one.words == other.words
-    if not (one.address or one.numbers) or not (other.address or other.numbers):
-        return int(is_equal)
+    has_addresses = (one.address or one.numbers) and (other.address or other.numbers)
+    if (one.form and other.form and one.form != other.form) or (has_addresses and not _is_one_address(one, other)):
+        return Likeness.NAMESAKE if is_equal else Likeness.NONE
+    if not has_addresses:
+        return Likeness.NAME_ONLY if is_equal else Likeness.NONE
+    if is_equal:
+        return Likeness.EQUAL
+    if (one.form or other.form) and _single_letters(one) != _single_letters(other):
+        return Likeness.NONE  # `Holding A GmbH` and `Holding B GmbH` often share an address
+    return (
+        Likeness.SIMILAR if _is_one_error(one.letters, other.letters) or _is_abbreviated(one, other) else Likeness.NONE
+    )
+
+
+def _single_letters(one: Compared) -> list[str]:
+    return [word for word in one.words if len(word) == 1]
+
+
+def _is_one_address(one: Compared, other: Compared) -> bool:
+    """No number differs, though one may be left out, and half of the words are shared."""
+    if not (one.numbers <= other.numbers or other.numbers <= one.numbers):
+        return False
     shared = len(one.address & other.address)
-    if one.numbers != other.numbers or 2 * shared < min(len(one.address), len(other.address)):
-        return 0
-    return 3 if is_equal else 2 if _is_one_error(one.letters, other.letters) or _has_initials(one, other) else 0
+    return 2 * shared >= min(len(one.address), len(other.address)) and bool(shared or one.numbers & other.numbers)
 
 
 def _words(text: str) -> list[str]:
@@ -160,9 +195,9 @@ def _is_one_error(one: str, other: str) -> bool:
     return one[1:] in {other, other[1:]} or one == other[1:] or is_swapped
 
 
-def _has_initials(one: Compared, other: Compared) -> bool:
-    """`H. Muller` and `Hans Muller`: people only, and one whole word is shared."""
-    if one.form or other.form or not any(len(word) > 1 and word in other.words for word in one.words):
-        return False
+def _is_abbreviated(one: Compared, other: Compared) -> bool:
+    """`H. Muller`, `Muller Eng.`: a whole word is shared, and each other word begins the other name's."""
     own, theirs = ([word for word in a.words if word not in b.words] for a, b in ((one, other), (other, one)))
-    return bool(own) and (own == [word[0] for word in theirs] or theirs == [word[0] for word in own])
+    if len(own) != len(theirs) or not any(len(word) > 1 and word in other.words for word in one.words):
+        return False
+    return all((a + b).isalpha() and (a.startswith(b) or b.startswith(a)) for a, b in zip(own, theirs, strict=True))

@@ -1,6 +1,6 @@
 """The right holders of a registry: which records of the offices name one holder.
 
-An office enrols a holder as it spells it. The record gets the identifier of the one holder that it matches best, else a
+An office enrols a holder as it spells it. The record gets the identifier of the holder that it matches best, else a
 new one. Mistakes are corrected by merging two holders, or by splitting a record off. No office does that alone: a
 second one must ask for the same. An identifier is never given to anybody else, and a split brings a merged one back.
 
@@ -13,7 +13,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.identity.holder_names import Compared, Spelling, compared, likeness
+from ipchain.identity.holder_names import Compared, Likeness, Spelling, compared, likeness
 from ipchain.names import OfficeId, PartyId
 
 MOST_CHARACTERS: Final = 200
@@ -104,16 +104,14 @@ class Holders:
         return (self.records[act.record],)
 
     def _best_match(self, form: Compared) -> int:
-        """0 if no holder matches, or two match equally well."""
-        best: dict[int, int] = {}
-        for key in form.keys():  # noqa: SIM118 - it is no mapping
-            for record, other in self._by_key.get(key, [])[-MOST_COMPARED:]:
-                if points := likeness(form, other):
-                    holder = self.records[record].holder
-                    best[holder] = max(points, best.get(holder, 0))
-        most = max(best.values(), default=0)
-        found = [holder for holder, points in best.items() if points == most]
-        return found[0] if len(found) == 1 else 0
+        """The oldest of the holders that match best, or 0. A name alone must fit one holder, and have no namesake."""
+        candidates = dict(one for key in form.keys() for one in self._by_key.get(key, [])[-MOST_COMPARED:])  # noqa: SIM118
+        found = {(likeness(form, other), self.records[record].holder) for record, other in candidates.items()}
+        best = max((like for like, _ in found), default=Likeness.NONE)
+        if best > Likeness.NAME_ONLY:
+            return min(holder for like, holder in found if like == best)
+        named = {(like, holder) for like, holder in found if like}
+        return named.pop()[1] if best == Likeness.NAME_ONLY and len(named) == 1 else 0
 
     def _merge(self, office: OfficeId, act: Merge) -> Changed:
         if act.first not in self.records or act.second not in self.records:

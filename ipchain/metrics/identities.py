@@ -4,8 +4,8 @@ Precision and recall count pairs of records, as usual in record linkage. The tru
 """
 
 from collections import Counter
-from collections.abc import Hashable, Iterable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Hashable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from fractions import Fraction
 from math import comb
 from types import MappingProxyType
@@ -45,31 +45,29 @@ def pairs_of(records: Iterable[tuple[Hashable, Hashable]]) -> Pairs:
     return Pairs(*(sum(comb(size, 2) for size in Counter[Hashable](group).values()) for group in groups))
 
 
-@dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Revocation:
-    """An event key that the registry revoked at `at`. `ended` has, by ledger, when it stopped counting there.
+    """An event key that the registry revoked at `at`. By ledger, when it stopped counting there; None if it has not.
 
-    It counts on the ledgers of its office, where it signs entries, and on their neighbours until those have the next
-    list of signers. None: it still counts.
+    `for_entries` has the ledgers of its office. `for_proofs` has their neighbours, which take the key's signature on a
+    proof until they have the next list of signers.
     """
 
     office: OfficeId
-    key: str
     at: Micros
-    ended: dict[str, Micros | None]
-    handovers: dict[tuple[str, str], int] = field(default_factory=dict)
-    """By link and receiver: the epoch without the key, until it is believed."""
+    for_entries: Mapping[str, Micros | None]
+    for_proofs: Mapping[str, Micros | None]
 
     @property
     def counts_on(self) -> tuple[str, ...]:
         """The ledgers on which the key still counts."""
-        waiting = {ledger for _, ledger in self.handovers}
-        return tuple(sorted(waiting.union(ledger for ledger, at in self.ended.items() if at is None)))
+        return tuple(sorted({name for name, at in (*self.for_entries.items(), *self.for_proofs.items()) if at is None}))
 
     @property
     def took_us(self) -> Micros | None:
         """Until it counted nowhere; None while it does."""
-        return None if self.counts_on else max(at or 0 for at in self.ended.values()) - self.at
+        moments = (*self.for_entries.values(), *self.for_proofs.values())
+        return None if self.counts_on else max(at or 0 for at in moments) - self.at
 
 
 class Identities:
@@ -78,14 +76,17 @@ class Identities:
     watches: Final[tuple[type[Event], ...]] = (OnLedger, RunEnded)
 
     def __init__(self, scenario: Scenario, records: Iterable[tuple[Micros, Event]] = ()) -> None:
-        self.revocations: dict[str, Revocation] = {}
         self.named: dict[str, dict[str, HolderNamed]] = {ledger.name: {} for ledger in scenario.ledgers}
         self.end: Micros = 0
         self._scenario = scenario
         self._links = {link.id: link for link in scenario.links}
-        self._ended_in: dict[tuple[str, Height], list[Revocation]] = {}
-        self._ended_at: dict[tuple[str, str], Micros] = {}
+        self._revoked: dict[str, tuple[OfficeId, Micros]] = {}
+        self._ended: dict[tuple[str, str], Micros] = {}
         """By ledger and key. A key may be replaced before it is revoked."""
+        self._ended_in: dict[tuple[str, Height], list[KeyChanged]] = {}
+        self._handovers: dict[str, list[tuple[str, str, int]]] = {}
+        """By key: link, receiver and epoch of each first list of signers without it."""
+        self._believed: dict[tuple[str, str], list[tuple[int, Micros]]] = {}
         for now, event in records:
             self.observe(now, event)
 
@@ -99,28 +100,35 @@ class Identities:
         if type(seen) is HolderNamed:
             self.named[ledger][seen.record] = seen
         elif type(seen) is KeyChanged and seen.role == KeyRole.EVENT.value:
-            self._key_ended(now, ledger, seen)
+            if seen.revoked and ledger == self._scenario.registry:
+                self._revoked.setdefault(seen.old, (seen.owner, now))
+            if (ledger, seen.old) not in self._ended:
+                self._ended[ledger, seen.old] = now
+                self._ended_in.setdefault((ledger, seen.height), []).append(seen)
         elif type(seen) is MembersListed:
+            handover = (seen.link, self._links[seen.link].peer_of(ledger), seen.epoch)
             for one in self._ended_in.get((ledger, seen.height), ()):
-                if one.office in seen.members:
-                    one.handovers[seen.link, self._links[seen.link].peer_of(ledger)] = seen.epoch
+                if one.owner in seen.members:
+                    self._handovers.setdefault(one.old, []).append(handover)
         elif type(seen) is MembersBelieved:
-            for one in self.revocations.values():
-                if one.handovers.get((seen.link, ledger), seen.epoch + 1) <= seen.epoch:
-                    del one.handovers[seen.link, ledger]
-                    if one.ended.get(ledger, now) is not None:
-                        one.ended[ledger] = now
+            self._believed.setdefault((seen.link, ledger), []).append((seen.epoch, now))
 
-    def _key_ended(self, now: Micros, ledger: str, seen: KeyChanged) -> None:
-        is_first = (ledger, seen.old) not in self._ended_at
-        self._ended_at.setdefault((ledger, seen.old), now)
-        if seen.revoked and ledger == self._scenario.registry and seen.old not in self.revocations:
-            seats = (one.name for one in self._scenario.ledgers if seen.owner in one.offices)
-            ended = {name: now if (name, seen.old) in self._ended_at else None for name in seats}
-            self.revocations[seen.old] = Revocation(seen.owner, seen.old, now, ended)
-        if is_first and (one := self.revocations.get(seen.old)):
-            one.ended[ledger] = now
-            self._ended_in.setdefault((ledger, seen.height), []).append(one)
+    @property
+    def revocations(self) -> dict[str, Revocation]:
+        """By the key in hexadecimal, in order."""
+        return {key: self._revocation(key, office, at) for key, (office, at) in self._revoked.items()}
+
+    def _revocation(self, key: str, office: OfficeId, at: Micros) -> Revocation:
+        def last(moments: Sequence[Micros | None]) -> Micros | None:
+            return None if None in moments else max(at, *(one or 0 for one in moments))
+
+        seats = (one.name for one in self._scenario.ledgers if office in one.offices)
+        heard: dict[str, list[Micros | None]] = {}
+        for link, receiver, epoch in self._handovers.get(key, ()):
+            later = (when for believed, when in self._believed.get((link, receiver), ()) if believed >= epoch)
+            heard.setdefault(receiver, []).append(next(later, None))
+        for_entries = {name: last([self._ended.get((name, key))]) for name in seats}
+        return Revocation(office, at, for_entries, {name: last(moments) for name, moments in heard.items()})
 
     @property
     def pairs(self) -> Pairs:

@@ -1,5 +1,6 @@
 """What `summary.json` says of ledgers that follow one another, and of a registry."""
 
+from collections.abc import Mapping
 from fractions import Fraction
 from typing import Annotated
 
@@ -48,7 +49,8 @@ class KeyRevoked(Struct, frozen=True, kw_only=True):
 
     office: str
     at_us: int
-    ended_after_us: Annotated[dict[str, int | None], Meta(description="by ledger; null where it still counts")]
+    entries_after_us: Annotated[dict[str, int | None], Meta(description="by ledger: until it signed no entry, or null")]
+    proofs_after_us: Annotated[dict[str, int | None], Meta(description="by ledger: until it vouched for no proof")]
 
 
 class HolderEnrolled(Struct, frozen=True, kw_only=True):
@@ -103,6 +105,10 @@ def _quota(quota: Fraction | None) -> str | None:
     return None if quota is None else share_text(quota)
 
 
+def _since(start: int, moments: Mapping[str, int | None]) -> dict[str, int | None]:
+    return {ledger: None if at is None else at - start for ledger, at in moments.items()}
+
+
 def registry_measured(result: Result) -> RegistryMeasured | None:
     """None without a registry."""
     scenario = result.scenario
@@ -114,8 +120,8 @@ def registry_measured(result: Result) -> RegistryMeasured | None:
         KeyRevoked(
             office=one.office,
             at_us=one.at,
-            ended_after_us={ledger: (at or 0) - one.at for ledger, at in one.ended.items()}
-            | dict.fromkeys(one.counts_on),
+            entries_after_us=_since(one.at, one.for_entries),
+            proofs_after_us=_since(one.at, one.for_proofs),
         )
         for one in fold.revocations.values()
     )

@@ -6,6 +6,7 @@ from math import floor
 from typing import Final
 
 from ipchain.governance.constitution import Constitution, DecisionKind
+from ipchain.governance.electorate import Rule
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.fit import Test, fit_of, offices_needed, smallest_change
 from ipchain.scenario.figures import decimal_text, joined, share_text
@@ -58,15 +59,18 @@ def _told(
         return
     if remedies is not None:
         if remedies.raised is not None:
-            yield f"Smallest change at {names[0]}: {_motion(remedies.raised)}"
+            yield f"Smallest change at {names[0]}: {_motion(remedies.raised, rule)}"
         if remedies.lowered is not None:
             offices = f"{remedies.lowered * members} of {members} offices"
-            yield f"Smallest change at {names[1]}, to ask for {offices}: {_motion(remedies.lowered)}"
+            motion = _motion(remedies.lowered, receiver.rule_for(kind))
+            yield f"Smallest change at {names[1]}, to ask for {offices}: {motion}"
         if remedies.raised is None:
             yield f"No quota of {names[0] if remedies.lowered else 'either ledger'} makes the fit 100 %."
     if test != "adopted" and (rule.veto or rule.quota_of == "cast"):
         yield f"If offices of {names[0]} abstain or stay away, fewer can decide than the fit counts on."
 
 
-def _motion(quota: Fraction) -> str:
-    return f"decision: change-rules, rule: {_KIND}, becomes: {{quota: {share_text(quota)}}}"
+def _motion(quota: Fraction, before: Rule) -> str:
+    """A motion keeps what it does not name."""
+    reached = ", more_than: no" if before.more_than else ""
+    return f"decision: change-rules, rule: {_KIND}, becomes: {{quota: {share_text(quota)}{reached}}}"

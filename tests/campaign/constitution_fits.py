@@ -173,10 +173,10 @@ def motions(seed):
         south=", ".join(south),
         quota=quota * 100,
         weights=", ".join(f"{office}: {weight}" for office, weight in weights.items()),
-        demand=chance.choose(("2/3", "3/4", "more than 1/2", "100 %")),
+        demand=chance.choose(("2/3", "3/4", "1/2, more_than: yes", "100 %")),
     )
     said = "\n".join(describe_votes(_scenario(head)))
-    for ledger, motion, text in re.findall(r"Smallest change at (\w+).*?: (decision: .*quota: (.*)\})", said):
+    for ledger, motion, text in re.findall(r"Smallest change at (\w+).*?: (decision: .*quota: ([^,}]*).*\})", said):
         voters = north if ledger == "north" else south
         changed = Fraction(text.removesuffix(" %")) / (100 if "%" in text else 1) if ledger == "north" else quota
         yield (

@@ -1,6 +1,6 @@
 """Precision and recall of the registry on invented holders, each spelt by one to five offices.
 
-    python tests/campaign/holder_spellings.py --holders 10000 --seed 1
+    python tests/campaign/holder_spellings.py --holders 10000 --seed 2
 
 The names and the ways to misspell them are model-made, by the author of the matching rule. Real registers will give
 other figures. Some variations are such that the rule cannot find them (`HARD`), and a tenth of the holders are drawn to
@@ -229,7 +229,7 @@ def _line(what, pairs):
 def main():
     read = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     read.add_argument("--holders", type=int, default=10_000)
-    read.add_argument("--seed", type=int, default=1)
+    read.add_argument("--seed", type=int, default=2, help="the rule was developed on seed 1")
     asked = read.parse_args()
     records, began = drawn_records(asked.holders, asked.seed), time.process_time()
     registry = resolved(records)

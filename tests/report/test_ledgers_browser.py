@@ -19,7 +19,9 @@ def browser():
         yield made
 
 
-@pytest.mark.parametrize(("name", "language"), [("two-registers", "zh"), ("five-in-a-row", "en")])
+@pytest.mark.parametrize(
+    ("name", "language"), [("two-registers", "zh"), ("five-in-a-row", "en"), ("one-identity", "zh")]
+)
 def test_the_page_of_several_ledgers_can_be_read(browser, tmp_path, name, language):
     path = tmp_path / "page.html"
     ipchain.run(name).report(language).save(path)

@@ -1,6 +1,8 @@
 """The answer on decisions that one ledger shows another, and on a registry. It reads the trace of the ecosystem."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
 
 from ipchain.checkers.title import TAKES_EFFECT
 from ipchain.governance.errors import GameTooLarge
@@ -10,6 +12,7 @@ from ipchain.metrics.following import Constitutions, tests_of
 from ipchain.metrics.identities import Identities, Revocation
 from ipchain.metrics.packets import Journey, Journeys
 from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.model import StepLine
 from ipchain.report.answer.words import Text, Told, joined, listed, plain, reason, rounded, say
 from ipchain.report.data.localized import with_names
 from ipchain.scenario.captions import purpose_of
@@ -18,7 +21,7 @@ from ipchain.scenario.fit_forecast import fit_text
 from ipchain.scenario.following import DEFAULT_TEST
 from ipchain.scenario.steps import Propose, Recognise, Step
 from ipchain.sentences.sentence import translate
-from ipchain.trace import BallotTaken, MotionOpened, OnLedger
+from ipchain.trace import BallotTaken, HolderNamed, MotionOpened, OnLedger
 
 
 def of_decision(run: RunFacts, step: Step) -> Told:
@@ -113,7 +116,12 @@ def _of_revocation(run: RunFacts, one: Revocation) -> Text:
         ledgers = listed(plain(f'"{name}"') for name in one.counts_on)
         first = say("revoked-not-yet", office=office, ledgers=ledgers, waited=rounded(run.end_us - one.at))
     else:
-        first = say("revoked-everywhere", office=office, count=len(one.ended), took=rounded(one.took_us, up=True))
+        first = say(
+            "revoked-everywhere",
+            office=office,
+            count=len({*one.for_entries, *one.for_proofs}),
+            took=rounded(one.took_us, up=True),
+        )
     stands = sum(1 for _ in _entered_by_thief(run, one))
     return say("revoked-but", clause=first, count=stands) if stands else first
 
@@ -122,8 +130,30 @@ def _entered_by_thief(run: RunFacts, one: Revocation) -> Iterator[Step]:
     for step in run.scenario.steps:
         is_theirs = step.by_thief and getattr(step.act, "at_office", None) == one.office
         stands = is_theirs and run.outcome(step.id) in TAKES_EFFECT
-        if stands and one.at <= run.decisions[step.id][0] <= (one.ended.get(step.ledger) or run.end_us):
+        if stands and one.at <= run.decisions[step.id][0] <= (one.for_entries.get(step.ledger) or run.end_us):
             yield step
+
+
+def _corrected(run: RunFacts) -> Iterator[HolderNamed]:
+    for _, event in run.events(OnLedger):
+        if type(event.seen) is HolderNamed and event.seen.version and event.ledger == run.scenario.registry:
+            yield event.seen
+
+
+def with_identifiers(run: RunFacts, lines: Iterable[StepLine]) -> Iterator[StepLine]:
+    """Say `followed` of a decision, the identifier that an enrolment or correction gave, and what a thief entered."""
+    seen = (event.seen for _, event in run.events(OnLedger) if event.ledger == run.scenario.registry)
+    holders = {one.reference: one.holder for one in seen if type(one) is HolderNamed}
+    for line in lines:
+        act = run.steps[line.step].act
+        if line.step in holders:
+            yield replace(line, became=say("line-holder", number=str(holders[line.step])))
+        elif isinstance(act, Recognise) and act.decision_of and run.outcome(line.step) == "final":
+            yield replace(line, became=say("line-followed"))
+        elif run.scenario.registry and run.steps[line.step].by_thief and run.outcome(line.step) in TAKES_EFFECT:
+            yield replace(line, became=say("line-by-thief"), tone="doubt")
+        else:
+            yield line
 
 
 def _of_holders(run: RunFacts, fold: Identities) -> Text | None:
@@ -132,5 +162,8 @@ def _of_holders(run: RunFacts, fold: Identities) -> Text | None:
         return None
     facts = {"count": len(named), "holders": len({one.party for one in named})}
     if pairs.joined == pairs.true == pairs.right:
-        return say("holders-right", **facts)
+        corrections = len({one.reference for one in _corrected(run)})
+        return (
+            say("holders-corrected", corrections=corrections, **facts) if corrections else say("holders-right", **facts)
+        )
     return say("holders-wrong", wrong=pairs.joined - pairs.right, missed=pairs.true - pairs.right, **facts)

@@ -15,7 +15,7 @@ from ipchain.report.answer import checks
 from ipchain.report.answer.compose import facts_of, with_yes_or_no
 from ipchain.report.answer.expected import expected_of
 from ipchain.report.answer.failures import of_break
-from ipchain.report.answer.following import of_decision, of_registry
+from ipchain.report.answer.following import of_decision, of_registry, with_identifiers
 from ipchain.report.answer.model import Answer, RegisterState, StepLine
 from ipchain.report.answer.moves import of_move, remarks_on_links
 from ipchain.report.answer.steps import when_decided
@@ -52,7 +52,7 @@ def answer_of_ledgers(result: Result, of_parts: Mapping[str, Answer]) -> Answer:
         law=as_sentence(run.law()),
         remarks=tuple(map(as_sentence, (*remarks_on_links(run.facts, run.journeys), *remarks))),
         expected=expected_of(run.facts, register),
-        steps=tuple(run.step_lines()),
+        steps=tuple(with_identifiers(run.facts, run.step_lines())),
         topic=told.topic,
         step=told.step,
         at_us=told.at_us,

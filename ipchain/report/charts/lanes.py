@@ -246,7 +246,7 @@ class _Picture:
     def _arrow(self, arrow: Arrow) -> None:
         x, here, there = self._axis.x, self._y[arrow.sender], self._y[arrow.receiver]
         start = (x[arrow.sent_us], here)
-        self._disc(arrow.sent_us, arrow.sender, str(arrow.number), "step")
+        self._disc(arrow.sent_us, arrow.sender, str(arrow.number or "!"), "step")
         toward = 1 if there > here else -1
         if arrow.taken_us is None:
             end = (start[0] + 12, there - toward * 18)

@@ -20,13 +20,14 @@ from ipchain.report.data.title_places import Tone, title_places
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Summary
 from ipchain.report.visible_text import json_visible
-from ipchain.scenario.captions import fault_caption, step_caption
+from ipchain.scenario.captions import fault_caption, purpose_of, step_caption
 from ipchain.scenario.display_names import Names
-from ipchain.scenario.faults import Fault, RelayFault
+from ipchain.scenario.faults import Fault, KeyFault, RelayFault
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import offices_abroad
-from ipchain.scenario.steps import Assign, License, Recognise, Register, Step
+from ipchain.scenario.steps import Assign, License, Propose, Recognise, Register, Step, Vote
 from ipchain.sentences.catalogue import Language
+from ipchain.sentences.sentence import translate
 from ipchain.trace import OnLedger, PacketSettled, ProofCarried, ProofRefused
 
 FILE: Final = "data/ledgers.json"
@@ -197,6 +198,8 @@ def _fault(run: RunFacts, fault: Fault) -> LocalizedText:
 def _word(fault: Fault, offices: int) -> LocalizedText:
     if isinstance(fault.what, RelayFault):
         return say(f"mark-relay-{fault.what.how}")
+    if isinstance(fault.what, KeyFault):
+        return say(f"mark-key-{fault.what.event}")
     return (
         say("mark-crash", count=offices)
         if fault.kind == "crash"
@@ -220,6 +223,13 @@ def _way(run: RunFacts, step: Step) -> tuple[str, ...]:
     return step.ledger, *(one.name for one in run.scenario.ledgers if one.name in peers and abroad & set(one.offices))
 
 
+_RESULTS: Final = {
+    ("decision", "mark-entered-by", ""): "mark-followed",
+    ("decision", "mark-refused-by", "votes-not-enough-here"): "mark-too-few",
+    ("key", "mark-entered-by", ""): "mark-key-ends",
+}
+
+
 def _arrows(run: RunFacts, numbers: dict[str, int]) -> Iterator[Arrow]:
     links = {link.id: link for link in run.scenario.links}
     for one in Journeys(run.records):
@@ -232,8 +242,8 @@ def _arrows(run: RunFacts, numbers: dict[str, int]) -> Iterator[Arrow]:
             number=numbers.get(one.step, 0),
             sender=one.sender,
             receiver=receiver,
-            label=say(f"mark-packet-{one.sent.kind}"),
-            result=say(key, office=office, code=one.reason),
+            label=say("mark-revocation" if _is_revocation(one) else f"mark-packet-{one.sent.kind}"),
+            result=say(_RESULTS.get((one.sent.kind, key, one.reason), key), office=office, code=one.reason),
             is_refused=bool(one.reason),
             sent_us=one.sent_at,
             taken_us=one.taken_at,
@@ -257,6 +267,7 @@ def _marks(run: RunFacts, numbers: dict[str, int], with_arrow: set[int]) -> Iter
             if is_refused
             else _short(run, step)
         )
+        label = say("mark-thief", what=label) if step.by_thief and not is_refused else label
         yield Mark(at_us=at, ledger=_way(run, step)[0], number=number, label=label, is_refused=is_refused)
 
 
@@ -269,6 +280,11 @@ def _short(run: RunFacts, step: Step) -> LocalizedText:
         return say("mark-licence", party=run.party(act.licensee))
     if isinstance(act, Assign):
         return say("mark-sale", party=run.party(act.assignee))
+    if isinstance(act, Propose):
+        return with_names(run.scenario, lambda names: translate(purpose_of(act.content, names), names.language))
+    if isinstance(act, Vote) and run.outcome(step.id) != "refused":
+        count = sum(choice == "yes" for _, choice in act.ballots)
+        return say("mark-vote", count=count, outcome=run.outcome(step.id))
     if step.verb == "freeze":
         return say("mark-freeze", office=run.office(getattr(act, "at_office", "")))
     return say("mark-verb", verb=step.verb)

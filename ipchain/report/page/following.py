@@ -7,7 +7,7 @@ from typing import Final
 from ipchain.report.data.ledgers import LedgersData
 from ipchain.report.page.frame import Part, rendered
 from ipchain.report.page.words import Words
-from ipchain.report.registry_summary import FitCounted, FitMeasured, RegistryMeasured
+from ipchain.report.registry_summary import FitCounted, FitMeasured, KeyRevoked, RegistryMeasured
 from ipchain.scenario.fit_forecast import MOST_COALITIONS_NAMED, fit_text
 
 MOST_HOLDERS_SHOWN: Final = 200
@@ -80,15 +80,17 @@ def _fit(fit: FitCounted | None, words: Words) -> str:
 
 
 def _registry_tables(registry: RegistryMeasured, ledgers: Sequence[str], words: Words) -> Iterator[dict[str, object]]:
-    def ended(after_us: Mapping[str, int | None], ledger: str) -> Cell:
-        if ledger not in after_us:
-            return (words.say("registry.never-counted"),)
-        took = after_us[ledger]
+    def after(took_us: int | None) -> str:
         return (
             words.say("registry.still-counts")
-            if took is None
-            else words.say("registry.after", time=words.length(took)),
+            if took_us is None
+            else words.say("registry.after", time=words.length(took_us))
         )
+
+    def ended(one: KeyRevoked, ledger: str) -> Cell:
+        entries, proofs = one.entries_after_us, one.proofs_after_us
+        first = after(entries[ledger]) if ledger in entries else words.say("registry.never-counted")
+        return first, words.say("registry.in-proofs", when=after(proofs[ledger])) if ledger in proofs else ""
 
     if registry.revocations:
         heads = [words.say("registry.head-key"), words.say("registry.head-revoked"), *ledgers]
@@ -96,7 +98,7 @@ def _registry_tables(registry: RegistryMeasured, ledgers: Sequence[str], words: 
             [
                 (one.office, registry.offices[one.office]),
                 (words.time(one.at_us),),
-                *(ended(one.ended_after_us, name) for name in ledgers),
+                *(ended(one, name) for name in ledgers),
             ]
             for one in registry.revocations
         ]
