@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from harnesses import HARNESSES
 from judges import JUDGES, hunted, shown
-from kill_table import HARMLESS, RECORD, totals
+from kill_table import HARMLESS, OF_REPORTED, RECORD, totals
 from registry import ALL, BY_ID, CONTROLS, REPORTED
 
 PAGE = Path(__file__).parents[2] / "docs" / "fuzzing.md"
@@ -64,6 +64,13 @@ def test_every_mutant_was_tested_and_the_documentation_gives_the_result():
     assert [key for key, entry in record.items() if entry["mutant"] in HARMLESS and entry["finds"]] == []
     not_found = [one["mutant"] for one in record.values() if not one["finds"] and one["mutant"] not in HARMLESS]
     assert re.findall(r"- `(\w+)`", page) == sorted(not_found)
+
+
+def test_the_documentation_gives_the_share_of_reported_mistakes_that_the_first_search_found():
+    tested, found, _, _ = totals(json.loads(OF_REPORTED.read_text(encoding="utf-8")))
+
+    assert tested == len({one.origin for one in REPORTED}) == 30
+    assert f"the first search found {found} within" in PAGE.read_text(encoding="utf-8")
 
 
 def test_a_mutant_is_taken_out_again():
