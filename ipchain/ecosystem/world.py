@@ -45,6 +45,7 @@ from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.scenario_driver.progress import ReportProgress
 from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.trace import (
+    BlockCommitted,
     CalendarJumped,
     EntryExecuted,
     Event,
@@ -148,11 +149,13 @@ class Ecosystem(ABC, Generic[World_co]):
         """What waits here for a milestone of a step."""
         self._milestones: set[tuple[str, str]] = set()
         self._orders: defaultdict[tuple[str, OfficeId], BlockOrder] = defaultdict(BlockOrder)
+        self._heights: dict[str, Height] = {}
         self._seen: set[tuple[str, bytes]] = set()
         for name, world in self.worlds.items():
             world.driver.tell_milestones(self._reached)
             world.trace.listen(dict.fromkeys(get_args(SeenOnLedger), (partial(self._seen_on, name),)))
             world.trace.listen(dict.fromkeys((Requested, StepDecided, FaultBegan, FaultEnded), (self._copy,)))
+            world.trace.listen({BlockCommitted: (partial(self._committed, name),)})
             world.listen({CalendarJumped: (partial(self._jumped, name),)})
             world.listen(self._crossing.listeners)
             world.listen(self._liars.listeners(name))
@@ -217,8 +220,11 @@ class Ecosystem(ABC, Generic[World_co]):
         self.trace.record(now, RunEnded(why))
 
     def _show_titles(self, now: Micros, ledger: str, world: LedgerWorld) -> None:
-        """What the running office with the longest ledger says of each title."""
-        running = [(office.height, code, office) for code, office in world.copies().items()]
+        """What the running office with the longest ledger says of each title, unless it is still writing a block."""
+        reported = self._heights.get(ledger, 0)
+        running = [
+            (office.height, code, office) for code, office in world.copies().items() if office.height <= reported
+        ]
         if not running:
             return
         height, code, office = max(running, key=lambda one: one[0])
@@ -275,6 +281,10 @@ class Ecosystem(ABC, Generic[World_co]):
             for name, world in self.worlds.items():
                 if name != ledger:
                     world.record(now, event)
+
+    def _committed(self, ledger: str, _now: Micros, event: Event) -> None:
+        assert type(event) is BlockCommitted
+        self._heights[ledger] = max(event.height, self._heights.get(ledger, 0))
 
     def _seen_on(self, ledger: str, now: Micros, event: Event) -> None:
         """Every office records the same; keep the first, and any that differs. The background load is left out."""

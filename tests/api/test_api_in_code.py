@@ -5,10 +5,10 @@ from fractions import Fraction
 from functools import cache
 
 import pytest
-from ipchain.scenario.yaml.problems import ScenarioError
 
 import ipchain
 from ipchain.errors import ComputerError, UsageError
+from ipchain.scenario.yaml.problems import ScenarioError
 
 FILINGS = {"id": "filings", "register": {"kind": "trade-mark"}, "rate": "3 / s", "share": "equal", "until": "3 s"}
 BASE = {"offices": 4, "duration": timedelta(seconds=6), "consensus": "hub", "load": [FILINGS]}
@@ -46,9 +46,7 @@ def test_a_scenario_in_code_reads_files_of_the_working_folder_only(tmp_path, mon
 
 def test_each_cell_of_a_sweep_is_the_scenario_with_those_values_set():
     base = ipchain.load("cable-cut").set("network.jitter", "3 %")
-    cells = base.sweep(
-        {"network.loss": ["1 %", "1.5 %"], "load.0.rate": ["1 / s"], "consensus.model": ["hub"]}
-    ).cells
+    cells = base.sweep({"network.loss": ["1 %", "1.5 %"], "load.0.rate": ["1 / s"], "consensus.model": ["hub"]}).cells
     assert list(cells) == ["1+1-s+hub", "1-5+1-s+hub"]
     cell, same = cells["1-5+1-s+hub"].value, base.set("network.loss", "1.5 %").set("consensus.model", "hub").value
     assert (cell.network, cell.consensus, cell.load[0].rate) == (same.network, same.consensus, Fraction(1))

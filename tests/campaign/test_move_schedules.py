@@ -5,7 +5,7 @@ from move_mistakes import MOVE_MISTAKES
 from move_schedules import PROOFS, failures, first_catch, hole, played
 from move_table import row
 
-from ipchain.trace import EntryExecuted, OnLedger, PacketTaken
+from ipchain.trace import EntryExecuted, OnLedger, PacketTaken, TitleShown
 
 FOUND_AT = {
     "any-secret-opens": 45,
@@ -30,6 +30,13 @@ def test_a_sale_in_the_block_in_which_the_title_arrives_is_no_alarm():
     )
 
     assert (type(arrival), sale.verb, sale.height, failures(result)) == (PacketTaken, "assign", arrival.height, [])
+
+
+def test_a_title_that_arrives_in_a_block_that_is_still_being_written_at_the_end_is_no_alarm():
+    result = played(127, "notaries")
+
+    assert {one.ledger: one.title for _, one in result.trace if type(one) is TitleShown}.get("west") != "here"
+    assert not failures(result)
 
 
 def test_one_schedule_doubles_the_title_only_under_the_hash_lock():

@@ -3,10 +3,10 @@
 import jsonschema
 import pytest
 import yaml
-from ipchain.scenario.yaml.problems import ScenarioError
 
 import ipchain
 from ipchain.scenario.json_schema import scenario_schema
+from ipchain.scenario.yaml.problems import ScenarioError
 
 
 def test_a_number_gives_so_many_invented_offices_which_the_resolved_file_lists():
