@@ -32,6 +32,9 @@ Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
 BY_PROCESSES: Final = ("mqtt", "mqtts")
 """Transports between offices that are processes."""
 
+MOST_PROCESSES: Final = 128
+"""Offices and relayers of several ledgers. The run holds five descriptors for each, and 1,024 is the usual limit."""
+
 Speed = Fraction | Literal["max"]
 """Scenario seconds per real second; `max` skips all idle time."""
 
@@ -177,6 +180,7 @@ def ecosystem_for(
             from ipchain.live.processes.ecosystem import ProcessEcosystem  # noqa: PLC0415 - the same
 
             speed = _speed_of_processes(speed)
+            _check_number_of_processes(scenario)
             return ProcessEcosystem(
                 scenario, watchers=watchers, keep_messages=keep_messages, speed=speed, secured=transport == "mqtts"
             )
@@ -194,6 +198,16 @@ def _speed_of_processes(speed: Speed) -> Fraction:
     if speed == "max":
         raise UsageError("separate processes cannot skip idle time; let the speed be a number")
     return speed
+
+
+def _check_number_of_processes(scenario: Scenario) -> None:
+    offices = sum(len(ledger.offices) for ledger in scenario.ledgers)
+    relayers = sum(link.relayers for link in scenario.links)
+    if offices + relayers > MOST_PROCESSES:
+        raise UsageError(
+            f"'{scenario.name}' needs {offices} processes for offices and {relayers} for relayers, and a run may have "
+            f"{MOST_PROCESSES}; play it with '--transport memory'"
+        )
 
 
 def noise_for(scenario: Scenario) -> "Noise | None":

@@ -35,11 +35,16 @@ def committed(trace):
     """
     executed = (event for _, event in trace if type(event) is EntryExecuted)
     contents = {(event.signer, event.body): transaction_of(event.body) for event in executed}.values()
-    return {(one.office, one.reference, one.legal_date, one.kind, _asked(one.payload)) for one in contents}
+    return {(one.office, one.reference, one.legal_date, one.kind, _asked(one.kind, one.payload)) for one in contents}
 
 
-def _asked(payload):
-    """What an entry asks for. A confidential text is sealed with other keys in every run; for whom it is stays."""
+def _asked(kind, payload):
+    """What an entry asks for. A confidential text is sealed with other keys in every run; for whom it is stays.
+
+    A revocation names the block after which the key was stolen, and that depends on the moment.
+    """
+    if kind == "revoke-key":
+        return b""
     enclosing = confidential_action_in(payload)
     return payload if enclosing is None else (enclosing.action, enclosing.contents.readers)
 
@@ -47,8 +52,7 @@ def _asked(payload):
 def facts_of_ledgers(result):
     """Of several ledgers: what came of each step and each packet, and what each ledger has entered of its own.
 
-    Not the entries at the border: which relayer carries a packet, and how often, depends on the moment. So does
-    the block that a revocation names.
+    Not the entries at the border: which relayer carries a packet, and how often, depends on the moment.
     """
     facts = Counter()
     for _, event in result.trace:
@@ -58,9 +62,7 @@ def facts_of_ledgers(result):
             facts[event.ledger, type(seen).__name__, seen.kind, seen.right, seen.to_office, seen.reason] += 1
     facts = Counter({fact: often for fact, often in facts.items() if "heartbeat" not in fact})
     for name, part in result.parts.items():
-        for office, reference, day, kind, asked in committed(part.trace):
-            if kind not in AT_THE_BORDER:
-                facts[name, office, reference, day, kind, "" if kind == "revoke-key" else asked] += 1
+        facts.update((name, *one) for one in committed(part.trace) if one[3] not in AT_THE_BORDER)
     return facts
 
 

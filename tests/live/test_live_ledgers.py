@@ -17,12 +17,14 @@ from conformance import STOLEN_KEYS, THREE_LEDGERS, both, differences, facts_of_
 from ipchain.checkers.judge import judged_in_time
 from ipchain.checkers.verdict import Finding
 from ipchain.ecosystem.relayer import Relayer
+from ipchain.errors import UsageError
+from ipchain.experiment import transports
 from ipchain.experiment.runner import run
 from ipchain.live.processes.ecosystem import ProcessEcosystem
 from ipchain.names import SECOND
 from ipchain.scenario.loader import cells_of, load
 from ipchain.scenario_driver.host import StopRun
-from ipchain.trace import FaultEnded, OnLedger, ProofCarried, ProofRefused, RunEnded, TitleShown
+from ipchain.trace import FaultEnded, OfficeResumed, OnLedger, ProofCarried, ProofRefused, RunEnded, TitleShown
 from ipchain.trace.lateness import Lateness
 
 PATIENCE_S = 120
@@ -63,6 +65,25 @@ def test_a_late_run_judges_only_what_a_link_promises_at_any_timing(proof, one_ti
     found = findings(SimpleNamespace(verdicts=verdicts))
     assert found.get("never-two-never-none", found.get("one-title")) == one_title
     assert found["nothing-lost-between"] == Finding.NOT_TESTED.value
+
+
+def test_more_processes_than_a_run_may_have_are_refused_before_any_starts(monkeypatch):
+    monkeypatch.setattr(transports, "MOST_PROCESSES", 12)
+
+    with pytest.raises(UsageError, match="10 processes for offices and 3 for relayers, and a run may have 12"):
+        run(THREE_LEDGERS, transport="mqtt")
+
+
+def test_offices_that_resume_together_keep_the_traces_in_order():
+    """The first reports its waiting records, after the moment at which the fault of the second ends."""
+    steps = "steps=[{at: 5 s, register: {right: mark, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [9]}}]"
+    faults = "faults=[{at: 5200 ms, for: 2 s, pause: all, ledger: west}]"
+    scenario = load(STOLEN_KEYS, overrides=(steps, faults, "duration=10 s", "network.disk=1 s"))
+
+    live = run(scenario, transport="memory", speed="max")
+
+    assert len(events(live.parts["west"], OfficeResumed)) == 3
+    assert [now for now, _ in live.trace] == sorted(now for now, _ in live.trace)
 
 
 def as_processes(path, **how):

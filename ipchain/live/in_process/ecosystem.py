@@ -14,6 +14,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import Action
 from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.scenario_driver.progress import ReportProgress
+from ipchain.trace import Event
 from ipchain.trace.lateness import Lateness
 
 
@@ -57,3 +58,7 @@ class InProcessEcosystem(Ecosystem[InProcessWorld]):
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
         self._run.at(moment, action)
+
+    def record(self, now: Micros, event: Event) -> None:
+        """Add an event to the ecosystem's own trace, not before the last one."""
+        self.trace.record(max(now, self.trace.compact[-1][0]), event)

@@ -171,9 +171,8 @@ class InProcessWorld:
         return self._run.meter.lateness
 
     def record(self, now: Micros, event: Event) -> None:
-        """Add an event to the trace. Time must not go backwards."""
-        invariant(now >= self._last, "live.events-in-order", now=now, last=self._last, event=event)
-        self._last = now
+        """Add an event to the trace, not before the last one: an office may have recorded since `now` was read."""
+        self._last = now = max(now, self._last)
         self.trace.record(now, event)
 
     # ---- DriverHost ------------------------------------------------------------------------------
