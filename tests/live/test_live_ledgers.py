@@ -76,7 +76,9 @@ def test_more_processes_than_a_run_may_have_are_refused_before_any_starts(monkey
 
 def test_offices_that_resume_together_keep_the_traces_in_order():
     """The first reports its waiting records, after the moment at which the fault of the second ends."""
-    steps = "steps=[{at: 5 s, register: {right: mark, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [9]}}]"
+    steps = (
+        "steps=[{at: 5 s, register: {right: mark, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [9]}}]"
+    )
     faults = "faults=[{at: 5200 ms, for: 2 s, pause: all, ledger: west}]"
     scenario = load(STOLEN_KEYS, overrides=(steps, faults, "duration=10 s", "network.disk=1 s"))
 

@@ -11,7 +11,6 @@ from fractions import Fraction
 from pathlib import Path
 
 from ipchain.consensus.core import CoreStatus, Message, Record
-from ipchain.errors import invariant
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
