@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from page_reader import dossier, scenario_of
 from results import MAKING
 from test_page_broken import LIE
+from wording import wording
 
 from ipchain.experiment.runner import run
 from ipchain.report.charts import office_map
@@ -116,6 +117,7 @@ def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the
     assert any(data.picture.lacks.values())
     text = page(data, "en").decode()
     assert '<body class="alarm">' in text
+    assert wording("verdict.split") in text.partition('<section id="story"')[2]
     assert "<title>\N{MULTIPLICATION X} " in text
     assert '<body class="alarm">' not in page(dossier("holding"), "en").decode()
 

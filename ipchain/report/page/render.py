@@ -11,6 +11,9 @@ from ipchain.report.page.sections import FOLDS, SECTIONS, Reader
 from ipchain.report.page.words import Words
 from ipchain.sentences.catalogue import Language
 
+_OF_THE_LEDGER = frozenset({"story", "legal", "rights"})
+"""The folds that tell of one ledger, although after a split there are several."""
+
 
 def page(dossier: RunData, language: Language, reader: Reader = "member") -> bytes:
     """The page in UTF-8. Every reader gets the same first screen; `sections.FOLDS` says what follows."""
@@ -40,10 +43,11 @@ def _first_screen(dossier: RunData, words: Words) -> Markup:
 
 
 def _parts(dossier: RunData, words: Words, reader: Reader) -> Iterator[Part]:
-    folds = FOLDS[reader]
+    folds, is_split = FOLDS[reader], dossier.answer is not None and dossier.answer.register == "split"
     there = {name: it for name in folds if (it := SECTIONS[name].shows(dossier, words)) is not None}
     titles = {name: SECTIONS[name].title for name in there}  # so that a section can point to another
     for name, it in there.items():
         body = rendered(SECTIONS[name].template, words, dossier.head.language, it=it, head=dossier.head, titles=titles)
         title, start = words.say(titles[name]), folds[name]
-        yield Part(name, title, it.finding, body, is_open=start == "open", on_paper=start != "screen")
+        finding = words.sentences(words.say("verdict.split") if is_split and name in _OF_THE_LEDGER else "", it.finding)
+        yield Part(name, title, finding, body, is_open=start == "open", on_paper=start != "screen")
