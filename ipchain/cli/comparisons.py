@@ -60,12 +60,9 @@ def run_comparison(planned: PlannedComparison, settings: RunSettings, work: Work
     """Play, save and print one comparison."""
     quiet, say = printer.output.quiet, printer.voice.say
     cells = [cell.name for cell in planned.cells]
-    how = transport_label(settings, planned.scenario.duration_us * len(cells) * len(planned.seeds))
+    how = transport_label(settings)
     heading = (header(planned.scenario.name, VERSION, cells, planned.seeds, planned.selection.overrides, how),)
-    # The answer is the first line. Only a live comparison says beforehand how long it will take.
-    is_live = settings.transport != "simulated"
-    if is_live and not quiet:
-        say(heading)
+    printer.announce(settings, planned.scenario.duration_us * len(cells) * len(planned.seeds))
     again = planned.command or reproduce(planned, settings)
     display = progress.bar if printer.is_terminal else progress.plain_lines
     stream = printer.voice.stream if printer.is_terminal else sys.stderr
@@ -73,7 +70,7 @@ def run_comparison(planned: PlannedComparison, settings: RunSettings, work: Work
         comparison, filed, took_us = _play_and_save(planned, settings, work, again, look)
     summary, code = filed.summary, code_of(filed.summary)
     if not quiet:
-        say((*answer_lines(summary), *(() if is_live else heading)))
+        say((*answer_lines(summary), *heading))
     printer.print_lines(visible_text(f"  damaged: {damaged}") for damaged in comparison.damaged)
     if not quiet:
         say(comparison_lines(summary, made=comparison.made, took_us=took_us, verbose=printer.output.verbose))

@@ -7,6 +7,7 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from math import ceil
 from pathlib import Path
+from typing import Final
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Output
@@ -22,13 +23,16 @@ from ipchain.report.visible_text import visible_text
 from ipchain.scenario.figures import span_text
 from ipchain.version import VERSION
 
+_UNWATCHED_US: Final = 30 * SECOND
+"""The time until the first line of progress where scripts read standard error, which may take any line for trouble."""
 
-def transport_label(settings: RunSettings, duration_us: Micros) -> str:
-    """How runs are played. For live runs of this total duration: how long they take, and how to shorten that."""
+
+def transport_label(settings: RunSettings, duration_us: Micros | None = None) -> str:
+    """How runs are played. With the total duration of live runs: how long they take, and how to shorten that."""
     if settings.transport == "simulated":
         return "simulated"
     label = f"live over {settings.transport}" + ("" if settings.speed == 1 else f", speed {settings.speed}")
-    if settings.speed == "max":
+    if settings.speed == "max" or duration_us is None:
         return label
     takes = span_text(ceil(duration_us / settings.speed / SECOND) * SECOND)
     faster = "a higher --speed" if settings.transport in BY_PROCESSES else "--speed max"
@@ -48,30 +52,35 @@ class Printer:
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
         self.voice = Voice(stream, colour=colour)
         self._head: Line = ()
+        self._is_live = False
         self._before: Shown | None = None
 
     def open(self, planned: Plan, settings: RunSettings) -> None:
-        """Say how long live runs will take. A simulated run prints its answer first, and its header below."""
+        """Announce how long live runs will take. The header is printed below the answer."""
         if self.output.quiet or not planned:
             return
-        label = transport_label(settings, sum(scenario.duration_us for _, scenario in planned))
+        self._is_live = settings.transport != "simulated"
+        self.announce(settings, sum(scenario.duration_us for _, scenario in planned))
         if self._alone:
             run, scenario = planned[0]
-            head = header(replace(scenario, seed=run.seed), VERSION, label)
-            if settings.transport == "simulated":
-                self._head = head
-            else:
-                self.voice.say((head,))
-        elif settings.transport != "simulated":
-            self.voice.say((((f"ipchain {VERSION} · {label}", "strong"),),))
+            self._head = header(replace(scenario, seed=run.seed), VERSION, transport_label(settings))
+        elif self._is_live:
+            self._head = ((f"ipchain {VERSION} · {transport_label(settings)}", "faint"),)
+
+    def announce(self, settings: RunSettings, duration_us: Micros) -> None:
+        """Say on standard error how long live runs of this total duration will take."""
+        if settings.transport != "simulated" and settings.speed != "max" and not self.output.quiet:
+            print(f"  {transport_label(settings, duration_us)}", file=sys.stderr, flush=True)
 
     def progress_display(self, planned: PlannedRun) -> AbstractContextManager[progress.Look]:
-        """The progress display of this run."""
+        """The progress display of this run. In a pipe it goes to standard error, so that the answer comes first."""
         if self.output.quiet:
             return nullcontext(progress.silence)
         name = "running" if self._alone else f"{visible_text(Path(planned.scenario).name)} seed {planned.seed}"
-        shown = progress.bar if self.is_terminal else progress.plain_lines
-        return shown(self.voice.stream, name)
+        if self.is_terminal:
+            return progress.bar(self.voice.stream, name)
+        is_watched = self._is_live or sys.stderr.isatty() or is_ci()
+        return progress.plain_lines(sys.stderr, name, first_us=SECOND if is_watched else _UNWATCHED_US)
 
     def print_run(self, done: Done) -> None:
         """The verdicts of a run that is over."""
@@ -98,6 +107,8 @@ class Printer:
             self.print_lines([f"not started: {planned - len(finished)} of {planned} runs"])
         quiet = self.output.quiet and code is Exit.HELD
         if finished and not quiet:
+            if self._head and not self._alone:
+                self.voice.say((self._head,))
             verdict = together([done.shown.summary for done in finished]).verdict
             self.voice.say(conclusion([done.shown for done in finished], verdict, code.value))
 

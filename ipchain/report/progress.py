@@ -73,9 +73,9 @@ def bar(stream: TextIO, name: str) -> Iterator[Look]:
 
 
 @contextmanager
-def plain_lines(stream: TextIO, name: str) -> Iterator[Look]:
-    """A line after a second, and then ever more rarely."""
-    yield periodic_lines(stream, name, _describe, first_us=SECOND)
+def plain_lines(stream: TextIO, name: str, *, first_us: Micros = SECOND) -> Iterator[Look]:
+    """A line after `first_us`, and then ever more rarely."""
+    yield periodic_lines(stream, name, _describe, first_us=first_us)
 
 
 def _describe(progress: Progress, elapsed_us: Micros) -> str:

@@ -42,13 +42,14 @@ def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
         cwd=tmp_path,
         env=environment(),
         stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
         text=True,
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # noqa: PLW1509 - no threads run here
     ) as running:
         try:
-            first = running.stdout.readline()
+            first = running.stderr.readline()
             # The first line of progress: it lives.
-            next(line for line in running.stdout if "of 1:00:00 live" in line)
+            next(line for line in running.stderr if "of 1:00:00 live" in line)
             running.send_signal(signal.SIGINT)
             rest = running.stdout.read()
         finally:
@@ -58,6 +59,7 @@ def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
     assert wording("terminal.run-interrupted") in rest
     assert ("about 1 h" in first, "--speed max" in first) == (True, True)
     assert "exit 130" in rest
+    assert rest.startswith(summary["answer"]["sentences"][0]["en"])
     assert summary["ended"] == "interrupted"
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
 
@@ -66,4 +68,6 @@ def test_several_live_runs_begin_with_their_total_time(tmp_path):
     write(tmp_path, healthy=HEALTHY)
     said = ipchain(*LIVE, "--speed", "20", "--seeds", "1-2", cwd=tmp_path)
 
-    assert "about 2 s" in said.out.splitlines()[0]
+    assert "about 2 s" in said.err.splitlines()[0]
+    assert said.out.startswith("healthy · seed 1: ")
+    assert "live over memory, speed 20" in said.out

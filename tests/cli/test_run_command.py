@@ -108,7 +108,7 @@ def test_70_the_same_program_makes_another_trace(here):
 
 def says_how_far_it_is(_pid, out):
     """A run tells it after a second, and then it has begun."""
-    return re.search(r" of [\d:]+ simulated", out.read_text(encoding="utf-8")) is not None
+    return re.search(r" of [\d:]+ simulated", out.with_name("err.txt").read_text(encoding="utf-8")) is not None
 
 
 def has_two_at_work(pid, _out):
@@ -149,11 +149,14 @@ def interrupted(here, *words, once, kill=os.kill, number=signal.SIGINT, **change
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
-    code, out, err = interrupted(here, "long.ipchain.yaml", once=says_how_far_it_is, number=number)
+    code, out, err = interrupted(
+        here, "long.ipchain.yaml", "--trace", "all", once=says_how_far_it_is, number=number, CI="true"
+    )
     assert code == 130, (out, err)
     assert "Traceback" not in err
     assert wording("terminal.run-interrupted") in out
     summary = json.loads((here / "runs/long-5/summary.json").read_text())
+    assert out.startswith(summary["answer"]["sentences"][0]["en"]), "progress stays off standard output"
     assert summary["ended"] == "interrupted"
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
     assert (here / "runs/long-5/data/events.jsonl").stat().st_size > 1000
@@ -414,7 +417,7 @@ def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing
 
 def test_the_answer_comes_first_and_the_header_names_the_seed(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
-    lines = [line for line in said.out.splitlines() if not line.startswith("  running")]
+    lines = said.out.splitlines()
     assert lines[0] == "All 3 offices show Aurora Foods as the owner of AURORA."
     assert any(line.endswith("simulated · seed 9 · 3 offices · raft · one-office-one-vote") for line in lines)
 
