@@ -185,6 +185,7 @@ BAD_ROW = MARKS + "103,X,??,2011-02-07,,A,1,,,\n"
         ("holdings: {GB: {files: marks.csv, after: nothing}}", MARKS, "E404", "no step"),
         (SELL.format("{files: marks.csv, after: s}", "100", "aurora"), MARKS, "E505", "wait for 's'"),
         ("holdings: {}\nexpect: [{at_end: {right: GB-100, status: expired}}]", MARKS, "E403", "no right 'GB-100'"),
+        (SELL.format("marks.csv", "Kelvora", "aurora"), MARKS, "E403", "the number of this mark: GB-102"),
         (SELL.format("marks.csv", "999", "aurora"), MARKS, "E403", "GB-100"),
         (SELL.format("{files: marks.csv, unreadable: skip}", "103", "aurora"), BAD_ROW, "E403", "row 5"),
         (SELL.format("marks.csv", "101/2", "aurora"), MARKS, "E308", "write 'GB-101-2'"),

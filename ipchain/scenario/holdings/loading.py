@@ -12,6 +12,7 @@ from functools import lru_cache
 from typing import Final
 
 from ipchain.names import OfficeId, RightId
+from ipchain.rights.earlier_marks import comparable
 from ipchain.rights.law import OfficeLaw, office_law
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.binding import Context, read_fields
@@ -209,9 +210,18 @@ def _spellings(
             refused = (one for reading in readings.values() if reading for one in reading.refused)
             cause = [f"Not taken: {one}." for one in refused if one.number and number_key(one.number) == key]
             known = f"Known here: {listed([*filed[:6], *list(held)[:3]])} and the other numbers of the holdings."
-            note = did_you_mean(leaf.text, filed) if len(report.problems) < 100 else ""
+            note = ""
+            if len(report.problems) < 100:
+                note = _by_words(leaf.text, held) or did_you_mean(leaf.text, filed)
             report.add("E403", leaf.spot, f"there is no right '{text}'", note, *(cause[:1] or [known]))
     return spellings
+
+
+def _by_words(text: str, held: Mapping[RightId, tuple[OfficeId, Taken]]) -> str:
+    """The advice for somebody who names an existing mark by its words; empty if none has them."""
+    words = comparable(text.replace("-", " "))
+    rights = [right for right, (_, taken) in held.items() if comparable(taken.words.replace("-", " ")) == words]
+    return f"write the number of this mark: {listed(rights, 5)}" if rights else ""
 
 
 def _full_names(text: str, offices: Mapping[OfficeId, object]) -> Iterator[RightId]:
