@@ -44,6 +44,12 @@ _KINDS: Final[Mapping[str, Kind]] = {
 }  # fmt: skip
 
 _UNWRITTEN: Final = count(1)
+_ONLY_HERE: Final = "it runs only in the process that handed it over"
+
+
+def is_unwritten(raw: bytes) -> bool:
+    """True for the file of a plugin that could not be written down. A run with it cannot be repeated elsewhere."""
+    return f"raise RuntimeError('{_ONLY_HERE}".encode() in raw.replace(b'"', b"'")
 
 
 class Handover:
@@ -68,7 +74,7 @@ class Handover:
             text = source_text(attribute, code)
         except NotWritable as why:
             # The number keeps two of them apart, also in caches of runs.
-            said = f"it runs only in the process that handed it over, because {why}"
+            said = f"{_ONLY_HERE}, because {why}"
             text = f"# Number {next(_UNWRITTEN)}, at {id(code):x}.\nraise RuntimeError({said!r})\n"
         raw = f"# The {kind} '{name}', as Python handed it over.\n{text}".encode()
         hand_over(((file, raw),), attribute, code)

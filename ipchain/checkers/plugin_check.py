@@ -68,7 +68,10 @@ class PluginCheck:
         said = called(self.name, self._objection, function, arguments)
         if said is not None:
             offices = [office for _, event in evidence if (office := getattr(event, "office", None))]
-            self.tally.break_(now, "plugin.broken", offices, evidence, at=now, said=said)
+            if evidence:
+                self.tally.break_(now, "plugin.broken", offices, evidence, at=now, said=said)
+            else:
+                self.tally.break_(now, "plugin.broken-run", (), (), said=said)
 
     def _objection(self, function: Callable[..., Any], arguments: tuple[object, ...]) -> str | None:
         """What the check objects to; None if it has no objection."""

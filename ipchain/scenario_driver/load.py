@@ -60,6 +60,7 @@ def poisson(load: LoadContext) -> Iterator[Micros]:
 LOAD_MODELS: Final[Mapping[str, LoadModel]] = {"poisson": poisson}
 
 _OVER: Final = object()
+_SPARE_REQUESTS: Final = 10_000
 
 
 def plan_load(world: DriverHost, load: Load, submit: Submit) -> None:
@@ -80,7 +81,7 @@ def _arrivals(name: str, model: LoadModel, load: LoadContext) -> Iterator[Arriva
         raise misbehaved(name, "a load yields times or arrivals", model)
     rest, source = iter(given), given if hasattr(given, "gi_frame") else model
     # The limits on size rest on the stated rate.
-    last_us, left = load.from_us, 10_000 + int(10 * load.rate * (load.until_us - load.from_us) / SECOND)
+    last_us, left = load.from_us, _SPARE_REQUESTS + int(10 * load.rate * (load.until_us - load.from_us) / SECOND)
     while (one := called(name, next, rest, _OVER)) is not _OVER:
         at_us, action = (one.at_us, one.action) if isinstance(one, Arrival) else (one, None)
         if not isinstance(at_us, Integral) or (action is not None and type(action) not in VERB_OF):

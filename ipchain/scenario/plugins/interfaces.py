@@ -43,6 +43,8 @@ def arguments_of(plugin: Plugin) -> tuple[tuple[str, object], ...]:
     if not callable(definition):
         what = f"it is of the type {type(definition).__name__}; name a class or a function"
         raise misbehaved(plugin.name, what, None)
+    if inspect.iscoroutinefunction(definition):
+        raise misbehaved(plugin.name, "a plugin is called, not awaited; take 'async' away", definition)
     known = inspect.signature(definition).parameters if plugin.written else {}
     arguments = []
     for key, text in plugin.written:

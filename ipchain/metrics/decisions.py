@@ -1,0 +1,109 @@
+"""The figures that papers on consensus give: how long a decision takes, and what it costs in messages and bytes.
+
+A decision is a block with entries. Its proposal is the block's ledger time, which the proposer takes from its clock. So
+blocks that are committed after a clock was set wrong or an office began to lie give no times.
+"""
+
+from dataclasses import dataclass
+from fractions import Fraction
+from typing import Final
+
+from ipchain.metrics.entries import Traffic, count_inside
+from ipchain.metrics.metric import Cut, Figure, Sample, chosen, of_samples
+from ipchain.names import Micros, OfficeId
+from ipchain.trace import BlockCommitted, Event, FaultBegan, RunStarted, Sent
+from ipchain.trace.packed_messages import PackedMessages
+
+BY_KIND: Final = frozenset({"messages_per_decision", "bytes_per_decision"})
+"""The metrics whose `detail` has each kind of message."""
+
+_FALSE_TIMES: Final = frozenset({"clock", "byzantine"})
+
+
+@dataclass(slots=True)
+class _Decision:
+    proposed_at: Micros
+    waiting: set[OfficeId]
+
+
+class Decisions:
+    """When each block with entries was proposed, first committed, and committed by the last office."""
+
+    __slots__ = ("_blocks", "_has_true_times", "_offices", "to_first", "to_last")
+    watches: Final[tuple[type[Event], ...]] = (RunStarted, FaultBegan, BlockCommitted)
+
+    def __init__(self) -> None:
+        self._offices: tuple[OfficeId, ...] = ()
+        self._blocks: dict[str, _Decision | None] = {}
+        """By the block's digest; None once it needs no more watching."""
+        self._has_true_times = True
+        self.to_first: list[Sample] = []
+        self.to_last: list[Sample] = []
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Note a commit, the offices, or a fault that makes ledger times false."""
+        if type(event) is BlockCommitted:
+            if event.entries:
+                self._committed(now, event)
+        elif type(event) is RunStarted:
+            self._offices = event.offices
+        elif type(event) is FaultBegan and event.kind in _FALSE_TIMES:
+            self._has_true_times = False
+
+    def _committed(self, now: Micros, event: BlockCommitted) -> None:
+        if event.block not in self._blocks:
+            # Ledger time grows strictly, so blocks of one instant are a microsecond apart.
+            proposed_at = min(event.ledger_time, now)
+            self._blocks[event.block] = _Decision(proposed_at, set(self._offices)) if self._has_true_times else None
+            if self._has_true_times:
+                self.to_first.append(Sample(proposed_at, now, now - proposed_at))
+        decision = self._blocks[event.block]
+        if decision is not None:
+            decision.waiting.discard(event.office)
+            if not decision.waiting:
+                self.to_last.append(Sample(decision.proposed_at, now, now - decision.proposed_at))
+                self._blocks[event.block] = None
+
+
+def proposal_to_first_commit(decisions: Decisions, stat: str, cut: Cut) -> Figure:
+    """Microseconds from a proposal until the first office commits it."""
+    return of_samples(stat, chosen(decisions.to_first, cut))
+
+
+def proposal_to_last_commit(decisions: Decisions, stat: str, cut: Cut) -> Figure:
+    """Microseconds from a proposal until all offices have committed it. A block that one never commits is left out."""
+    return of_samples(stat, chosen(decisions.to_last, cut))
+
+
+class DecisionCosts:
+    """The messages sent and the decisions made."""
+
+    __slots__ = ("_height", "decisions", "traffic")
+    watches: Final[tuple[type[Event], ...]] = (BlockCommitted, Sent, PackedMessages)
+
+    def __init__(self) -> None:
+        self.decisions: list[Micros] = []
+        self.traffic = Traffic()
+        self._height = 0
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Note messages, or the first commit of a height."""
+        if type(event) is not BlockCommitted:
+            self.traffic.observe(now, event)
+        elif event.height > self._height:
+            self._height = event.height
+            self.decisions += [now] * bool(event.entries)
+
+    def by_kind(self, cut: Cut, *, in_bytes: bool) -> dict[str, Fraction]:
+        """Messages or bytes per decision for each kind of message, sorted by name."""
+        decided = sum(count_inside(self.decisions, cut.windows))
+        sent = self.traffic.sent_by_kind(cut.windows, in_bytes=in_bytes) if decided else {}
+        return {kind: Fraction(sent[kind], decided) for kind in sorted(sent) if sent[kind]}
+
+
+def per_decision(costs: DecisionCosts, _stat: str, cut: Cut, *, in_bytes: bool) -> Figure:
+    """Messages or bytes sent inside the windows for each decision there; only the mean."""
+    decided = sum(count_inside(costs.decisions, cut.windows))
+    if not decided or not costs.traffic.has_messages:
+        return None, 0
+    return Fraction(costs.traffic.sent(cut.windows, in_bytes=in_bytes), decided), decided

@@ -1,0 +1,60 @@
+"""The figures of papers, against what the protocols must give on a network with one fixed delay."""
+
+from fractions import Fraction
+
+import pytest
+
+from ipchain.experiment.runner import run
+from ipchain.metrics.table import measure
+from ipchain.scenario.loader import parse
+from ipchain.trace.packed_messages import in_memory, pack
+
+DELAY_US = 10_000
+TEXT = """\
+ipchain: 1
+title: One delay
+offices: [EM, JP, US, AU]
+consensus: {model: %s, block_interval: 100 ms, first_leader: EM}
+network: {profile: ideal, delay: 10 ms, jitter: 0 ms, disk: 0 ms}
+duration: 6 s
+measure: {warm_up: 2 s}
+load:
+  - {register: {kind: trade-mark}, rate: 4 / s, at_offices: [EM], from: 3 s, until: 5 s}
+"""
+
+
+def played(model, more=""):
+    scenario, problems = parse(TEXT % model + more, "one-delay")
+    assert scenario is not None, problems
+    result = run(scenario)
+    return result, {one.name: one for one in result.measurements}
+
+
+@pytest.mark.parametrize(("model", "first", "last"), [("hub", 0, 1), ("raft", 2, 3), ("pbft", 3, 3)])
+def test_a_decision_takes_the_message_delays_of_its_paper(model, first, last):
+    _, figures = played(model)
+    assert figures["proposal_to_first_commit"].samples > 3
+    for name, delays in (("proposal_to_first_commit", first), ("proposal_to_last_commit", last)):
+        assert figures[name].stats["min"] == figures[name].stats["max"] == delays * DELAY_US
+
+
+def test_pbft_sends_the_messages_of_its_paper_for_each_decision():
+    _, figures = played("pbft")
+    messages = figures["messages_per_decision"]
+    assert [messages.detail[kind] for kind in ("PrePrepare", "Prepare", "CommitVote")] == [3, 3 * 3, 4 * 3]
+    for one in (messages, figures["bytes_per_decision"]):
+        assert sum(one.detail.values(), Fraction(0)) == one.value
+
+
+def test_packed_messages_give_the_same_figures():
+    result, _ = played("raft")
+    records = list(result.trace)
+    parts = [one for first in range(0, len(records), 50) for one in pack(records[first : first + 50], in_memory)]
+    assert measure(result.scenario, parts) == result.measurements
+
+
+def test_a_wrong_clock_gives_no_times_and_a_stopped_office_no_last_commit():
+    _, figures = played("hub", "faults:\n  - {at: 1 s, for: 4 s, clock: {office: EM, by: +1 s}}\n")
+    assert (figures["proposal_to_first_commit"].samples, figures["messages_per_decision"].samples > 0) == (0, True)
+    _, figures = played("hub", "faults:\n  - {at: 1 s, for: 5 s, crash: US}\n")
+    assert (figures["proposal_to_first_commit"].samples > 0, figures["proposal_to_last_commit"].samples) == (True, 0)
