@@ -10,7 +10,7 @@ from typing import Final
 from ipchain.api.errors import NoSuchName
 from ipchain.errors import UsageError
 from ipchain.experiment.comparison import Comparison
-from ipchain.experiment.estimates import Difference, Manner, Weighed, differences, figures_of, weigh
+from ipchain.experiment.estimates import Difference, Manner, Weighed, differences, figures_of, measured_figure, weigh
 from ipchain.metrics.paired_difference import holm
 from ipchain.report.comparison.build_summary import figures_told
 from ipchain.report.comparison.summary import DifferenceTold, FigureInCell
@@ -126,6 +126,8 @@ def _adjusted(found: Sequence[Difference]) -> tuple[Difference, ...]:
 
 
 def _figure(comparison: Comparison, name: str) -> Compared:
+    if own := measured_figure(name, figures_of(comparison.runs)):
+        return own
     read = metric_name(name)
     if isinstance(read, InvalidValue):
         raise UsageError(f"{read.message}; {read.note}".removesuffix("; "))

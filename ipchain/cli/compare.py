@@ -13,7 +13,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import UsageError
-from ipchain.experiment.estimates import figures_of
+from ipchain.experiment.estimates import figures_of, measured_figure
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.folder import is_comparison, read_comparison, write_weighed
 from ipchain.report.comparison.side_by_side import as_json as side_json
@@ -87,6 +87,9 @@ def _figures(metrics: str, known: Sequence[str]) -> tuple[Compared, ...]:
     """The figures that `--metrics` names, of those that the runs have; empty when it names none."""
     found: dict[Compared, None] = {}
     for text in filter(None, (part.strip() for part in metrics.split(","))):
+        if own := measured_figure(text, known):
+            found[own] = None
+            continue
         read = metric_name(text)
         if isinstance(read, InvalidValue):
             raise UsageError(f"--metrics {text}: {read.message}; {read.note or _there_is(text, known)}")

@@ -7,7 +7,7 @@ requested. The p-values of one comparison are adjusted as one family.
 Not here: the methods (`ipchain.metrics`), and counts of failed runs (`tally`).
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final
@@ -20,6 +20,7 @@ from ipchain.metrics.paired_difference import holm, judged, pairs
 from ipchain.metrics.statistics import NoAnswer, Number, Summary, summary
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.comparison import Compared
+from ipchain.scenario.metric_words import ANY_METRIC, STATS
 
 MOST_TOGETHER: Final = 64
 """Figures that are resampled together: beyond that, memory grows and nothing gets faster."""
@@ -175,3 +176,10 @@ def _estimated(samples: Sequence[Sequence[Number]], manner: Manner) -> list[Esti
 
 def _name(one: Difference) -> str:
     return f"{one.figure.name}:{one.cell}"
+
+
+def measured_figure(name: str, known: Collection[str]) -> Compared | None:
+    """The figure of a plugin's metric or of a kind of message, if it is among the `known`."""
+    metric, _, stat = name.strip().partition(".")
+    figure = Compared(metric, stat or "mean")
+    return figure if figure.name in known and (metric not in ANY_METRIC or figure.stat not in STATS) else None

@@ -17,7 +17,7 @@ from ipchain.trace.packed_messages import PackedMessages
 BY_KIND: Final = frozenset({"messages_per_decision", "bytes_per_decision"})
 """The metrics whose `detail` has each kind of message."""
 
-_FALSE_TIMES: Final = frozenset({"clock", "byzantine"})
+_FALSE_TIMES: Final = frozenset({"skew", "byzantine"})
 
 
 @dataclass(slots=True)

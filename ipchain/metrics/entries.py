@@ -7,7 +7,7 @@ Not here: how long single requests took (`requests`).
 """
 
 from bisect import bisect_left, bisect_right
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from fractions import Fraction
 from itertools import pairwise
@@ -180,24 +180,28 @@ class Traffic:
         return bool(self._sent or self._packed)
 
     def sent(self, windows: Sequence[Window], *, in_bytes: bool) -> int:
-        """Messages or bytes sent inside the windows. Only parts that cross the edge of a window are unpacked."""
-        total = _amount(self._at, self._sent, windows, in_bytes=in_bytes)
+        """Messages or bytes sent inside the windows."""
+        return self.sent_by_kind(windows, in_bytes=in_bytes).total()
+
+    def sent_by_kind(self, windows: Sequence[Window], *, in_bytes: bool) -> Counter[str]:
+        """The same for each kind of message. Only parts that cross the edge of a window are unpacked."""
+        total = _amounts(self._at, self._sent, windows, in_bytes=in_bytes)
         for part in self._packed:
             inside = overlap(part.first_us, part.last_us + 1, windows)
             if inside > part.last_us - part.first_us:
-                total += part.size_bytes if in_bytes else part.copies
+                total.update({kind: size if in_bytes else copies for kind, copies, size in part.by_kind})
             elif inside:
                 sent = [(now, event) for now, event in part.unpack() if type(event) is Sent]
-                total += _amount([now for now, _ in sent], [event for _, event in sent], windows, in_bytes=in_bytes)
+                total += _amounts([now for now, _ in sent], [event for _, event in sent], windows, in_bytes=in_bytes)
         return total
 
 
-def _amount(at: Sequence[Micros], sent: Sequence[Sent], windows: Sequence[Window], *, in_bytes: bool) -> int:
-    return sum(
-        len(event.receivers) * (event.size_bytes if in_bytes else 1)
-        for first, last in windows
-        for event in sent[bisect_left(at, first) : bisect_left(at, last)]
-    )
+def _amounts(at: Sequence[Micros], sent: Sequence[Sent], windows: Sequence[Window], *, in_bytes: bool) -> Counter[str]:
+    amounts: dict[str, int] = defaultdict(int)
+    for first, last in windows:
+        for event in sent[bisect_left(at, first) : bisect_left(at, last)]:
+            amounts[event.kind] += len(event.receivers) * (event.size_bytes if in_bytes else 1)
+    return Counter(amounts)
 
 
 def messages_per_final(traffic: Traffic, _stat: str, cut: Cut) -> Figure:

@@ -13,6 +13,13 @@ from functools import partial
 from types import MappingProxyType
 from typing import Final, TypeVar
 
+from ipchain.metrics.decisions import (
+    DecisionCosts,
+    Decisions,
+    per_decision,
+    proposal_to_first_commit,
+    proposal_to_last_commit,
+)
 from ipchain.metrics.entries import (
     Entries,
     Traffic,
@@ -117,6 +124,22 @@ DEFINITIONS: Final[Mapping[str, Definition]] = catalogue(
         "bytes_per_final": Definition(
             "Bytes of the messages sent, once for each receiver, for each entry that took effect.", "bytes", ("mean",)
         ),
+        "proposal_to_first_commit": Definition(
+            "From the proposal of a block with entries until the first office commits it.",
+            "us",
+            ("median", "p90", "p95", "p99", "mean", "min", "max"),
+        ),
+        "proposal_to_last_commit": Definition(
+            "From the proposal of a block with entries until every office has committed it.",
+            "us",
+            ("median", "p90", "p95", "p99", "mean", "min", "max"),
+        ),
+        "messages_per_decision": Definition(
+            "Messages sent, one for each receiver, for each block with entries.", "messages", ("mean",)
+        ),
+        "bytes_per_decision": Definition(
+            "Bytes sent, once for each receiver, for each block with entries.", "bytes", ("mean",)
+        ),
         "leader_changes": Definition(
             "How often an office began to lead, the first time and turns that ended as planned not counted.",
             "changes",
@@ -218,6 +241,10 @@ _METRICS: Final[Mapping[str, MakeMetric]] = MappingProxyType(
         "final_entries": _by(Entries, final_entries),
         "messages_per_final": _by(Traffic, messages_per_final),
         "bytes_per_final": _by(Traffic, bytes_per_final),
+        "proposal_to_first_commit": _by(Decisions, proposal_to_first_commit),
+        "proposal_to_last_commit": _by(Decisions, proposal_to_last_commit),
+        "messages_per_decision": _by(DecisionCosts, partial(per_decision, in_bytes=False)),
+        "bytes_per_decision": _by(DecisionCosts, partial(per_decision, in_bytes=True)),
         "leader_changes": _by(Choices, leader_changes),
         "time_without_leader": _by(Leadership, time_without_leader),
         "recovery_time": _by(Recoveries, recovery_time),
@@ -241,7 +268,8 @@ def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tupl
     """Every metric of one run, from its whole trace, in the order of the list; the warm-up is left out.
 
     `detail` has the metric's own statistic for each office, where the metric can be taken there, and during
-    and outside faults, when there were any. Figures about messages need a trace that kept them.
+    and outside faults, when there were any; per decision, also each kind of message.
+    Figures about messages need a trace that kept them.
     """
     folds = Folds()
     timeline = folds.of(_Timeline)
@@ -255,7 +283,13 @@ def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tupl
     lags = {
         f"{office} longest us": Fraction(longest_lag_us(entries, office, timeline.end)) for office in timeline.offices
     }
-    return tuple(replace(one, detail={**one.detail, **lags}) if one.name == "office_lag" else one for one in measured)
+    costs, whole = folds.of(DecisionCosts), Cut(((since, timeline.end + 1),), timeline.end)
+    more = {
+        "office_lag": lags,
+        "messages_per_decision": costs.by_kind(whole, in_bytes=False),
+        "bytes_per_decision": costs.by_kind(whole, in_bytes=True),
+    }
+    return tuple(replace(one, detail={**one.detail, **more.get(one.name, {})}) for one in measured)
 
 
 def _measurement(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Micros) -> Measurement:

@@ -180,10 +180,12 @@ _Known = Mapping[str, Sequence[str]]
 ONE_STATISTIC: Final = frozenset(
     {
         "availability",
+        "bytes_per_decision",
         "bytes_per_final",
         "deadlock_rate",
         "final_entries",
         "leader_changes",
+        "messages_per_decision",
         "messages_per_final",
         "refused_share",
     }

@@ -99,7 +99,8 @@ def _always(one: Expectation, guarantee: str) -> Sentence:
         breaches = {broken: Sentence(meaning, "breaches", event) for event, (broken, meaning) in NEVER.items()}
         return _say("never", what=breaches[guarantee])
     if guarantee not in ANY_GUARANTEE:
-        return _say("plugin", what=ANY_GUARANTEE[guarantee])
+        meaning = ANY_GUARANTEE[guarantee]
+        return _say("plugin-unnamed", name=guarantee) if meaning == guarantee else _say("plugin", what=meaning)
     if guarantee == AGREE_AFTER_FAULTS and one.within_us is not None:
         return _say("agree-within", time=span_text(one.within_us))
     return _say("at-every-moment", what=_guarantee(guarantee))

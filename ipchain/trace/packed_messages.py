@@ -4,6 +4,7 @@ Metrics and reports use the totals, and unpack only the messages that they look 
 """
 
 import zlib
+from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from itertools import islice
 from typing import Final, TypeVar
@@ -25,7 +26,7 @@ class PackedMessages(Event, frozen=True):
     """Stands for the messages of one part of a trace in `Trace.compact`. It never reaches digest or journal.
 
     The part lasts from `first_us` to `last_us`; its other events were at `positions`. `copies`, `size_bytes` and `lost`
-    count a message once per receiver.
+    count a message once per receiver. `by_kind` has copies and bytes for each kind of message.
     """
 
     first_us: Micros
@@ -36,6 +37,7 @@ class PackedMessages(Event, frozen=True):
     lost: int
     positions: tuple[int, ...]
     read: Callable[[], bytes]
+    by_kind: tuple[tuple[str, int, int], ...] = ()
 
     def unpack(self) -> list[tuple[Micros, Sent | Lost]]:
         """The messages, in order."""
@@ -69,11 +71,14 @@ def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Mi
     """One `PackedMessages` for the messages among these records, followed by the other records."""
     arrivals: list[Micros] = []
     positions: list[int] = []
-    size_bytes = lost = 0
+    copies: Counter[str] = Counter()
+    sizes: Counter[str] = Counter()
+    lost = 0
     for position, (_, event) in enumerate(records):
         if type(event) is Sent:
             arrivals += event.arrivals
-            size_bytes += event.size_bytes * len(event.arrivals)
+            copies[event.kind] += len(event.arrivals)
+            sizes[event.kind] += event.size_bytes * len(event.arrivals)
         elif type(event) is Lost:
             lost += 1
         else:
@@ -84,9 +89,10 @@ def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Mi
         last_us=records[-1][0],
         last_arrival_us=max(arrivals, default=NEVER),
         copies=len(arrivals),
-        size_bytes=size_bytes,
+        size_bytes=sizes.total(),
         lost=lost + arrivals.count(NEVER),
         positions=tuple(positions),
         read=store(zlib.compress(json_lines(messages), 1)),
+        by_kind=tuple((kind, count, sizes[kind]) for kind, count in copies.items()),
     )
     return [(packed.first_us, packed), *(records[position] for position in positions)]

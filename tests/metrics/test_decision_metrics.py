@@ -54,7 +54,7 @@ def test_packed_messages_give_the_same_figures():
 
 
 def test_a_wrong_clock_gives_no_times_and_a_stopped_office_no_last_commit():
-    _, figures = played("hub", "faults:\n  - {at: 1 s, for: 4 s, clock: {office: EM, by: +1 s}}\n")
+    _, figures = played("hub", "faults:\n  - {at: 1 s, for: 4 s, skew: {office: EM, by: +1 s}}\n")
     assert (figures["proposal_to_first_commit"].samples, figures["messages_per_decision"].samples > 0) == (0, True)
     _, figures = played("hub", "faults:\n  - {at: 1 s, for: 5 s, crash: US}\n")
     assert (figures["proposal_to_first_commit"].samples > 0, figures["proposal_to_last_commit"].samples) == (True, 0)

@@ -51,7 +51,7 @@ RECORDS = (
 
 
 def measured(warm_up_us=0, records=RECORDS):
-    return {one.name: one for one in measure(SimpleNamespace(warm_up_us=warm_up_us), records)}
+    return {one.name: one for one in measure(SimpleNamespace(plugins=(), warm_up_us=warm_up_us), records)}
 
 
 def test_every_metric_is_measured_in_the_order_of_the_list():

@@ -102,7 +102,7 @@ def test_an_opened_run_cannot_be_played_and_changed_code_is_noticed(mark):
 
 def test_handing_over_one_plugin_allows_no_file(mark):
     with pytest.raises(ScenarioError, match="E120"):
-        ipchain.run(mark.parent / "small.ipchain.yaml", checks={"mine": lambda trace: True})
+        ipchain.run(mark.parent / "small.ipchain.yaml", checks={"mine": lambda _trace: True})
     assert not mark.exists()
 
 

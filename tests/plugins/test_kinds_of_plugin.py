@@ -50,7 +50,7 @@ def test_a_check_during_the_run_gives_the_moment_and_the_office(tmp_path):
 
 @pytest.mark.parametrize(("answer", "holds"), [(None, True), (True, True), (False, False), ("<b>no</b>", False)])
 def test_a_check_after_the_run_answers(answer, holds, tmp_path):
-    result = ipchain.run(small_in(tmp_path), checks={"mine": lambda trace: answer})
+    result = ipchain.run(small_in(tmp_path), checks={"mine": lambda _trace: answer})
     assert result.ok is holds
     if isinstance(answer, str):
         assert answer not in (result.save(tmp_path / "runs") / "report.html").read_text()
@@ -91,7 +91,9 @@ def test_metrics_have_statistics_units_a_warm_up_and_their_own_name_in_chinese(t
     assert "end_us" in (tmp_path / "runs" / "latest" / "report.zh.html").read_text()
 
 
-@pytest.mark.parametrize(("ballots", "outcome"), [("yes, JP: yes, US: no", "rejected"), ("yes, JP: yes, US: yes", "adopted")])
+@pytest.mark.parametrize(
+    ("ballots", "outcome"), [("yes, JP: yes, US: no", "rejected"), ("yes, JP: yes, US: yes", "adopted")]
+)
 def test_a_governance_rule_decides_and_has_its_power_counted(ballots, outcome, tmp_path):
     def everybody(weights):
         return [Chamber(office, votes({office: 1}), Fraction(1)) for office in weights]
@@ -117,7 +119,10 @@ def test_a_load_chooses_times_and_acts(tmp_path):
         yield 3 * SECOND
 
     asked = seen(ipchain.run(small_in(tmp_path), loads=file_and_renew), events.Requested)
-    assert [(now, one.verb) for now, one in asked if one.office == "JP"] == [(SECOND, "register"), (2 * SECOND, "renew")]
+    assert [(now, one.verb) for now, one in asked if one.office == "JP"] == [
+        (SECOND, "register"),
+        (2 * SECOND, "renew"),
+    ]
 
 
 def test_a_delay_model_delays_and_loses(tmp_path):
@@ -165,7 +170,11 @@ def test_built_in_parts_fit_the_same_interfaces(tmp_path):
     def own_raft(context, _settings):
         return raft.seat(context, settings)
 
-    own_raft.messages, own_raft.records, own_raft.reports_quorums = tuple(raft.message_table.kinds), raft.safety_records, True
+    own_raft.messages, own_raft.records, own_raft.reports_quorums = (
+        tuple(raft.message_table.kinds),
+        raft.safety_records,
+        True,
+    )
     own = ipchain.run(small_in(tmp_path), models=[own_raft], loads={"mine": extend.poisson})
     built_in = ipchain.run(small_in(tmp_path))
     own.assert_holds()
@@ -175,7 +184,8 @@ def test_built_in_parts_fit_the_same_interfaces(tmp_path):
 
 def test_parameters_neighbours_and_files_as_editors_save_them(tmp_path):
     (tmp_path / "helper.py").write_bytes("# coding: latin-1\r\nWORD = 'é'\r\n".encode("latin-1"))
-    code = "\ufefffrom helper import WORD\r\ndef own(trace, wait_us, part, on, name=''):\r\n\treturn f'{WORD} {wait_us} {part} {on} {name}'\r\n"
+    code = "\ufefffrom helper import WORD\r\ndef own(trace, wait_us, part, on, name=''):\r\n"
+    code += "\treturn f'{WORD} {wait_us} {part} {on} {name}'\r\n"
     lines = "plugins: {own: {check: ./own.py:own, with: {wait: 2 ms, part: 50 %, on: yes, name: 7}}}"
     result = ipchain.run(small_in(tmp_path, lines, code), allow_code=True)
     assert verdict_of(result, "own").observed.endswith("é 2000 1/2 True 7")
@@ -185,7 +195,9 @@ def test_parameters_neighbours_and_files_as_editors_save_them(tmp_path):
 
 def test_two_versions_of_a_file_do_not_mix(tmp_path):
     versions = [
-        ipchain.load(small_in(tmp_path, "expect: [{always: own.py:own}]", f"def own(t): return {holds}"), allow_code=True)
+        ipchain.load(
+            small_in(tmp_path, "expect: [{always: own.py:own}]", f"def own(t): return {holds}"), allow_code=True
+        )
         for holds in (True, False)
     ]
     assert [ipchain.run(one).ok for one in versions] == [True, False]
@@ -222,7 +234,9 @@ def test_each_of_several_ledgers_can_have_its_own(tmp_path):
     (tmp_path / "own.py").write_text(PRIMARY_BACKUP)
     text = "ipchain: 1\ntitle: Two\noffices: [EM, JP, US, AU]\nduration: 5 s\n"
     text += "ledgers: {a: {offices: [EM, JP], consensus: own.py:PrimaryBackup}, b: {offices: [US, AU]}}\n"
-    (tmp_path / "two.yaml").write_text(text + "load: [{register: {kind: trade-mark}, rate: 1 / s, until: 2 s, ledger: a}]\n")
+    (tmp_path / "two.yaml").write_text(
+        text + "load: [{register: {kind: trade-mark}, rate: 1 / s, until: 2 s, ledger: a}]\n"
+    )
     code, said = command("run two.yaml --allow-code", tmp_path)
     assert (code, command("export runs/latest", tmp_path)[0]) == (0, 0), said
 
@@ -245,7 +259,7 @@ def test_an_object_that_cannot_be_written_down_runs_here_and_says_so_elsewhere(t
     ("handed", "words"),
     [
         ({"checks": [Second()]}, "classes or functions"),
-        ({"checks": [lambda trace: True]}, "is no name"),
+        ({"checks": [lambda _trace: True]}, "is no name"),
         ({"checks": [Second, Second]}, "two plugins"),
         ({"models": {"a": Counting, "b": Counting}}, "does not name"),
     ],

@@ -70,7 +70,11 @@ def test_a_timer_that_lets_no_time_pass_is_stopped(tmp_path, monkeypatch):
         (METRIC, "def own(trace): return float('nan')\n", "finite numbers"),
         (METRIC, "def own(trace): return 1\nown.unit = 'feet'\n", "unit"),
         (METRIC + "\nconsensus: own", "def own(trace): return 1\n", "a protocol belongs here"),
-        ("plugins: {own: {metric: own.py:own, with: {sise: 3}}}", "def own(trace, size=1): pass\n", "no parameter 'sise'"),
+        (
+            "plugins: {own: {metric: own.py:own, with: {sise: 3}}}",
+            "def own(trace, size=1): pass\n",
+            "no parameter 'sise'",
+        ),
         ("plugins: {raft: {protocol: own.py:Own}}", PROTOCOL % "pass", "is reserved"),
         ("consensus: own.py:Own", PROTOCOL.replace("def request", "def requst") % "pass", "request(self, now)"),
         ("governance: own.py:own", "def own(weights):\n    return {'EM': 0.5}\n", "whole numbers"),

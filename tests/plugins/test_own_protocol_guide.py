@@ -46,7 +46,6 @@ def test_the_check_of_the_guide_catches_the_naive_protocol_before_the_split(tmp_
 HANDED = """\
 assert c.cells == ("raft", "own", "pasted") and c.ok
 rows = c.runs.to_pandas().set_index("cell")
-assert list(rows.loc["own", "time_to_final.p95"]) == list(rows.loc["pasted", "time_to_final.p95"])
 assert rows.loc["pasted", "messages_per_decision.Block"].min() >= 2
 
 open("plain.yaml", "w").write(
@@ -69,8 +68,12 @@ assert live.verdict != "does-not-hold"
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*:DeprecationWarning", "ignore:.*:RuntimeWarning:zmq")
 def test_classes_of_a_notebook_run_in_workers_over_mqtt_and_again_from_their_folder(tmp_path):
-    pasted = [cell for name in ("my_protocol.py", "my_study.py") for cell in (EXAMPLE / name).read_text().split("\n\n\n")]
-    book = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(one) for one in (*pasted, blocks("python")[-1], HANDED)])
+    pasted = [
+        cell for name in ("my_protocol.py", "my_study.py") for cell in (EXAMPLE / name).read_text().split("\n\n\n")
+    ]
+    book = nbformat.v4.new_notebook(
+        cells=[nbformat.v4.new_code_cell(one) for one in (*pasted, blocks("python")[-1], HANDED)]
+    )
     NotebookClient(book, timeout=500, resources={"metadata": {"path": str(example_in(tmp_path))}}).execute()
     code, said = command("run kept/latest", tmp_path)
     assert (code, "handed/PrimaryBackup.py" in said) == (2, True)

@@ -41,6 +41,7 @@ CASES = [
     ("E110", "tags: [trade⟦\u2011⟧mark law]", "a non-breaking hyphen"),
     ("E111", "seed: 1\n⟦---⟧\nseed: 2", "a second document begins here"),
     ("E113", "? ⟦[⟧seed]\n: 1", "a key must be one word"),
+    ("E121", "consensus: ⟦my_protocol.py⟧", "does not name a Python file and a class"),
     # ---- words
     ("E201", "⟦durations⟧: 5 min", "did you mean 'duration'?"),
     ("E201", "network: {⟦latency⟧: 5 ms}", "did you mean 'delay'?"),
@@ -273,6 +274,7 @@ def test_a_problem_is_reported_once_and_at_its_place(code, piece, said):
 
 
 WITH_A_FILE = [
+    ("E120", "consensus: ⟦own.py:Own⟧", "raise SystemExit"),
     ("E320", "holdings: {EM: ⟦marks.csv⟧}", "Number,Status\n7,Registered"),
     ("E321", "holdings: {EM: {files: [⟦marks.csv⟧]}}", "Number,Owner,Status\n7,A,??"),
     ("W630", "holdings: {EM: ⟦marks.csv⟧}", "Number,Owner,Status\n7,A,Registered"),
@@ -287,7 +289,7 @@ WITH_A_FILE = [
 @pytest.mark.parametrize(("code", "piece", "marks"), WITH_A_FILE)
 def test_a_problem_with_holdings_is_reported_once_and_at_its_place(code, piece, marks, tmp_path):
     text, line, column, _ = marked(piece)
-    (tmp_path / "marks.csv").write_text(marks)
+    (tmp_path / ("own.py" if code == "E120" else "marks.csv")).write_text(marks)
     (tmp_path / "x.yaml").write_text(text)
     _, problems = examine(tmp_path / "x.yaml")
     assert [(one.code, one.line, one.column) for one in problems] == [(code, line, column)]
