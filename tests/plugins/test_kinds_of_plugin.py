@@ -238,7 +238,7 @@ def test_each_of_several_ledgers_can_have_its_own(tmp_path):
         text + "load: [{register: {kind: trade-mark}, rate: 1 / s, until: 2 s, ledger: a}]\n"
     )
     code, said = command("run two.yaml --allow-code", tmp_path)
-    assert (code, command("export runs/latest", tmp_path)[0]) == (0, 0), said
+    assert (code, "a: PrimaryBackup" in said, command("report runs/latest --lang zh", tmp_path)[0]) == (0, True, 0)
 
 
 def test_an_object_that_cannot_be_written_down_runs_here_and_says_so_elsewhere(tmp_path):
