@@ -14,7 +14,9 @@ from typing import Final, cast
 from ipchain.checkers.verdict import Verdict
 from ipchain.errors import ComputerError
 from ipchain.experiment.finished_runs import Finding, FinishedRun, Word, key_of
+from ipchain.experiment.run_events import RunEvents
 from ipchain.experiment.runner import Progress, Result, Signatures, run
+from ipchain.experiment.stalls import has_stalled
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics.packets import ANY_DEFINITION, gauge_of, measure_links
 from ipchain.metrics.table import DEFINITIONS, GAUGES, measure
@@ -108,6 +110,10 @@ def kept(result: Result, task: Task) -> FinishedRun:
         else {name: str(value) for name, value in _figures(result, task.figures, warm_up_us).items()},
         warm_up_us=warm_up_us,
         settled=settling.settled,
+        stalled=any(
+            has_stalled(RunEvents(one.scenario, one.trace.compact, one.ended_at_us))
+            for one in result.parts.values() or (result,)
+        ),
     )
 
 

@@ -42,12 +42,12 @@ class Finding(Struct, frozen=True, kw_only=True):
         return self.built_in and self.word == "not-tested" and self.checks == 0
 
 
-class FinishedRun(Struct, frozen=True, kw_only=True):
+class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The record that a comparison keeps of a run.
 
     `figures` maps `metric.stat` to an exact fraction, as text. `warm_up_us` is the excluded start of the run. `settled`
     is True if the warm-up was detected, False if no steady state was found, and None if the scenario states it or has
-    no load.
+    no load. `stalled` is True if a ledger no longer decided at the end.
     """
 
     cell: str
@@ -59,6 +59,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True):
     figures: dict[str, str]
     warm_up_us: Micros
     settled: bool | None
+    stalled: bool = False
 
     def figure(self, name: str) -> Fraction | None:
         """The figure of this name, in the unit of its metric; None where the run had no sample for it."""

@@ -352,3 +352,14 @@ def test_every_clause_of_the_catalogue_is_used():
                 if isinstance(node, ast.Constant) and isinstance(node.value, str):
                     (beginnings if re.fullmatch(r"[a-z-]+-", node.value) else whole).add(node.value)
     assert [key for key in section("en", "answer") if key not in whole and not key.startswith((*beginnings,))] == []
+
+
+@pytest.mark.parametrize(
+    ("is_licensed", "said"), [(True, "; Kaze holds a licence"), (False, "; nobody holds a licence")]
+)
+def test_a_question_about_owner_and_licensees_is_answered_with_both(is_licensed, said):
+    licence = "  - {license: {right: mark, at_office: EM, from: aurora, to: kaze, territory: [EM]}}\n" * is_licensed
+    licensees = "[kaze]" if is_licensed else "[]"
+    asked = f"expect: [{{id: kept, at_end: {{right: mark, owner: aurora, licensees: {licensees}}}}}]\nanswers: kept\n"
+
+    assert f"as the owner of AURORA{said}" in answer_of(played(FILED + licence + asked)).sentences[0].en

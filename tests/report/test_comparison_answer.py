@@ -198,3 +198,34 @@ expect:
 
 def test_every_metric_has_its_name_in_both_languages():
     assert set(section("en", "word-figure")) == set(section("zh", "word-figure")) == set(METRICS)
+
+
+LOSES_QUORUM = """\
+ipchain: 1
+title: Does the register go on when offices stop for good?
+duration: 50 s
+offices: [EM, JP, US]
+variants:
+  faults:
+    minority: [{at: 5 s, crash: [JP]}]
+    majority: [{at: 5 s, crash: [JP, US]}]
+    passing: [{at: 5 s, for: 10 s, crash: [JP, US]}]
+compare: {axes: {faults: [minority, majority, passing]}, seeds: 1-2}
+load: [{register: {kind: trade-mark}, rate: 0.5 / s}]
+"""
+
+
+def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "quorum.ipchain.yaml").write_text(LOSES_QUORUM)
+    said = "Under majority faults the register stalled and left requests undecided in both runs;"
+
+    assert main(["run", "quorum.ipchain.yaml", "--jobs", "1"]) == 0
+    lines = capsys.readouterr().out.splitlines()
+    assert (lines[0].startswith(said), lines[-1].split()[0]) == (True, "STALLED")
+    assert [line.split()[0] for line in lines if " 2 of 2 runs" in line] == ["HOLDS", "STALLED", "HOLDS"]
+    assert not any("cells hold" in line for line in lines)
+    assert json.loads((tmp_path / "runs/quorum/summary.json").read_text())["answer"]["register"] == "stalled"
+
+    main(["compare", "runs/quorum"])
+    assert capsys.readouterr().out.startswith(said)

@@ -7,7 +7,7 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.report.answer import faults, members, rights
 from ipchain.report.answer.facts import RunFacts
 from ipchain.report.answer.imports import of_imports
-from ipchain.report.answer.words import Text, Told, as_clause, rounded, say, without_stop
+from ipchain.report.answer.words import Text, Told, as_clause, joined, listed, rounded, say, without_stop
 from ipchain.report.data.localized import in_every_language, with_names
 from ipchain.scenario.expectations import Always, AtEnd, Decision, Eventually, Expectation, Limit, Outcome
 from ipchain.scenario.law_expectations import DealEnds, LegalEffect, ReadBy, Settles
@@ -55,6 +55,10 @@ def _on_subject(run: RunFacts, expectation: Expectation, verdict: Verdict) -> To
             told = _of_agreement(run, expectation, check, verdict)
         case AtEnd(right=str() as right, owner=str()) if holds or (check.licensees, check.status) == (None, None):
             told = rights.of_owner(run, right)
+            if told is not None and check.licensees is not None:
+                parties = [run.party(party) for party in check.licensees]
+                held = say("licensees", parties=listed(parties), number=len(parties)) if parties else None
+                told = replace(told, first=joined((told.first, held or say("licensees-none"))))
         case Limit(metric="catch_up_time" | "refused_records"):
             told = of_imports(run)
         case Limit():

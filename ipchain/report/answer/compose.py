@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.runner import Result
+from ipchain.experiment.stalls import undecided
 from ipchain.report.answer import checks, failures, faults, members, rights
 from ipchain.report.answer.expected import expected_of
 from ipchain.report.answer.facts import RunFacts
@@ -129,7 +130,7 @@ def _with_second(run: RunFacts, told: Told) -> Told:
         return replace(told, more=say("cut-short", at=rounded(run.end_us), planned=run.scenario.duration_us))
     if (against := next(_against_the_file(run, told), None)) is not None:
         return replace(told, more=against.first, source=f"{told.source}; {against.source}")
-    if waiting := failures.undecided(run):
+    if waiting := undecided(run):
         return replace(told, more=failures.left_waiting(run, waiting), source=f"{told.source}; Requested")
     if told.more is not None:
         return told

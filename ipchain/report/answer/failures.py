@@ -4,21 +4,16 @@ This comes before every other topic, whatever the file expected.
 """
 
 from collections.abc import Iterator, Sequence
-from typing import Final
 
-from ipchain.checkers.lost_votes import lost_votes
 from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.consensus.catalogue import MODELS
-from ipchain.names import SECOND
-from ipchain.report.answer.facts import Request, RunFacts
+from ipchain.experiment.run_events import Request
+from ipchain.experiment.stalls import has_stalled, has_stopped, undecided
+from ipchain.report.answer.facts import RunFacts
 from ipchain.report.answer.split import Split
 from ipchain.report.answer.words import Text, Told, as_clause, joined, rounded, say
 from ipchain.scenario.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, Always
 from ipchain.scenario.guarantees import ON_STRIKES
 from ipchain.sentences.sentence import Sentence
-
-STALL_US: Final = 30 * SECOND
-"""A request that has waited this long at the end, beyond its office's review, counts as left undecided."""
 
 
 def breaks(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
@@ -67,17 +62,6 @@ def of_break(run: RunFacts) -> Told | None:
     return Told("break", first, as_clause(verdict.observed), source, at_us=verdict.first_bad_at)
 
 
-def undecided(run: RunFacts) -> Sequence[Request]:
-    """The requests at honest offices that had waited long when the run ended, the oldest first."""
-    return [
-        one
-        for one in run.requests.values()
-        if one.decided_us is None
-        and one.office in run.honest
-        and run.waited(one) >= STALL_US + run.profiles[one.office].review_us
-    ]
-
-
 def left_waiting(run: RunFacts, waiting: Sequence[Request]) -> Text:
     """How many requests are undecided, where, and for how long."""
     offices = run.offices(one.office for one in waiting)
@@ -90,26 +74,17 @@ def of_stall(run: RunFacts) -> Told | None:
     if not waiting:
         return None
     last = max((at for at, _ in run.entries.values()), default=None)
-    has_stopped = last is None or last <= min(waiting[0].due_us + STALL_US, run.end_us - STALL_US)
     is_overdue = any(guarantee == AGREE_AFTER_FAULTS for guarantee, _ in breaks(run))
-    if not is_overdue and (not has_stopped or _only_the_faulty_wait(run, waiting)):
+    if not is_overdue and not has_stalled(run):
         return None
     if last is None:
         more = say("stall-nothing")
     else:
-        more = say("stall-since", at=rounded(last, up=True)) if has_stopped else say("stall-others", at=rounded(last))
+        is_still = has_stopped(run, waiting)
+        more = say("stall-since", at=rounded(last, up=True)) if is_still else say("stall-others", at=rounded(last))
     oldest = waiting[0]
     if cause := run.during(run.end_us - 1, oldest.office) or run.during(run.end_us - 1, None):
         more = joined((more, say("stall-ended", circumstance=cause)))
     first = say("stall", waiting=left_waiting(run, waiting))
     source = f"Requested {oldest.id} without EntryExecuted"
     return Told("stall", first, more, source, oldest.id if oldest.is_step else "", oldest.due_us)
-
-
-def _only_the_faulty_wait(run: RunFacts, waiting: Sequence[Request]) -> bool:
-    """True if requests wait only at offices that are still under a fault, and the others could do without them."""
-    faulty = {office for one in run.faults if one.until_us >= run.end_us for office in one.offices}
-    faulty |= {lost.office for lost in lost_votes(run.records) if lost.until_us is None}
-    consensus = run.scenario.consensus
-    is_tolerated = len(faulty & set(consensus.members)) <= MODELS[consensus.model].tolerated(len(consensus.members))
-    return is_tolerated and all(one.office in faulty for one in waiting)

@@ -4,11 +4,13 @@ from collections.abc import Iterator
 from itertools import islice
 
 from ipchain.checkers.lost_votes import lost_votes
+from ipchain.experiment.run_events import Request
+from ipchain.experiment.stalls import undecided
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.requests import IN_TIME_US
 from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.report.answer.facts import Request, RunFacts
-from ipchain.report.answer.failures import left_waiting, undecided
+from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.failures import left_waiting
 from ipchain.report.answer.words import Text, Told, joined, rounded, say
 from ipchain.trace import BlockCommitted, LedgerShown, OfficeStarted
 from ipchain.trace.events import EvidenceHeld, Lied

@@ -23,17 +23,22 @@ from ipchain.sentences.catalogue import LANGUAGES, find
 from ipchain.sentences.sentence import Sentence, format_fact, translate
 
 _SAME_LEDGER: Final = "same-ledger"
+_STALL: Final = "stall"
+"""No guarantee, but told like one: the register no longer decided at the end of the run."""
+
 _BREAKS: Final = {
     _SAME_LEDGER: "compared.split",
     "nothing-lost": "compared.lost",
     "one-owner": "compared.two-owners",
     "one-title": "compared.two-titles",
     AGREE_AFTER_FAULTS: "compared.stalled",
+    _STALL: "compared.stood-still",
 }
+_STALLS: Final = (_STALL, AGREE_AFTER_FAULTS)
 _WORST_FIRST: Final = (
-    *dict.fromkeys(name for name in (*_BREAKS, *ANY_GUARANTEE) if name not in {AGREE_AFTER_FAULTS, "faults-strike"}),
+    *dict.fromkeys(name for name in (*_BREAKS, *ANY_GUARANTEE) if name not in {*_STALLS, "faults-strike"}),
     "",
-    AGREE_AFTER_FAULTS,
+    *_STALLS,
 )
 """`faults-strike` is about the scenario, not the register. The empty name is for an unnamed guarantee."""
 
@@ -86,6 +91,8 @@ def _breaks(summary: ComparisonSummary) -> Iterator[_Break]:
 def _counted(summary: ComparisonSummary, guarantee: str) -> _Break:
     """Several checks may watch one guarantee in a cell; the one that saw most breaks counts."""
     counts: dict[str, tuple[int, int]] = {}
+    if guarantee == _STALL:
+        counts = {cell.name: (cell.stalled, cell.runs) for cell in summary.cells}
     for check in summary.checks:
         for part in check.cells if _guarantee_of(check) == guarantee else ():
             seen = (part.held if check.kind == "violates" else part.broke, part.held + part.broke)
@@ -107,7 +114,7 @@ def _state(breaks: Sequence[_Break]) -> RegisterState:
     if not breaks:
         return "whole"
     worst = breaks[0].guarantee
-    return "split" if worst == _SAME_LEDGER else "stalled" if worst == AGREE_AFTER_FAULTS else "broken"
+    return "split" if worst == _SAME_LEDGER else "stalled" if worst in _STALLS else "broken"
 
 
 class _Writer:

@@ -149,6 +149,7 @@ def _cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
         promise=promise_of_models(cell),
         caution=" ".join(dict.fromkeys(MODELS[one.consensus.model].caution for one in ledgers_of(cell))),
         resolved_sha256=data_of(cell),
+        stalled=sum(run.stalled for run in runs),
     )
 
 

@@ -56,6 +56,7 @@ class CellTold(Struct, frozen=True, kw_only=True):
     promise: Annotated[str, Meta(description="what the model withstands at this number of offices")]
     caution: Annotated[str, Meta(description="what a reader must know of the model before relying on the verdict")]
     resolved_sha256: Hash
+    stalled: Annotated[int, Meta(description="runs that ended with a register that no longer decided")] = 0
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):

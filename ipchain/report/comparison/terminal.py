@@ -46,10 +46,9 @@ def header(
 
 
 def answer_lines(summary: ComparisonSummary) -> Iterator[Line]:
-    """The first lines: what the runs showed."""
+    """The first line: what the runs showed."""
     answer = answer_of(summary)
-    for sentence in answer.sentences:
-        yield ((visible_text(sentence.en), "strong" if answer.register == "whole" else "bad"),)
+    yield ((visible_text(answer.text()), "strong" if answer.register == "whole" else "bad"),)
 
 
 def comparison_lines(
@@ -131,6 +130,7 @@ def _cells(summary: ComparisonSummary) -> Iterator[Line]:
         left = f", {cell.left_over} never played" if cell.left_over else ""
         broken = summary.broken_in(cell)
         but = "; " + terminal_text("broke", checks=visible_text(", ".join(broken))) if broken else ""
+        but += "; " + terminal_text("runs-stalled", count=cell.stalled) if cell.stalled else ""
         yield ((f"  {word:<14}", tone), (f"{told}{left}{but}", ""), (mark, "faint"))
 
 

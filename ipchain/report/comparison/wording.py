@@ -36,9 +36,12 @@ def cells_told(summary: ComparisonSummary) -> str:
     """How many cells hold. Where a guarantee broke in one of them, they only meet the expectations."""
     count, total = sum(cell.verdict == "holds" for cell in summary.cells), len(summary.cells)
     broken = ", ".join(cell.name for cell in summary.cells if summary.broken_in(cell))
-    if not broken:
+    stalled = ", ".join(cell.name for cell in summary.cells if cell.stalled)
+    buts = [terminal_text("broke-in", cells=broken)] if broken else []
+    buts += [terminal_text("stalled-in", cells=stalled)] if stalled else []
+    if not buts:
         return f"{count} of {total} cells hold"
-    return terminal_text("cells-meet", count=count, total=total) + "; " + terminal_text("broke-in", cells=broken)
+    return "; ".join([terminal_text("cells-meet", count=count, total=total), *buts])
 
 
 def amount(value: float, unit: str) -> str:
