@@ -24,6 +24,7 @@ from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.scenario import model
 from ipchain.scenario.explain import explain_scenario
+from ipchain.scenario.figures import span_text
 from ipchain.scenario.files import IN_CODE, CodeAccess, Found, ScenarioText, find, in_code
 from ipchain.scenario.loader import cell_of, cells_of, load_text, text_of
 from ipchain.scenario.loader import load as load_value
@@ -177,7 +178,12 @@ class Scenario:
         if self._value.cell:
             raise UsageError("this is one cell of a comparison; sweep the comparison")
         if not values and not self.compares:
-            values = {"built_in": ["on" if self._value.built_in else "off"]}
+            value = self._value
+            values = (
+                {"duration": [span_text(value.duration_us)]}
+                if value.ledgers
+                else {"consensus.model": [value.consensus.model]}
+            )
         overrides = list(sweep_overrides(self._value, values or {}))
         chosen = self._seeds if seeds is None else _seeds_of(seeds)
         if chosen:

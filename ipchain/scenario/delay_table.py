@@ -10,6 +10,7 @@ of a matrix, gives the unit (default: milliseconds) and says whether the values 
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
 from typing import Final, NamedTuple
 
 from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros, OfficeId
@@ -20,7 +21,7 @@ from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Sou
 from ipchain.scenario.yaml.values import InvalidValue
 
 _HEADER: Final = "from,to,one_way_ms"
-_CODE: Final = re.compile(r"[A-Za-z]{2}")
+_CODE: Final = re.compile(r"[A-Za-z]{2}|[A-Z][0-9]")
 _FROM: Final = frozenset({"from", "source", "src", "origin", "sender"})
 _TO: Final = frozenset({"to", "destination", "dest", "dst", "target", "receiver"})
 _ROUND_TRIP: Final = re.compile(r"\b(?:rtts?|round ?trips?|pings?|two ?way)\b")
@@ -37,6 +38,25 @@ _UNITS_NS: Final[Mapping[str, int]] = {
     **dict.fromkeys(("s", "sec", "secs", "seconds"), 1_000 * SECOND),
 }
 _NOT_MEASURED: Final = frozenset({"", "-", "--", "\u2013", "\u2014", "x", "na", "n/a", "#n/a", "nan", "null"})
+_LOST: Final = frozenset({"lost", "timeout", "timed out", "*"})
+_SAMPLES: Final = "With 'shape: measured', all rows of a pair are its samples."
+
+
+class Samples(NamedTuple):
+    """All measurements of one direction: the one-way delays in ascending order, and how many messages were lost."""
+
+    delays_us: tuple[Micros, ...]
+    lost: int
+
+    @property
+    def median_us(self) -> Micros:
+        """The middle delay."""
+        return self.delays_us[len(self.delays_us) // 2]
+
+    @property
+    def loss(self) -> Fraction:
+        """The share of messages that was lost."""
+        return Fraction(self.lost, self.lost + len(self.delays_us))
 
 
 class _Measurement(NamedTuple):
@@ -51,25 +71,58 @@ class _Measurement(NamedTuple):
 
 def read_delays(raw: bytes, name: str) -> Mapping[tuple[OfficeId, OfficeId], Micros]:
     """One-way delays by (sender, receiver). Raises ScenarioError with all errors; they call the table `name`."""
-    if len(raw) > SCENARIO.size_bytes:
-        said = f"the table is too large: {len(raw):,} bytes; {SCENARIO.size_bytes >> 20} MiB are allowed"
-        raise ScenarioError([Problem("E107", Position(Source(name, ()), 1, 1), said)])
-    table = read_table(raw, name, _pair_columns, _is_matrix, example=_HEADER)
+    table = _table(raw, name)
     numbers = NumberReader(table)
     problems: list[Problem] = []
     delays: dict[tuple[OfficeId, OfficeId], Micros] = {}
-    columns = _pair_columns(table.header.cells)
-    for one in _list(table, *columns, problems) if columns else _matrix(table, problems):
+    for one in _measurements(table, problems):
         pair = OfficeId(one.sender.upper()), OfficeId(one.receiver.upper())
         read = _invalid_code(one.sender, table) or _invalid_code(one.receiver, table) or _delay_us(one, numbers)
         if isinstance(read, int) and delays.setdefault(pair, read) != read:
             said = f"the way from {pair[0]} to {pair[1]} stands twice"
-            read = InvalidValue("E104", said, "take one of the two away")
+            read = InvalidValue("E104", said, "take one of the two away", (_SAMPLES,))
         if isinstance(read, InvalidValue):
             problems.append(table.problem(one.row, read))
     if problems:
         raise ScenarioError(problems)
     return delays
+
+
+def read_samples(raw: bytes, name: str) -> Mapping[tuple[OfficeId, OfficeId], Samples]:
+    """Like `read_delays`, but a pair may have many rows, and a cell may say `lost`."""
+    table = _table(raw, name)
+    numbers = NumberReader(table)
+    problems: list[Problem] = []
+    delays: dict[tuple[OfficeId, OfficeId], list[Micros]] = {}
+    lost: dict[tuple[OfficeId, OfficeId], list[TableRow]] = {}
+    for one in _measurements(table, problems):
+        pair = OfficeId(one.sender.upper()), OfficeId(one.receiver.upper())
+        invalid, text = _invalid_code(one.sender, table) or _invalid_code(one.receiver, table), one.cell.casefold()
+        if invalid is None and (text in _LOST or text.rpartition(" ")[0] in _LOST):
+            lost.setdefault(pair, []).append(one.row)
+        elif isinstance(read := invalid or _delay_us(one, numbers), InvalidValue):
+            problems.append(table.problem(one.row, read))
+        elif read is not None:
+            delays.setdefault(pair, []).append(read)
+    for pair, rows in lost.items():
+        if pair not in delays:
+            said = f"every message from {pair[0]} to {pair[1]} was lost, so that way has no delay"
+            problems.append(table.problem(rows[0], InvalidValue("E302", said, "add a row with a delay")))
+    if problems:
+        raise ScenarioError(problems)
+    return {pair: Samples(tuple(sorted(found)), len(lost.get(pair, ()))) for pair, found in delays.items()}
+
+
+def _table(raw: bytes, name: str) -> Table:
+    if len(raw) > SCENARIO.size_bytes:
+        said = f"the table is too large: {len(raw):,} bytes; {SCENARIO.size_bytes >> 20} MiB are allowed"
+        raise ScenarioError([Problem("E107", Position(Source(name, ()), 1, 1), said)])
+    return read_table(raw, name, _pair_columns, _is_matrix, example=_HEADER)
+
+
+def _measurements(table: Table, problems: list[Problem]) -> Iterator[_Measurement]:
+    columns = _pair_columns(table.header.cells)
+    return _list(table, *columns, problems) if columns else _matrix(table, problems)
 
 
 def _pair_columns(header: Sequence[str]) -> tuple[int, int] | None:

@@ -280,10 +280,11 @@ def _in_cells(problem: Problem, names: Sequence[str], cells: int) -> Problem:
 def _not_overridden(plan: ComparisonPlan, overrides: tuple[str, ...], report: ProblemReport) -> None:
     """Report an override of a key that varies: every cell would silently replace it."""
     varied = {axis.key for axis in plan.axes}
-    for text in overrides:
+    for at, text in enumerate(overrides):
         path = text.partition("=")[0]
         key = path.strip().partition(".")[0]
-        if key in varied:
+        # A sweep makes its variants from what was set before it.
+        if key in varied and not any(later.startswith(f"variants.{key}=") for later in overrides[at:]):
             said = f"'{key}' varies from cell to cell, so this would change nothing"
             note = f"override 'variants.{key}', or choose cells with '--where {key}=...'"
             report.add("E209", Position(Source("--set", (text,)), 1, 1, max(1, len(path))), said, note)

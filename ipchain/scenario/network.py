@@ -26,7 +26,7 @@ from ipchain.scenario.binding import (
     with_defaults,
     write_fields,
 )
-from ipchain.scenario.delay_table import read_delays
+from ipchain.scenario.delay_table import Samples, read_delays, read_samples
 from ipchain.scenario.distances import one_way_delay_us
 from ipchain.scenario.figures import share_text, span_text
 from ipchain.scenario.files import shipped
@@ -51,7 +51,7 @@ class Jitter:
     absolute_us: Micros = 0
 
 
-Shape = Literal["normal", "uniform", "exponential"]
+Shape = Literal["normal", "uniform", "exponential", "measured"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,6 +93,17 @@ class Network:
     delays_file: str = ""
     delay_model: Plugin | None = None
     """The plugin that `shape` names."""
+    samples: Mapping[tuple[OfficeId, OfficeId], Samples] = field(default_factory=dict)
+    """For the shape `measured`. `delays_us` then has their medians."""
+
+    def samples_of(self, sender: OfficeId, receiver: OfficeId) -> Samples | None:
+        """The measurements of this direction, else of the other."""
+        return self.samples.get((sender, receiver)) or self.samples.get((receiver, sender))
+
+    def loss_of(self, sender: OfficeId, receiver: OfficeId) -> Fraction:
+        """The general loss together with the measured one."""
+        samples = self.samples_of(sender, receiver)
+        return self.loss if samples is None else 1 - (1 - self.loss) * (1 - samples.loss)
 
 
 Pair = tuple[OfficeId, OfficeId]
@@ -156,7 +167,22 @@ def without_table(offices: Sequence[OfficeProfile], network: Network) -> Network
         for pair, delay_us in delays_between(offices, network).items()
         if network.topology == "mesh" or pair in stated
     )
+    if network.samples:
+        links = tuple(_like_samples(one, network) for one in links)
+        network = replace(network, shape="uniform", samples={})
     return replace(network, profile="geographic", links=links, delays_us={}, delays_file="")
+
+
+def _like_samples(link: Link, network: Network) -> Link:
+    """The link with the measured loss, and with an even spread that has the same distance between its quartiles."""
+    samples = network.samples_of(link.first, link.second)
+    assert samples is not None, link
+    delays_us = samples.delays_us
+    spread_us = delays_us[3 * len(delays_us) // 4] - delays_us[len(delays_us) // 4]
+    loss = Fraction(round(network.loss_of(link.first, link.second) * 10_000), 10_000)
+    return replace(
+        link, jitter=link.jitter or Jitter(absolute_us=spread_us), loss=loss if link.loss is None else link.loss
+    )
 
 
 def _delay_us(sender: OfficeProfile, receiver: OfficeProfile, network: Network) -> Micros:
@@ -319,6 +345,7 @@ SHAPE_WORDS: Final = OneOf(
         "normal": "a bell curve",
         "uniform": "all equally likely",
         "exponential": "mostly short, sometimes long",
+        "measured": "drawn from each pair's rows in 'delays'",
     },
     takes_plugins=True,
 )
@@ -396,13 +423,18 @@ def parse_network_settings(top: ParsedMapping, fetch: Fetch, context: Context) -
     """The profile with the file's changes. `fetch` reads the table of measured delays."""
     block = top.block("network") or ParsedMapping(top.position_of("network"))
     profile = block.get("profile", str) or "geographic"
+    samples: dict[Pair, Samples] = {}
     network = replace(
         load_network(profile),
         **read_fields(NETWORK.fields, block, context),
         links=_links(block, context),
         delay_model=shape.plugin if (shape := block.leaf("shape")) else None,
-        delays_us=_measured(block, profile, context.offices, fetch, context.report),
+        delays_us=_measured(block, profile, context.offices, fetch, context.report, samples),
+        samples=samples,
     )
+    if network.shape == _MEASURED and (profile != _MEASURED or network.topology != "mesh"):
+        said = "the shape 'measured' needs a table with every pair"
+        context.report.add("E209", block.position_of("shape"), said, "write 'profile: measured' and 'topology: mesh'")
     if network.topology == "links" and "links" not in block.key_positions:
         context.report.add(
             "E209", block.position_of("topology"), "this network has no line at all", "write 'links: [...]'"
@@ -423,8 +455,14 @@ def _links(block: ParsedMapping, context: Context) -> tuple[Link, ...]:
 
 
 def _measured(
-    block: ParsedMapping, profile: str, offices: tuple[OfficeId, ...], fetch: Fetch, report: ProblemReport
+    block: ParsedMapping,
+    profile: str,
+    offices: tuple[OfficeId, ...],
+    fetch: Fetch,
+    report: ProblemReport,
+    samples: dict[Pair, Samples],
 ) -> Mapping[Pair, Micros]:
+    """The delays of the table. For the shape `measured`, it also fills `samples`."""
     leaf = block.leaf("delays")
     if profile != _MEASURED:
         if leaf is not None:
@@ -440,7 +478,9 @@ def _measured(
     if raw is None:
         return {}
     try:
-        delays = read_delays(raw, leaf.text)
+        is_sampled = block.get("shape", str) == _MEASURED
+        samples |= read_samples(raw, leaf.text) if is_sampled else {}
+        delays = {pair: one.median_us for pair, one in samples.items()} if is_sampled else read_delays(raw, leaf.text)
     except ScenarioError as error:
         report.problems.extend(error.problems)
         return {}

@@ -27,7 +27,7 @@ WHOLE: Final = 1 << 32
 _TABLE_AFTER_BROADCASTS: Final = 2_000
 """After this many broadcasts it pays to precompute all 65,536 possible delays."""
 
-_TABLES: Final = {"normal": normal, "uniform": uniform, "exponential": exponential}
+_TABLES: Final = {"normal": normal, "uniform": uniform, "exponential": exponential, "measured": uniform}
 
 
 @dataclass(slots=True)
@@ -40,6 +40,7 @@ class DirectedLink:
     - `garble` is the probability of corruption; `garbled` counts the corrupted messages.
     - `is_open` is False during a partition, or if there is no route.
     - `mean_us` caches `delay_us`.
+    - `offsets_us` are measured differences from the delay. One is drawn in place of the jitter.
     """
 
     sender: OfficeId
@@ -64,6 +65,7 @@ class DirectedLink:
     burst_ends: Micros = 0
     is_in_burst: bool = False
     mean_us: Micros = 0
+    offsets_us: tuple[Micros, ...] = ()
 
     def without_faults(self) -> "DirectedLink":
         """A copy with only the configured properties."""
@@ -76,6 +78,7 @@ class DirectedLink:
             self.duplicate,
             disorder_us=self.disorder_us,
             bandwidth_bps=self.bandwidth_bps,
+            offsets_us=self.offsets_us,
         )
 
     @property
@@ -88,7 +91,7 @@ class DirectedLink:
     def is_plain(self) -> bool:
         """True if the link has only delay and jitter."""
         is_faulty = self.loss or self.duplicate or self.reorder or self.tail_us or self.held_until or self.garble
-        return self.is_open and not is_faulty and self.bandwidth_bps is None
+        return self.is_open and not is_faulty and self.bandwidth_bps is None and not self.offsets_us
 
 
 class Transmission(NamedTuple):
@@ -259,6 +262,8 @@ class Network:
             if delay_us is None:
                 return (NEVER,)
             arrival = start + delay_us
+        elif link.offsets_us:
+            arrival = start + max(1, mean + stream.choose(link.offsets_us))
         elif link.spread_us:
             drawn = mean + (link.spread_us * self._table[stream.one16()] >> 16)
             arrival = start + max(mean // 10, drawn)

@@ -135,7 +135,8 @@ def _direct(
 ) -> DirectedLink:
     base = listed.delay_us if listed is not None and listed.delay_us is not None else delay_us
     jitter = listed.jitter if listed is not None and listed.jitter is not None else network.jitter
-    loss = listed.loss if listed is not None and listed.loss is not None else network.loss
+    loss = listed.loss if listed is not None and listed.loss is not None else network.loss_of(sender, receiver)
+    samples = network.samples_of(sender, receiver) if listed is None or listed.jitter is None else None
     bandwidth = (
         listed.bandwidth_bps if listed is not None and listed.bandwidth_bps is not None else network.bandwidth_bps
     )
@@ -148,6 +149,7 @@ def _direct(
         duplicate=out_of_whole(network.duplicate),
         disorder_us=base,
         bandwidth_bps=bandwidth,
+        offsets_us=tuple(one - samples.median_us for one in samples.delays_us) if samples else (),
     )
 
 
