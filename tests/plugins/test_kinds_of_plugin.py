@@ -46,6 +46,8 @@ def test_a_check_during_the_run_gives_the_moment_and_the_office(tmp_path):
     assert "No block has the height two" in verdict.required
     page = (result.save(tmp_path / "runs") / "report.html").read_text()
     assert "there it is" in page
+    assert "register broken" not in repr(result)
+    assert result.reproduce == f"ipchain run {result.path} --allow-code"
 
 
 @pytest.mark.parametrize(("answer", "holds"), [(None, True), (True, True), (False, False), ("<b>no</b>", False)])
@@ -223,6 +225,7 @@ def test_an_installed_entry_point_needs_no_flag(tmp_path, monkeypatch, request):
         patch.syspath_prepend(site)
         installed.cache_clear()
         assert command("run small.ipchain.yaml", tmp_path)[0] == 0
+        assert "backups:PrimaryBackup" in command("list models", tmp_path)[1]
     installed.cache_clear()
     assert "backups 1.2" in (tmp_path / "runs" / "latest" / "scenario.resolved.yaml").read_text()
     assert command("export runs/latest", tmp_path)[0] == 0
