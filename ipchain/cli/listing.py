@@ -11,6 +11,8 @@ from ipchain.cli.interop_lists import Line, conflicting, mappings, pairs, remark
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output
 from ipchain.consensus.catalogue import MODELS
+from ipchain.plugins.plugin import Kind as PluginKind
+from ipchain.plugins.plugin import installed
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.binding import OneOf
 from ipchain.scenario.consensus import MODEL_WORDS
@@ -78,6 +80,11 @@ def _models() -> Iterable[Row]:
     for name, model in MODELS.items():
         fewest = "any number of offices" if model.smallest == 1 else f"{model.smallest} offices or more"
         yield name, f"{MODEL_WORDS.words[name]}; {fewest}; {model.paper}"
+    yield from _installed("protocol")
+
+
+def _installed(kind: PluginKind) -> Iterable[Row]:
+    return ((name, f"installed plugin: {point.value}") for name, point in installed(kind).items())
 
 
 def _faults() -> Iterable[Row]:
@@ -91,11 +98,13 @@ def _checks() -> Iterable[Row]:
     for name, meaning in ANY_GUARANTEE.items():
         kind = "built-in guarantee" if name in BUILT_IN else "guarantee"
         yield name, f"{kind}: {meaning}"
+    yield from _installed("check")
 
 
 def _metrics() -> Iterable[Row]:
     for name, metric in ANY_METRIC.items():
         yield name, _meaning(f"{metric.meaning} ({metric.unit}, {metric.stat})", unavailable=metric.unavailable)
+    yield from _installed("metric")
 
 
 def _reasons() -> Iterable[Row]:
