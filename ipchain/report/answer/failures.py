@@ -22,7 +22,7 @@ def breaks(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
     for verdict in run.verdicts:
         guarantee = verdict.id if verdict.built_in else written.get(verdict.id, "")
         has_broken = verdict.finding is (Finding.HOLDS if verdict.kind == "violates" else Finding.DOES_NOT_HOLD)
-        if has_broken and (guarantee in ANY_GUARANTEE or run.scenario.plugin(guarantee)) and guarantee != ON_STRIKES:
+        if has_broken and guarantee in ANY_GUARANTEE and guarantee != ON_STRIKES:
             yield guarantee, verdict
 
 
