@@ -100,7 +100,9 @@ class OneTitle:
         if is_on_its_way:
             title.holder, title.packet = ledger, ""
             return ""
-        if seen.link in self._by_lock and seen.packet in title.sent:
+        if seen.packet not in title.sent:
+            return "false"
+        if seen.link in self._by_lock:
             return "lock"
         return "released" if seen.reason == "released" else "two" if title.holder else "second"
 

@@ -18,7 +18,7 @@ from ipchain.experiment.run_events import RunEvents
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.stalls import has_stalled
 from ipchain.experiment.transports import Speed, Transport
-from ipchain.metrics.packets import ANY_DEFINITION, gauge_of, measure_links
+from ipchain.metrics.packets import LINK_DEFINITIONS, gauge_of, measure_links
 from ipchain.metrics.table import DEFINITIONS, GAUGES, measure
 from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, settling_of
 from ipchain.names import Micros
@@ -157,10 +157,10 @@ def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) ->
         worst = min if name.partition(".")[0] in _MORE_IS_BETTER else max
         found[name] = worst(figures[name] for figures in of_ledgers if name in figures)
     for figure in asked:
-        is_of_links = figure.metric not in DEFINITIONS
-        if figure.stat in ANY_DEFINITION[figure.metric].stats or is_of_links != bool(result.parts):
+        own = LINK_DEFINITIONS if result.parts else DEFINITIONS
+        if figure.metric not in own or figure.stat in own[figure.metric].stats:
             continue
-        gauge = gauge_of(figure.metric) if is_of_links else GAUGES[figure.metric]()
+        gauge = gauge_of(figure.metric) if result.parts else GAUGES[figure.metric]()
         for now, event in result.trace.compact:
             if type(event) in gauge.watches:
                 gauge.observe(now, event)

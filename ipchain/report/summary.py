@@ -25,7 +25,8 @@ from ipchain.report.answer.model import Answer
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, links_measured
 from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, fits_measured, registry_measured
 from ipchain.report.visible_text import json_visible
-from ipchain.scenario.guarantees import byzantine_offices, promises
+from ipchain.scenario.faults import RelayFault
+from ipchain.scenario.guarantees import byzantine_offices, links_promise, promises
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of, models_of, promise_of_models
 from ipchain.scenario.writer import kept_source
@@ -39,6 +40,7 @@ BEYOND: Final = (
     "More offices lie here than the model can bear, so it promises nothing; what it promises otherwise is shown, and "
     "fails nothing."
 )
+KEYS_BEYOND: Final = "Liars hold as many keys as a link asks for, so the guarantees between the ledgers fail nothing."
 NOBODY_LIED: Final = "No office lied in this run."
 SIMULATED: Final = "Simulated, no legal effect."
 TERRITORIAL: Final = "Rights are territorial: what moves is the record of title."
@@ -275,8 +277,12 @@ def _cautions(scenario: Scenario) -> tuple[str, ...]:
 def _cautions_of_all(parts: Sequence[Scenario]) -> tuple[str, ...]:
     """Each caution once; that nobody lied only if that is true of every ledger."""
     cautions = dict.fromkeys(caution for part in parts for caution in _cautions(part))
-    if len(parts) > 1 and any(map(byzantine_offices, parts)):
+    whole = parts[0].whole
+    signs_lies = any(isinstance(fault.what, RelayFault) and fault.what.signers for fault in whole.faults)
+    if signs_lies or (len(parts) > 1 and any(map(byzantine_offices, parts))):
         cautions.pop(NOBODY_LIED, None)
+    if len(parts) > 1 and not links_promise(whole):
+        cautions[KEYS_BEYOND] = None
     return tuple(sorted(cautions, key=lambda caution: caution in {BEYOND, NOBODY_LIED}))
 
 

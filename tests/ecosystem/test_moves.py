@@ -139,6 +139,12 @@ def test_a_hash_lock_doubles_the_title_when_the_secret_does_not_get_back_in_time
     assert [tone for _, tone, _, _ in places] == ["title", "on-its-way", "title", "doubled"]
 
 
+def test_the_time_on_the_way_can_be_limited():
+    limits = "expect: [{limit: {metric: transit_time, below: 5 s}}, {limit: {metric: transit_time, below: 1 ms}}]"
+
+    assert [one.finding for one in played(MOVES, limits).verdicts[:2]] == [Finding.HOLDS, Finding.DOES_NOT_HOLD]
+
+
 def test_the_owner_keeps_the_secret_if_the_receivers_law_refuses_the_lock():
     frozen = ("{extend: {right: mark, at_office: EM, to: [JP]}}", "{freeze: {right: mark, at_office: JP}}")
     result = played(link("hash-lock"), steps(FILED, *frozen, MOVED))
@@ -211,6 +217,7 @@ def test_two_signed_stories_stop_the_link_until_a_motion(lie):
     assert outcomes(result)["later"] == ("accepted", "")
     assert broken(result).keys() == {"one-title", "nothing-lost-between"}
     assert {one.severity for one in result.verdicts if one.id in broken(result)} == {"should"}
+    assert re.match(r'There are two titles to "mark". .* signatures of Meridia and Nordia', answer(result).text())
     assert "two signed stories" in remarks(result)
     assert "opened the link again" in remarks(result)
 
@@ -343,7 +350,7 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
     folder = tmp_path / "runs" / "short"
 
     assert code == 0
-    assert re.match(r"Under hash-lock links with sender faults,? a title was not on exactly one ledger", said)
+    assert re.match(r"Under hash-lock links with sender faults a right had two titles .* known hole", said)
     for report in (said, *((folder / name).read_text(encoding="utf-8") for name in REPORTS)):
         assert TERRITORIAL in report
 

@@ -20,7 +20,8 @@ def browser():
 
 
 @pytest.mark.parametrize(
-    ("name", "language"), [("two-registers", "zh"), ("five-in-a-row", "en"), ("one-identity", "zh")]
+    ("name", "language"),
+    [("two-registers", "zh"), ("five-in-a-row", "en"), ("stolen-signers", "en"), ("one-identity", "zh")],
 )
 def test_the_page_of_several_ledgers_can_be_read(browser, tmp_path, name, language):
     path = tmp_path / "page.html"

@@ -19,6 +19,7 @@ from ipchain.experiment.runner import run
 from ipchain.governance.constitution import KINDS
 from ipchain.governance.reasons import REASONS as MOTION_REASONS
 from ipchain.governance.tally import CHOICES
+from ipchain.metrics.packets import LINK_DEFINITIONS
 from ipchain.metrics.table import DEFINITIONS
 from ipchain.report.data.localized import model_promise, names_of
 from ipchain.rights.actions import VERBS
@@ -86,7 +87,7 @@ def test_a_key_that_english_lacks_is_a_bug():
 
 def test_every_closed_list_has_its_chinese():
     assert chinese("reasons") == {*REASONS, *MOTION_REASONS}
-    assert chinese("metrics") == set(DEFINITIONS)
+    assert chinese("metrics") == {*DEFINITIONS, *LINK_DEFINITIONS}
     assert chinese("word-verb") >= {*VERBS, *OUTCOMES}
     assert chinese("word-outcome") >= {word for ends in OUTCOMES.values() for word in ends}
     assert chinese("word-state") == {state.value for state in State if state is not State.NONE}

@@ -17,7 +17,7 @@ from ipchain.report.answer.expected import expected_of
 from ipchain.report.answer.failures import of_break
 from ipchain.report.answer.following import of_decision, of_registry, with_identifiers
 from ipchain.report.answer.model import Answer, RegisterState, StepLine
-from ipchain.report.answer.moves import of_move, remarks_on_links
+from ipchain.report.answer.moves import of_move, of_two_titles, remarks_on_links
 from ipchain.report.answer.steps import when_decided
 from ipchain.report.answer.unverified import effect_is_unverified, refusal_is_unverified
 from ipchain.report.answer.words import (
@@ -90,7 +90,7 @@ class _Run:
     def failure(self) -> tuple[RegisterState, Told | None]:
         """What went wrong with the registers, between the ledgers or on one."""
         if self._broke_between() and (broken := of_break(self.facts)) is not None:
-            return "broken", broken
+            return "broken", of_two_titles(self.facts, broken)
         for ledger, part in self._answers.items():
             if part.register != "whole":
                 return part.register, self._as_told(ledger)

@@ -3,12 +3,16 @@
 from collections.abc import Iterator, Sequence
 
 from ipchain.metrics.packets import Journey
+from ipchain.names import Micros
 from ipchain.report.answer.facts import RunFacts
+from ipchain.report.answer.failures import breaks
 from ipchain.report.answer.unverified import refusal_is_unverified
-from ipchain.report.answer.words import Text, Told, reason, rounded, say
+from ipchain.report.answer.words import Text, Told, as_clause, reason, rounded, say
 from ipchain.scenario.steps import Step
-from ipchain.trace import MembersBelieved, OnLedger, ProofCarried, ProofRefused
+from ipchain.sentences.sentence import Sentence
+from ipchain.trace import MembersBelieved, OnLedger, PacketSettled, PacketTaken, ProofCarried, ProofRefused
 
+_TWO_TITLES = frozenset({"one-title.lock", "one-title.released", "one-title.false", "one-title.two"})
 _FALSE_LISTS = frozenset({"too-few-keys", "former-keys"})
 
 
@@ -32,6 +36,30 @@ def of_move(run: RunFacts, step: Step, one: Journey) -> Told:
         facts["office"] = run.marked(office, unverified=refusal_is_unverified(run, step, office, cause))
         first = say("move-refused", reason=reason(cause), **facts)
     return Told("crossing", first, more, f"OnLedger of {step.id}", step.id, one.arrived_at)
+
+
+def lies_entered(run: RunFacts) -> Iterator[tuple[Micros, str, PacketTaken | PacketSettled]]:
+    """The false lists that were believed, each with its moment and ledger."""
+    lies = {(one.ledger, one.reference) for _, one in run.events(ProofCarried) if one.how == "second-story"}
+    for at, event in run.events(OnLedger) if lies else ():
+        if isinstance(event.seen, PacketTaken | PacketSettled) and (event.ledger, event.seen.reference) in lies:
+            yield at, event.ledger, event.seen
+
+
+def of_two_titles(run: RunFacts, broken: Told) -> Told:
+    """The break in plain words, if it is a second title that a hash lock, a release or a lie has made."""
+    for guarantee, verdict in breaks(run):
+        found = verdict.observed
+        if guarantee == "one-title" and isinstance(found, Sentence) and found.key in _TWO_TITLES:
+            lie = next((one for one in lies_entered(run) if one[0] == verdict.first_bad_at), None)
+            if lie is None and found.key == "one-title.two":
+                continue
+            how = as_clause(found)
+            if lie is not None:
+                how = say("move-lied", at=rounded(lie[0]), ledger=lie[1], offices=run.offices(lie[2].signers))
+            first = say("move-doubled", right=run.right(str(found.facts["right"])))
+            return Told("break", first, how, f"the evidence of the check {verdict.id}", at_us=verdict.first_bad_at)
+    return broken
 
 
 def remarks_on_links(run: RunFacts, journeys: Sequence[Journey]) -> Iterator[Text]:

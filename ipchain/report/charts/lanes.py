@@ -162,6 +162,7 @@ class _Picture:
             axis.add(moment, (ledger, is_above), half, half)
         for arrow in data.arrows:
             gap = self._gap(arrow)
+            axis.add(arrow.sent_us, (arrow.sender,), 14, 0)
             axis.add(arrow.sent_us, gap, text_width(words.said(arrow.label)) - 6, 0)
             for moment in filter(None, (arrow.taken_us, arrow.settled_us)):
                 axis.add(moment, gap, 0, text_width(words.answer) - 8 if self._is_named(arrow, moment) else 0)
@@ -171,7 +172,7 @@ class _Picture:
                 axis.add(fault.until_us, fault.ledgers)
         for row in data.titles:
             for span in row.spans if any(one.tone != "title" for one in row.spans) else ():
-                axis.add(span.from_us, row.right.en, 0, min(text_width(words.said(span.label)) + 16, 150))
+                axis.add(span.from_us, row.right.en, 0, min(text_width(words.said(span.label)) * 10 // 9 + 18, 170))
         self.drawing = Drawing(width=axis.place(self._end_us))
         self._times()
         self._lanes()
@@ -273,7 +274,7 @@ class _Picture:
             drawing.labels.append(Label(0, y + 16, name, "row", "start"))
             for span in row.spans:
                 box = self._bar(span, y, span.tone)
-                lines = wrapped(self._said(span.label), box.width - 12, 1) if box.width > 40 else ()
+                lines = wrapped(self._said(span.label), box.width * 9 // 10 - 12, 1) if box.width > 40 else ()
                 drawing.labels.append(Label(box.x + 8, y + 16, lines, "on-bar", "start"))
             y += _BAR + 8
         return y

@@ -186,7 +186,9 @@ class _Writer:
             if not cells:
                 continue
             runs = self._runs(sum(one.broke[cell] for cell in cells), sum(one.tested[cell] for cell in cells))
-            if one.guarantee in _BREAKS:
+            if one.guarantee == "one-title" and all(self._cells[name].lock_holes == one.broke[name] for name in cells):
+                what = self._say("compared.lock-hole", runs=runs)
+            elif one.guarantee in _BREAKS:
                 what = self._say(_BREAKS[one.guarantee], runs=runs)
             elif one.guarantee:
                 meaning = Sentence(ANY_GUARANTEE[one.guarantee], "guarantees", one.guarantee)

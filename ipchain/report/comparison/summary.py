@@ -57,6 +57,7 @@ class CellTold(Struct, frozen=True, kw_only=True):
     caution: Annotated[str, Meta(description="what a reader must know of the model before relying on the verdict")]
     resolved_sha256: Hash
     stalled: Annotated[int, Meta(description="runs that ended with a register that no longer decided")] = 0
+    lock_holes: Annotated[int, Meta(description="runs in which a hash time lock doubled a title")] = 0
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from functools import partial
+from itertools import islice
 from typing import Final, Literal
 
 from msgspec import Struct, json
@@ -13,6 +14,7 @@ from ipchain.names import Micros
 from ipchain.report.answer.compose import facts_of
 from ipchain.report.answer.facts import RunFacts
 from ipchain.report.answer.model import StepLine
+from ipchain.report.answer.moves import lies_entered
 from ipchain.report.answer.words import plain, reason, say
 from ipchain.report.data.localized import LocalizedText, authors_text, model_promise, with_names
 from ipchain.report.data.must_hold import MustHold, gather_must_hold
@@ -159,7 +161,11 @@ def collect_ledgers_data(result: Result, summary: Summary, language: Language) -
             for one in scenario.ledgers
             for model, members in ((one.consensus.model, len(one.consensus.members)),)
         ),
-        marks=(*_marks(run, numbers, {arrow.number for arrow in arrows}), *_proofs_not_believed(run), *_turns(run)),
+        marks=(
+            *_marks(run, numbers, {arrow.number for arrow in arrows}),
+            *_proofs_not_believed(run),
+            *islice(_turns(run), _MOST_FAULTS_DRAWN),
+        ),
         arrows=arrows,
         faults=faults[:_MOST_FAULTS_DRAWN],
         titles=titles[:_MOST_TITLES_DRAWN],
@@ -310,7 +316,9 @@ def _proofs_not_believed(run: RunFacts) -> Iterator[Mark]:
 
 
 def _turns(run: RunFacts) -> Iterator[Mark]:
-    """A mark where a link stopped, and where a title was taken back without an answer."""
+    """A mark where a lie was entered, where a link stopped, and where a title was taken back without an answer."""
+    for at, ledger, _ in lies_entered(run):
+        yield Mark(at_us=at, ledger=ledger, number=0, label=say("mark-false-list"), is_refused=True)
     for at, event in run.events(OnLedger):
         seen = event.seen
         if type(seen) is ProofRefused and seen.reason == "two-stories":

@@ -1,0 +1,60 @@
+# To change this scenario: ipchain scenarios copy stolen-signers
+ipchain: 1
+title: What can a thief do with the keys that sign for a ledger?
+description: >
+  Three notaries sign for a ledger, and the other ledger believes any two. With one stolen key a false list is refused.
+  With two it is entered, the true story stops the link, and only a motion opens it again.
+  Rights are territorial: what moves is the record of title. The consortia are invented. Simulated, no legal effect.
+tags: [several-ledgers]
+duration: 100 s
+
+offices: [EM, MT, EE, JP, KR, SG]
+
+parties:
+  aurora: {name: Aurora Foods (invented), home: EM}
+
+ledgers:
+  west: {offices: [EM, MT, EE], consensus: raft}
+  east: {offices: [JP, KR, SG], consensus: raft}
+
+links:
+  - {id: bridge, between: [west, east], proof: notaries, notaries: [EM, MT, EE, JP, KR, SG], signatures: 2}
+
+steps:
+  - id: file-one
+    at: 5 s
+    register: {right: aurora, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
+  - id: file-two
+    register: {right: boreal, kind: trade-mark, at_office: EM, owner: aurora, words: BOREAL, nice_classes: [32]}
+  - id: with-one-key
+    at: 15 s
+    move: {right: aurora, at_office: EM, to_office: JP}
+  - id: with-two-keys
+    at: 40 s
+    move: {right: boreal, at_office: EM, to_office: JP}
+  - id: reopen
+    at: 75 s
+    say: The keys are replaced, and JPO proposes to believe the western notaries again
+    propose: {at_office: JP, decision: upgrade, reopens: bridge}
+  - id: vote
+    vote: {proposal: reopen, ballots: {JP: yes, KR: yes, SG: yes}}
+
+faults:
+  - {id: first-theft,  at: 10 s, until: 60 s, key: {office: MT, event: stolen}}
+  - {id: second-theft, at: 30 s, until: 60 s, key: {office: EE, event: stolen}}
+  - {id: false-list,   at: 10 s, until: 60 s, relay: {link: bridge, what: lying, relayers: 1}}
+
+expect:
+  - id: one-key-is-too-few
+    outcome: {step: with-one-key, is: final}
+    workstream: technical-standards
+  - id: two-keys-make-a-second-title
+    violates: one-title
+    workstream: technical-standards
+    why: A link is as safe as the keys that it asks for
+  - id: a-packet-that-never-left
+    violates: nothing-lost-between
+    workstream: technical-standards
+  - id: reopened
+    outcome: {step: vote, is: adopted}
+    workstream: governance
