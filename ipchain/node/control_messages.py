@@ -152,7 +152,7 @@ class TakeKey(Struct, frozen=True, array_like=True, tag=222):
         return "TakeKey(not shown)"
 
 
-class SetKeys(Struct, frozen=True, array_like=True, tag=296):
+class SetKeys(Struct, frozen=True, array_like=True, tag=320):
     """In a live run only: all changes so far of the office's event or consensus keys (`event_keys.replay_changes`)."""
 
     call: int
@@ -163,7 +163,7 @@ class SetKeys(Struct, frozen=True, array_like=True, tag=296):
         return "SetKeys(not shown)"
 
 
-class RelayEntry(Struct, frozen=True, array_like=True, tag=297):
+class RelayEntry(Struct, frozen=True, array_like=True, tag=321):
     """In a live run only: deliver an entry as if a peer had relayed it."""
 
     call: int
