@@ -18,6 +18,7 @@ from ipchain.experiment.run_events import RunEvents
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.stalls import has_stalled
 from ipchain.experiment.transports import Speed, Transport
+from ipchain.metrics.decisions import BY_KIND
 from ipchain.metrics.packets import LINK_DEFINITIONS, gauge_of, measure_links
 from ipchain.metrics.table import DEFINITIONS, GAUGES, measure
 from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, settling_of
@@ -152,6 +153,9 @@ def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) ->
     if warm_up_us != result.scenario.warm_up_us:
         measurements = (measure_links if result.parts else measure)(scenario, result.trace.compact)
     found = {f"{one.name}.{stat}": value for one in measurements for stat, value in one.stats.items()}
+    for one in measurements:
+        if one.name in BY_KIND:
+            found |= {f"{one.name}.{kind}": value for kind, value in one.detail.items() if kind.isidentifier()}
     of_ledgers = [_figures(part, asked, warm_up_us) for part in result.parts.values()]
     for name in {name for figures in of_ledgers for name in figures}:
         worst = min if name.partition(".")[0] in _MORE_IS_BETTER else max

@@ -491,11 +491,12 @@ def test_every_record_that_an_office_persists_has_a_kind():
     from ipchain.consensus.hotstuff.records import HotStuffRecord
     from ipchain.consensus.hub.messages import GivenAway
     from ipchain.consensus.pbft import records as pbft
+    from ipchain.consensus.plugin_core import PluginRecord
     from ipchain.consensus.raft.messages import RECORD_KINDS
     from ipchain.consensus.tendermint.records import TendermintRecord
     from ipchain.office import messages as office
 
-    voting = {*pbft.PbftRecord.__args__, *HotStuffRecord.__args__, *TendermintRecord.__args__}
+    voting = {*pbft.PbftRecord.__args__, *HotStuffRecord.__args__, *TendermintRecord.__args__, PluginRecord}
     assert set(KINDS) == {*RECORD_KINDS, *voting, GivenAway, Kept, office.BlockRecord, office.SubmissionRecord}
 
 
