@@ -328,6 +328,7 @@ def slowest_round_trip(
 def _never_tested(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about limits on requests or motions that the scenario never makes."""
     verbs = {step.verb for step in scenario.steps} | ({"register"} if scenario.load else set())
+    verbs |= {verb for load in scenario.load for verb in (*dict(load.mix), *(act.verb for act in load.acts))}
     verbs |= {"import"} if scenario.holdings else set()
     by_line = {item.spot.line: item for item in top.items("expect") if isinstance(item, ParsedMapping)}
     for one in scenario.expect:

@@ -10,6 +10,7 @@ Not here: languages other than English.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from fractions import Fraction
 from typing import Final
 
@@ -233,10 +234,21 @@ def _background_load(scenario: Scenario) -> Iterator[str]:
             where = joined(list(load.at_offices)) + (" together" if load.shared else " each")
             where = where.replace(" each", "") if len(load.at_offices) == 1 else where
         yield f"{when} about {_often(load)} arrive at {where}."
+        if load.mix:
+            yield f"They are mixed: {', '.join(f'{verb} {weight}' for verb, weight in load.mix)}."
+        for change in load.changes:
+            how = "By" if change.ramp else "From"
+            yield f"{how} {clock_text(change.at_us)} they are about {_often(replace(load, rate=change.rate))}."
+        if load.clients:
+            yield f"At most: each of {load.clients} clients at an office waits until its last request is final."
+        if load.acts:
+            end = clock_text(load.from_us + load.replay_us)
+            yield f"They are the {len(load.acts):,} acts of {load.replay}, and end at {end}."
 
 
 def _often(load: Load) -> str:
     kind = "filings" if load.kind.value == "trade-mark" else f"{load.kind.value.replace('-', ' ')} filings"
+    kind = "requests" if load.mix or load.acts else kind
     for size, unit in ((60, "minute"), (3_600, "hour"), (86_400, "day")):
         if load.rate * size >= 1 or unit == "day":
             return f"{decimal_text(Fraction(load.rate * size))} {kind} per {unit}"

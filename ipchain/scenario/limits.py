@@ -51,7 +51,7 @@ def most_a_second(loads: Iterable[Load]) -> tuple[Fraction, Load | None]:
     every = tuple(loads)
     changes: defaultdict[Micros, Fraction] = defaultdict(Fraction)
     for load in every:
-        rate = load.rate * (1 if load.shared else len(load.at_offices))
+        rate = load.peak_rate * (1 if load.shared else len(load.at_offices))
         changes[load.from_us] += rate
         changes[load.until_us] -= rate
     moments = sorted(changes)
@@ -91,9 +91,11 @@ def requests_of(scenario: Scenario) -> int:
     """How many requests the background load makes in all, on average."""
     total = 0
     for load in scenario.load:
-        lasts = max(0, min(load.until_us, scenario.duration_us) - load.from_us)
         offices = 1 if load.shared else len(load.at_offices)
-        total += int(load.rate * offices * lasts / 1_000_000)
+        for start_us, end_us, first, last in load.phases():
+            lasts = max(0, min(end_us, scenario.duration_us) - start_us)
+            total += 0 if load.acts else int((first + last) / 2 * offices * lasts / 1_000_000)
+        total += len(load.acts)
     return total
 
 

@@ -66,6 +66,7 @@ from ipchain.scenario.reader import read
 from ipchain.scenario.references import check_comparison, check_references
 from ipchain.scenario.registry_rules import check_registry
 from ipchain.scenario.repair import repaired_tree
+from ipchain.scenario.replayed_loads import with_acts
 from ipchain.scenario.requirements import requirement
 from ipchain.scenario.steps import parse_load, parse_steps
 from ipchain.scenario.times import check_times, duration_of
@@ -423,7 +424,7 @@ def _of_one_ledger(top: ParsedMapping, found: Found, duration_us: Micros, report
         governance=governance,
         network=parse_network_settings(top, lambda leaf: _fetched(leaf, found, report), context),
         steps=steps,
-        load=parse_load(top, duration_us, context),
+        load=with_acts(parse_load(top, duration_us, context), top, lambda leaf: _fetched(leaf, found, report), report),
         faults=parse_faults(top, duration_us, context),
         chaos=parse_chaos(top, context),
         expect=with_answer(parse_expectations(top, replace(context, steps={step.id: step for step in steps})), top),

@@ -54,6 +54,7 @@ from ipchain.scenario.figures import term_text
 from ipchain.scenario.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, motion, rule_from
 from ipchain.scenario.identities import ENROL, MERGE, SPLIT, Correction, Enrol, holder_request
 from ipchain.scenario.link_motions import ABOUT_A_LINK, draft
+from ipchain.scenario.load_shape import SHAPE_EXCLUSIVE, SHAPE_KEYS, DatedAct, RateChange, check_shape
 from ipchain.scenario.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
 
@@ -318,7 +319,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Load:
-    """Background traffic: filings of one kind. `model` says when they arrive; it may name a plugin.
+    """Background traffic on rights of one kind. `model` says when requests arrive; it may name a plugin.
 
     `rate` is in requests per second, exact: per office, or over all offices together when `shared`.
     """
@@ -333,6 +334,29 @@ class Load:
     line: int
     ledger: str = ""
     model: str = "poisson"
+    mix: tuple[tuple[str, int], ...] = ()
+    changes: tuple[RateChange, ...] = ()
+    clients: int = 0
+    replay: str = ""
+    acts: tuple[DatedAct, ...] = ()
+
+    @property
+    def peak_rate(self) -> Fraction:
+        """The highest of its rates."""
+        return max((self.rate, *(change.rate for change in self.changes)))
+
+    @property
+    def replay_us(self) -> Micros:
+        """How long its acts take at its rate."""
+        return int(len(self.acts) * 1_000_000 / (self.rate * (1 if self.shared else len(self.at_offices))))
+
+    def phases(self) -> Iterator[tuple[Micros, Micros, Fraction, Fraction]]:
+        """Start and end of each stretch of time between changes, and the rates at both."""
+        start_us, rate = self.from_us, self.rate
+        for change in self.changes:
+            yield start_us, change.at_us, rate, change.rate if change.ramp else rate
+            start_us, rate = change.at_us, change.rate
+        yield start_us, self.until_us, rate, rate
 
 
 _MOST_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
@@ -967,8 +991,11 @@ LOAD: Final = Group(
         Key("model", LOAD_WORDS, "when the requests arrive", default="poisson"),
         Key("from", Scalar("duration"), "when it begins", default="0 s"),
         Key("until", Scalar("duration"), "when it ends", default="the end"),
+        *SHAPE_KEYS,
         ON_LEDGER,
     ),
+    exclusive=SHAPE_EXCLUSIVE,
+    check=check_shape,
     value=Load,
 )
 

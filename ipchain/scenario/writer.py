@@ -130,7 +130,10 @@ def resolved(scenario: Scenario) -> str:
 def self_contained(scenario: Scenario) -> str:
     """The resolved text of one run without references to other files, for the processes of real offices."""
     holdings = tuple(Holdings(office=one.office, named=one.named) for one in scenario.holdings)
-    return resolved(replace(scenario, holdings=holdings, network=without_table(scenario.offices, scenario.network)))
+    load = tuple(one for one in scenario.load if not one.replay)
+    return resolved(
+        replace(scenario, holdings=holdings, load=load, network=without_table(scenario.offices, scenario.network))
+    )
 
 
 def kept_source(scenario: Scenario) -> bytes:

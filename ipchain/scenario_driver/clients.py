@@ -43,7 +43,7 @@ from ipchain.scenario.steps import (
 from ipchain.scenario_driver.client_retries import ClientRetries
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.imports import Imports
-from ipchain.scenario_driver.load import plan_load
+from ipchain.scenario_driver.load import Waiting, plan_load
 from ipchain.scenario_driver.new_store import StoreReplacement
 from ipchain.scenario_driver.office_keys import OfficeKeys
 from ipchain.scenario_driver.queries import RETRY_AFTER_US, Disclosure, Verdicts, VoucherRound, ask
@@ -163,6 +163,7 @@ class Clients:
         self._motions: dict[str, MotionStatus] = {}
         self._votes: dict[str, VoteStep] = {}
         """The `vote` steps in progress, by id."""
+        self._waiting: Waiting = {}
         self._calendar = calendar
         self._keys = OfficeKeys(world, self) if changes_keys(scenario) else None
         self._retries = ClientRetries(world, self.legal_date)
@@ -179,7 +180,7 @@ class Clients:
             elif step.after is None:
                 self._schedule_step(0, step)
         for load in self._world.scenario.load:
-            plan_load(self._world, load, self.submit)
+            plan_load(self._world, load, self.submit, self._waiting)
 
     def legal_date(self, now: Micros) -> date:
         """The legal date at this moment."""
@@ -438,6 +439,8 @@ class Clients:
             return  # its key has ended meanwhile, so the office signs the entry again
         if self._open[event.office].pop(event.reference, None) is None:
             return
+        if go_on := self._waiting.pop(event.reference, None):
+            go_on(now)
         step = self._steps.get(event.reference)
         if step is None:
             return

@@ -1,6 +1,6 @@
 """Background load: a load model gives the arrivals at each office, each from its own random stream.
 
-The load is open-loop. A model sees no clock, so every world gets the same requests, even if it runs late.
+A model sees no clock, so every world gets the same requests, even if it runs late. Only `clients` close the loop.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -9,19 +9,22 @@ from fractions import Fraction
 from numbers import Integral
 from typing import Final
 
-from ipchain.names import SECOND, Micros, OfficeId, PartyId, RightId
+from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.state import Request
 from ipchain.plugins.mistakes import called, misbehaved
 from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import VERB_OF, Action
-from ipchain.rights.actions import Register as RegisterAction
 from ipchain.scenario.steps import Load
 from ipchain.scenario_driver.distributions import UNIT, exponential
 from ipchain.scenario_driver.host import DriverHost
+from ipchain.scenario_driver.load_acts import Acts
 from ipchain.trace import Requested
 
 Submit = Callable[[Micros, OfficeId, str, Request], None]
 """Gives a request to an office under a reference."""
+
+Waiting = dict[str, Callable[[Micros], None]]
+"""What to call when the request of this reference has been executed at its office."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +42,7 @@ class LoadContext:
 
 @dataclass(frozen=True, slots=True)
 class Arrival:
-    """A request and when it is due. Without an action it is a new filing of the load's kind."""
+    """A request and when it is due. Without an action it is a new filing, or an act of the load's mix."""
 
     at_us: Micros
     action: Action | None = None
@@ -53,7 +56,7 @@ def poisson(load: LoadContext) -> Iterator[Micros]:
     """Independent arrivals at the load's rate."""
     due, mean_us = load.from_us, int(SECOND / load.rate)
     while True:
-        due += mean_us * exponential()[load.random.take16(1)[0]] // UNIT
+        due += _pause_us(mean_us, load.random)
         yield due
 
 
@@ -63,15 +66,46 @@ _OVER: Final = object()
 _SPARE_REQUESTS: Final = 10_000
 
 
-def plan_load(world: DriverHost, load: Load, submit: Submit) -> None:
-    """Plan the first request at each of its offices; every request plans the next."""
-    rate = load.rate / len(load.at_offices) if load.shared else load.rate
+def plan_load(world: DriverHost, load: Load, submit: Submit, waiting: Waiting) -> None:
+    """Plan the first requests at each of its offices; every request plans the next."""
+    share = Fraction(1, len(load.at_offices) if load.shared else 1)
     plugin = None if load.model in LOAD_MODELS else world.scenario.plugin(load.model)
     model = plugin.code() if plugin else LOAD_MODELS[load.model]
+    acts, replay_us = Acts(load), load.replay_us
+    replayed: dict[OfficeId, list[Arrival]] = {}
+    for act in load.acts:
+        action = acts.made(act.verb, act.office, act.right, act.party)
+        replayed.setdefault(act.office, []).append(Arrival(load.from_us + int(act.place * replay_us), action))
     for office in load.at_offices:
         stream = RandomStream(world.scenario.seed, f"load:{load.id}:{office}")
-        context = LoadContext(load.id, office, load.kind.value, rate, load.from_us, load.until_us, stream)
-        _plan_arrival(world, load, submit, office, _arrivals(load.model, model, context), 1)
+        source = _Source(world, load, submit, office, acts)
+        if load.clients:
+            for _ in range(load.clients):
+                source.close_loop(load.from_us, int(load.clients * SECOND / (load.rate * share)), stream, waiting)
+        elif load.replay:
+            source.open_loop(iter(replayed.get(office, ())))
+        elif load.changes:
+            source.open_loop(_changing(load, share, stream))
+        else:
+            context = LoadContext(
+                load.id, office, load.kind.value, load.rate * share, load.from_us, load.until_us, stream
+            )
+            source.open_loop(_arrivals(load.model, model, context))
+
+
+def _changing(load: Load, share: Fraction, random: RandomStream) -> Iterator[Arrival]:
+    """Poisson arrivals at a changing rate: drawn at the highest rate of each phase, and thinned."""
+    for start_us, end_us, first, last in load.phases():
+        due, peak = start_us, max(first, last)
+        mean_us = int(SECOND / (peak * share))
+        while (due := due + _pause_us(mean_us, random)) < end_us:
+            rate = first + (last - first) * Fraction(due - start_us, end_us - start_us)
+            if first == last or random.one16() < UNIT * rate / peak:
+                yield Arrival(due)
+
+
+def _pause_us(mean_us: Micros, random: RandomStream) -> Micros:
+    return mean_us * exponential()[random.take16(1)[0]] // UNIT
 
 
 def _arrivals(name: str, model: LoadModel, load: LoadContext) -> Iterator[Arrival]:
@@ -96,33 +130,48 @@ def _arrivals(name: str, model: LoadModel, load: LoadContext) -> Iterator[Arriva
         yield Arrival(last_us, action)
 
 
-def _plan_arrival(
-    world: DriverHost, load: Load, submit: Submit, office: OfficeId, arrivals: Iterator[Arrival], count: int
-) -> None:
-    arrival = next(arrivals, None)
-    if arrival is None:
-        return
+class _Source:
+    """Submits the requests of one load at one office."""
 
-    def arrive(now: Micros) -> None:
-        reference = f"{load.id}/{office}/{count}"
-        action = arrival.action or _filing(load, f"{load.id}-{office}-{count}", office)
+    def __init__(self, world: DriverHost, load: Load, submit: Submit, office: OfficeId, acts: Acts) -> None:
+        self._world = world
+        self._load = load
+        self._submit = submit
+        self._office = office
+        self._acts = acts
+        self._random = RandomStream(world.scenario.seed, f"load-mix:{load.id}:{office}")
+        self._count = 0
+
+    def open_loop(self, arrivals: Iterator[Arrival]) -> None:
+        """Plan the next arrival, which plans the one after it."""
+        arrival = next(arrivals, None)
+        if arrival is None:
+            return
+
+        def arrive(now: Micros) -> None:
+            self._request(now, self._next_reference(), arrival)
+            self.open_loop(arrivals)
+
+        self._world.at(arrival.at_us, arrive)
+
+    def close_loop(self, since: Micros, think_us: Micros, random: RandomStream, waiting: Waiting) -> None:
+        """Plan one client's next request after a pause. Its execution plans the one after it."""
+        due = since + _pause_us(think_us, random)
+
+        def arrive(now: Micros) -> None:
+            reference = self._next_reference()
+            waiting[reference] = lambda then: self.close_loop(then, think_us, random, waiting)
+            self._request(now, reference, Arrival(due))
+
+        if due < self._load.until_us:
+            self._world.at(due, arrive)
+
+    def _next_reference(self) -> str:
+        self._count += 1
+        return f"{self._load.id}/{self._office}/{self._count}"
+
+    def _request(self, now: Micros, reference: str, arrival: Arrival) -> None:
+        action = arrival.action or self._acts.drawn(self._office, self._count, self._random)
         verb, right = VERB_OF[type(action)], getattr(action, "right", "")
-        world.record(now, Requested(reference, False, office, verb, right, arrival.at_us))
-        submit(now, office, reference, action)
-        _plan_arrival(world, load, submit, office, arrivals, count + 1)
-
-    world.at(arrival.at_us, arrive)
-
-
-def _filing(load: Load, right: str, office: OfficeId) -> Action:
-    return RegisterAction(
-        right=RightId(right),
-        kind=load.kind.value,
-        owner=PartyId(f"applicant-{office}"),
-        words="",
-        nice_classes=(),
-        ipc=(),
-        number="",
-        documents=(),
-        priority_of=RightId(""),
-    )
+        self._world.record(now, Requested(reference, False, self._office, verb, right, arrival.at_us))
+        self._submit(now, self._office, reference, action)

@@ -1,0 +1,31 @@
+"""Give each load that has `replay` the acts of its table."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ipchain.scenario.figures import span_text
+from ipchain.scenario.network import Fetch
+from ipchain.scenario.parsed import ParsedMapping, ProblemReport
+from ipchain.scenario.steps import Load
+from ipchain.scenario.yaml.problems import ScenarioError
+
+
+def with_acts(loads: Sequence[Load], top: ParsedMapping, fetch: Fetch, report: ProblemReport) -> tuple[Load, ...]:
+    """The loads in their order. Reports a table that cannot be read, or that takes longer than its load."""
+    return tuple(_replayed(load, top, fetch, report) if load.replay else load for load in loads)
+
+
+def _replayed(load: Load, top: ParsedMapping, fetch: Fetch, report: ProblemReport) -> Load:
+    from ipchain.scenario.dated_acts import read_acts  # noqa: PLC0415 - the readers slow every start
+
+    leaves = (block.leaf("replay") for block in top.blocks("load"))
+    leaf = next(one for one in leaves if one is not None and one.value == load.replay)
+    raw = fetch(leaf)
+    try:
+        load = load if raw is None else replace(load, acts=read_acts(raw, leaf.text, load.at_offices))
+    except ScenarioError as error:
+        report.problems.extend(error.problems)
+    if load.acts and load.from_us + load.replay_us > load.until_us:
+        said = f"at this rate the {len(load.acts):,} acts take {span_text(load.replay_us)}, longer than the load lasts"
+        report.add("E503", leaf.spot, said, "write a higher 'rate', or a later end")
+    return load
