@@ -7,7 +7,7 @@ Not here: the loss of the rights of a run (`ipchain.metrics.interoperability`).
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import permutations
 
 from ipchain.interop.record import Record, specimen
@@ -79,7 +79,22 @@ def all_pairs(
 ) -> tuple[Pair, ...]:
     """All ordered pairs of different offices: n (n - 1) of them, by sender in the order given, then by receiver."""
     partners = [partner(profile, kind, model, table) for profile in profiles]
-    return tuple(pair(sender, receiver, model) for sender, receiver in permutations(partners, 2))
+    # Invented offices share one law, so most pairs of a large consortium have the same figures.
+    nameless = [_nameless(one) for one in partners]
+    alike = [nameless.index(one) for one in nameless]
+    known: dict[tuple[int, int], Pair] = {}
+    pairs = []
+    for (first, sender), (second, receiver) in permutations(zip(alike, partners, strict=True), 2):
+        if (first, second) not in known:
+            known[first, second] = pair(sender, receiver, model)
+        pairs.append(replace(known[first, second], sender=sender.office, receiver=receiver.office))
+    return tuple(pairs)
+
+
+def _nameless(one: Partner) -> Partner:
+    nobody, side = OfficeId(""), one.side
+    side = replace(side, form=replace(side.form, office=nobody), codes=replace(side.codes, office=nobody))
+    return Partner(nobody, one.cycle, replace(one.sources, office=nobody), side)
 
 
 def own_trips(

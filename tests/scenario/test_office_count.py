@@ -1,11 +1,17 @@
 """`offices: 100`."""
 
+from itertools import permutations
+
 import jsonschema
 import pytest
 import yaml
 
 import ipchain
+from ipchain.interop import office_pairs
+from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.json_schema import scenario_schema
+from ipchain.scenario.offices import load_profile
+from ipchain.scenario.standards import load_standards
 from ipchain.scenario.yaml.problems import ScenarioError
 
 
@@ -17,6 +23,16 @@ def test_a_number_gives_so_many_invented_offices_which_the_resolved_file_lists()
     assert ipchain.load(scenario.resolved()).value.offices == scenario.value.offices
     for text in (scenario.to_yaml(), "{ipchain: 1, title: T, offices: {A0: {name: N, near: EM}}}"):
         jsonschema.validate(yaml.safe_load(text), scenario_schema())
+
+
+def test_offices_with_one_law_share_the_work_on_their_pairs(monkeypatch):
+    laws = [one.legal for one in (*ipchain.load({"offices": 4}).value.offices, load_profile("EM"), load_profile("JP"))]
+    standards, pair, made = load_standards(), office_pairs.pair, []
+    partners = [office_pairs.partner(law, Kind.TRADE_MARK, standards.model, standards.table) for law in laws]
+    one_by_one = tuple(pair(*two, standards.model) for two in permutations(partners, 2))
+    monkeypatch.setattr(office_pairs, "pair", lambda *given: made.append(given) or pair(*given))
+    assert office_pairs.all_pairs(laws, standards.model, standards.table) == one_by_one
+    assert len(made) == 7
 
 
 def test_a_numbered_office_files_and_may_lie():
