@@ -727,7 +727,7 @@ _TABLE: Final = (
         dataclass_key(
             "move",
             Move,
-            "the record of title goes to an office of another ledger; on its way nobody can deal in the right",
+            "the record of title goes to an office of another ledger",
             _RIGHT,
             Key("at_office", Scalar("office"), "the office that gives it up", required=True),
             Key("to_office", Scalar("office"), "the office that is to keep it", required=True),
