@@ -1,3 +1,4 @@
+# To change this scenario: ipchain scenarios copy one-identity
 ipchain: 1
 title: Does a key revoked in a common registry end on every ledger?
 description: >
@@ -5,6 +6,7 @@ description: >
   Examplia, which sits on both. The registry revokes it while the relayers to the east are silent, so the key
   lives on there for a while. Before that, four offices spell one company in four ways. Invented; simulated,
   no legal effect.
+tags: [several-ledgers]
 duration: 5 min
 
 offices:
@@ -34,58 +36,73 @@ links:
 steps:
   # ---- one company at four offices; the registry sees only name, country and address
   - id: in-meridia
+    say: Meridia enrols Müller Foods GmbH
     at: 5 s
     enrol: {party: mueller, at_office: QM, name: Müller Foods GmbH, country: DE, address: "Hafenweg 12, 20457 Hamburg"}
-  - id: in-norland                 # another script: matched
+  - id: in-norland
+    say: Norland enrols it in Cyrillic letters, and the registry matches it
     at: 20 s
     enrol: {party: mueller, at_office: QN, name: Муллер Фудс ГмбХ, country: DE, address: "Хафенвег 12, 20457 Хамбург"}
-  - id: in-examplia                # another order, and no legal form: matched
+  - id: in-examplia
+    say: Examplia enrols it in another order and without its legal form, and the registry matches it
     at: 35 s
     enrol: {party: mueller, at_office: QX, name: "FOODS, MUELLER", country: DE, address: "12 Hafenweg, Hamburg 20457"}
-  - id: namesake                   # another company, without an address: matched wrongly
+  - id: namesake
+    say: Pacifica enrols another company of that name without an address, and the registry matches it wrongly
     at: 50 s
     enrol: {party: namesake, at_office: QP, name: Mueller Foods GmbH, country: DE}
   - id: ask-split
+    say: Pacifica asks to split the other company off
     at: 65 s
     split: {enrolments: [namesake], at_office: QP}
-  - id: confirm-split              # no office corrects the registry alone
+  - id: confirm-split
+    say: Meridia asks the same, since no office corrects the registry alone
     split: {enrolments: [namesake], at_office: QM}
-  - id: in-pacifica                # an acronym: missed
+  - id: in-pacifica
+    say: Pacifica enrols Müller Foods as MF GmbH, which the registry misses
     at: 80 s
     enrol: {party: mueller, at_office: QP, name: MF GmbH, country: DE, address: "Hafenweg 12, 20457 Hamburg"}
   - id: ask-merge
+    say: Pacifica asks to merge the two
     at: 95 s
     merge: {enrolments: [in-meridia, in-pacifica], at_office: QP}
   - id: confirm-merge
+    say: Norland asks the same
     merge: {enrolments: [in-meridia, in-pacifica], at_office: QN}
 
   # ---- the key of Examplia is revoked at 2:30
   - id: thief-in-the-west
+    say: The thief files a mark in the west, which has heard of the revocation
     at: 160 s
     ledger: west
     signed_by: thief
     register: {right: west-mark, kind: trade-mark, at_office: QX, owner: fence, words: FENCE, nice_classes: [30]}
-  - id: thief-in-the-east          # the east has not heard yet
+  - id: thief-in-the-east
+    say: The thief files a mark in the east, which has not
     at: 160 s
     ledger: east
     signed_by: thief
     register: {right: east-mark, kind: trade-mark, at_office: QX, owner: fence, words: FENCE, nice_classes: [30]}
   - id: thief-again
+    say: The thief tries again in the east
     at: 200 s
     ledger: east
     signed_by: thief
     register: {right: late-mark, kind: trade-mark, at_office: QX, owner: fence, words: HEDGE, nice_classes: [30]}
   - id: new-key-works
+    say: Examplia files a mark in the east with its new key
     at: 230 s
     ledger: east
     register: {right: foods-mark, kind: trade-mark, at_office: QX, owner: mueller, words: MUELLER, nice_classes: [30]}
 
 faults:
-  - id: theft                      # at its end the office revokes the key, on the registry only
+  - id: theft
+    say: A thief has the key of Examplia, until the registry revokes it
     at: 2 min
     for: 30 s
     key: {office: QX, event: stolen}
   - id: silent
+    say: The relayers to the east are silent
     at: 140 s
     for: 40 s
     relay: {link: to-east, what: silent}
@@ -93,6 +110,7 @@ faults:
 expect:
   - limit: {metric: revocation_time, below: 1 min}
     workstream: technical-standards
+    why: The relayers to the east are back 30 s after the revocation
   - outcome: {step: thief-in-the-west, is: refused, because: key-revoked}
     workstream: technical-standards
   - outcome: {step: thief-in-the-east, is: final}
