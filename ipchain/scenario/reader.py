@@ -115,7 +115,9 @@ class Reader:
 
     def _items(self, node: Node, shape: Items, what: str, spot: Position) -> Row | None:
         if not isinstance(node, ListNode):
-            if isinstance(node, ScalarNode) and node.text and isinstance(shape.of, Scalar) and shape.least <= 1:
+            if isinstance(node, ScalarNode) and node.text.lower() in {"none", "nobody", "no"} and not shape.least:
+                self._wrong_form(node, what, "an empty list: []")
+            elif isinstance(node, ScalarNode) and node.text and isinstance(shape.of, Scalar) and shape.least <= 1:
                 self._wrong_form(node, what, f"a list: [{shortened(node.text)}]")
             else:
                 self._wrong_form(node, what, _wanted(shape))

@@ -31,8 +31,7 @@ def in_reality(folder):
     run = subprocess.run(
         [IPCHAIN, "run", "cable-cut"], cwd=folder, env=ours, capture_output=True, text=True, check=True, timeout=120
     )
-    # How often a slow computer says how far it is differs from run to run.
-    lines = re.sub(r"^  running .*\n", "", run.stdout, flags=re.MULTILINE).splitlines()
+    lines = run.stdout.splitlines()
     # A terminal wraps long lines, and a block of code does not.
     return "".join(textwrap.fill(line, 110, subsequent_indent=" " * 8 * line.startswith(" ")) + "\n" for line in lines)
 

@@ -16,7 +16,7 @@ from ipchain.cli.app import main
 from ipchain.experiment.comparison import again
 from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.build_summary import comparison_summary
-from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.comparison.summary import AxisTold, ComparisonSummary
 from ipchain.scenario.comparison import Compared
 from ipchain.scenario.metric_words import METRICS
 from ipchain.sentences.catalogue import section
@@ -229,3 +229,16 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
 
     main(["compare", "runs/quorum"])
     assert capsys.readouterr().out.startswith(said)
+
+
+def test_the_cells_beside_a_single_troubled_one_are_not_listed_by_name():
+    real = comparison_summary(comparison(HOLDING))
+    choices = [{"links": links, "faults": faults} for links in ("a", "b") for faults in ("c", "d")]
+    cells = tuple(
+        msgspec.structs.replace(real.cells[0], name="+".join(one.values()), choice=one, runs=2, stalled=2 * (not place))
+        for place, one in enumerate(choices)
+    )
+    axes = (AxisTold("links", ("a", "b")), AxisTold("faults", ("c", "d")))
+    summary = msgspec.structs.replace(real, cells=cells, axes=axes, checks=(), figures=(), only=(), baseline="a+c")
+
+    assert answer_of(summary).sentences[0].en.endswith("; under the other variants in none of 6.")

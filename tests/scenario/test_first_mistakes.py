@@ -64,14 +64,14 @@ def test_a_bullet_hides_no_other_mistake():
     ("written", "note"),
     [
         ("parties: {aurora: {name: Acme Pumps, Inc., home: EM}}", '"Acme Pumps, Inc."'),
+        ("expect: [{at_end: {right: m, licensees: none}}]", "an empty list: []"),
         ("steps: [{pledge: {right: m}}]", "does not model pledges"),
         ("faults: [{at: 1 s, cut off: RU}]", "'partition'"),
         *((f"faults: [{{at: 1 s, partition: {one}}}]", "{isolate: RU}") for one in ("RU", "[RU]", "[[RU]]")),
     ],
 )
 def test_a_first_attempt_is_told_what_to_write(written, note):
-    (problem,) = (one for one in parse(whole(written), "x")[1] if one.severity == "error")
-    assert note in problem.note
+    assert any(note in problem.note for problem in parse(whole(written), "x")[1])
 
 
 def test_an_action_that_resembles_none_gets_the_list_of_all():

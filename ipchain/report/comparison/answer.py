@@ -213,6 +213,9 @@ class _Writer:
         if not others:
             return self._say("compared.here", where=self._where(cells), what=what)
         there, runs = self._where(others), sum(spared.values())
+        is_by_name = there == self._some([name for name in self._cells if name in others])
+        if is_by_name and len(others) > 2 and len(others) + len(cells) == len(self._cells):
+            there = self._say("compared.other-cells")
         return self._say("compared.here-not-there", where=self._where(cells), what=what, there=there, runs=runs)
 
     def _runs(self, count: int, total: int) -> str:
