@@ -1,22 +1,17 @@
 """Plays the worlds of one run on one event loop, which is also their clock."""
 
 import asyncio
-import threading
 from collections.abc import Callable, Collection
-from concurrent.futures import ThreadPoolExecutor
 from fractions import Fraction
-from typing import Final, Protocol
+from typing import Protocol
 
+from ipchain.live.blocking import run_blocking
 from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.live.run import RealTimeRun
 from ipchain.names import Micros
 from ipchain.node.clock import RunClock
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.gc_pause import gc_disabled
 from ipchain.scenario_driver.progress import ReportProgress
-
-_TO_BEGIN_S: Final = 10.0
-"""How long an interrupt waits for the run's thread to start."""
 
 
 class Hosted(Protocol):
@@ -35,7 +30,6 @@ class InProcessRun(RealTimeRun):
     def __init__(self, scenario: Scenario, speed: Fraction, new_loop: Callable[[], RunTimeLoop]) -> None:
         super().__init__(scenario, speed)
         self._new_loop = new_loop
-        self._has_begun = threading.Event()
 
     def play(
         self, worlds: Collection[Hosted], begin: Callable[[], None], progress: ReportProgress | None
@@ -44,28 +38,7 @@ class InProcessRun(RealTimeRun):
 
         The call blocks. If an event loop is already running, as in a notebook, the run gets its own thread.
         """
-
-        def play() -> tuple[Micros, str]:
-            with gc_disabled(), asyncio.Runner(loop_factory=self._new_loop) as runner:
-                return runner.run(self._play(worlds, begin, progress))
-
-        try:
-            asyncio.get_running_loop()
-        except RuntimeError:
-            pass
-        else:
-            return self._in_a_thread(play)
-        return play()
-
-    def _in_a_thread(self, play: Callable[[], tuple[Micros, str]]) -> tuple[Micros, str]:
-        with ThreadPoolExecutor(1, thread_name_prefix="ipchain-live") as thread:
-            played = thread.submit(play)
-            try:
-                return played.result()
-            except KeyboardInterrupt:
-                self._has_begun.wait(_TO_BEGIN_S)
-                self._over.get_loop().call_soon_threadsafe(self.end, "interrupted")
-                return played.result()
+        return run_blocking(lambda: self._play(worlds, begin, progress), self._new_loop)
 
     async def _play(
         self, worlds: Collection[Hosted], begin: Callable[[], None], progress: ReportProgress | None
@@ -73,7 +46,6 @@ class InProcessRun(RealTimeRun):
         loop = asyncio.get_running_loop()
         assert isinstance(loop, RunTimeLoop)
         self._plan(progress)
-        self._has_begun.set()
         begin()
         # Start the clock as late as possible: all further work counts as time of the run.
         self.clock = RunClock.starting_now(self.speed, loop.now_ns)

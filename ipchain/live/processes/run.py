@@ -12,6 +12,7 @@ from pathlib import Path
 from tempfile import mkdtemp
 from typing import Final, Protocol
 
+from ipchain.live.blocking import run_blocking
 from ipchain.live.processes.event_merger import EventMerger
 from ipchain.live.processes.fork_client import ForkClient, fork_server
 from ipchain.live.processes.run_layout import RunLayout
@@ -19,7 +20,6 @@ from ipchain.live.run import RealTimeRun
 from ipchain.names import SECOND, Micros
 from ipchain.node.clock import RunClock
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.gc_pause import gc_disabled
 from ipchain.scenario_driver.progress import ReportProgress
 from ipchain.trace import Listeners, Trace
 
@@ -75,8 +75,7 @@ class ProcessRun(RealTimeRun):
 
         The `groups` are closed one after another. Raises ComputerError if no broker is installed or a process fails.
         """
-        with gc_disabled(), asyncio.Runner() as runner:
-            why = runner.run(self._play(groups, begin, progress))
+        why = run_blocking(lambda: self._play(groups, begin, progress))
         return max([merger.close() for merger in self._mergers]), why
 
     async def _play(
