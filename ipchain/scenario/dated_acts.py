@@ -15,6 +15,7 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from fractions import Fraction
 from typing import Final
+from unicodedata import normalize
 
 from ipchain.names import OfficeId
 from ipchain.scenario.delimited import TableRow, header_words, read_table
@@ -81,7 +82,7 @@ def _columns(header: Sequence[str]) -> dict[str, int]:
 def _act(
     row: TableRow, columns: dict[str, int], dates: DateReader, offices: Collection[OfficeId]
 ) -> tuple[int, DatedAct] | InvalidValue:
-    cells = {key: row.cell(column) for key, column in columns.items()}
+    cells = {key: " ".join(normalize("NFKC", row.cell(column)).split()) for key, column in columns.items()}
     try:
         day = dates.read("date", cells["date"])
     except InvalidField as error:

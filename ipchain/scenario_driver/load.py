@@ -93,19 +93,19 @@ def plan_load(world: DriverHost, load: Load, submit: Submit, waiting: Waiting) -
             source.open_loop(_arrivals(load.model, model, context))
 
 
-def _changing(load: Load, share: Fraction, random: RandomStream) -> Iterator[Arrival]:
+def _changing(load: Load, share: Fraction, stream: RandomStream) -> Iterator[Arrival]:
     """Poisson arrivals at a changing rate: drawn at the highest rate of each phase, and thinned."""
     for start_us, end_us, first, last in load.phases():
         due, peak = start_us, max(first, last)
         mean_us = int(SECOND / (peak * share))
-        while (due := due + _pause_us(mean_us, random)) < end_us:
+        while (due := due + _pause_us(mean_us, stream)) < end_us:
             rate = first + (last - first) * Fraction(due - start_us, end_us - start_us)
-            if first == last or random.one16() < UNIT * rate / peak:
+            if first == last or stream.one16() < UNIT * rate / peak:
                 yield Arrival(due)
 
 
-def _pause_us(mean_us: Micros, random: RandomStream) -> Micros:
-    return mean_us * exponential()[random.take16(1)[0]] // UNIT
+def _pause_us(mean_us: Micros, stream: RandomStream) -> Micros:
+    return mean_us * exponential()[stream.take16(1)[0]] // UNIT
 
 
 def _arrivals(name: str, model: LoadModel, load: LoadContext) -> Iterator[Arrival]:
@@ -139,7 +139,7 @@ class _Source:
         self._submit = submit
         self._office = office
         self._acts = acts
-        self._random = RandomStream(world.scenario.seed, f"load-mix:{load.id}:{office}")
+        self._stream = RandomStream(world.scenario.seed, f"load-mix:{load.id}:{office}")
         self._count = 0
 
     def open_loop(self, arrivals: Iterator[Arrival]) -> None:
@@ -154,13 +154,13 @@ class _Source:
 
         self._world.at(arrival.at_us, arrive)
 
-    def close_loop(self, since: Micros, think_us: Micros, random: RandomStream, waiting: Waiting) -> None:
+    def close_loop(self, since: Micros, think_us: Micros, stream: RandomStream, waiting: Waiting) -> None:
         """Plan one client's next request after a pause. Its execution plans the one after it."""
-        due = since + _pause_us(think_us, random)
+        due = since + _pause_us(think_us, stream)
 
         def arrive(now: Micros) -> None:
             reference = self._next_reference()
-            waiting[reference] = lambda then: self.close_loop(then, think_us, random, waiting)
+            waiting[reference] = lambda then: self.close_loop(then, think_us, stream, waiting)
             self._request(now, reference, Arrival(due))
 
         if due < self._load.until_us:
@@ -171,7 +171,7 @@ class _Source:
         return f"{self._load.id}/{self._office}/{self._count}"
 
     def _request(self, now: Micros, reference: str, arrival: Arrival) -> None:
-        action = arrival.action or self._acts.drawn(self._office, self._count, self._random)
+        action = arrival.action or self._acts.drawn(self._office, self._count, self._stream)
         verb, right = VERB_OF[type(action)], getattr(action, "right", "")
         self._world.record(now, Requested(reference, False, self._office, verb, right, arrival.at_us))
         self._submit(now, self._office, reference, action)

@@ -14,20 +14,20 @@ class Acts:
         self._owners: dict[RightId, PartyId] = {}
         self._filed: dict[OfficeId, list[RightId]] = {}
 
-    def drawn(self, office: OfficeId, count: int, random: RandomStream) -> Action:
+    def drawn(self, office: OfficeId, count: int, stream: RandomStream) -> Action:
         """The office's next act by the mix: a filing, or an act on one of its earlier filings."""
         load, filed = self._load, self._filed.setdefault(office, [])
-        verb = self._verb(random) if load.mix and filed else "register"
+        verb = self._verb(stream) if load.mix and filed else "register"
         name = f"{load.id}-{office}-{count}"
         if verb != "register":
-            return self.made(verb, office, random.choose(filed), f"party-{name}")
+            return self.made(verb, office, stream.choose(filed), f"party-{name}")
         if load.mix:
             filed.append(RightId(name))
         return self.made(verb, office, name, "")
 
-    def _verb(self, random: RandomStream) -> str:
+    def _verb(self, stream: RandomStream) -> str:
         mix = sorted(self._load.mix)
-        left = random.below(sum(weight for _, weight in mix))
+        left = stream.below(sum(weight for _, weight in mix))
         for verb, weight in mix:
             if (left := left - weight) < 0:
                 return verb

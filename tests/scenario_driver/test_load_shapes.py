@@ -14,7 +14,7 @@ from ipchain.scenario_driver.load import _changing
 
 ACTS = """\
 Date;Act;Office;Right;Party;Note
-10.03.2025;Sale;QM;No. 1;Borealis
+10.03.2025;Sale;QM;No.\u00a01;Borealis
 01.03.2025;Filing;QM;No. 1;Müller & Co;first
 01.03.2025;filing;qn;two
 10.03.2025;licence;QM;No. 1;Carpathia

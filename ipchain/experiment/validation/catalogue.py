@@ -7,6 +7,7 @@ from typing import Final
 from ipchain.experiment.validation.authenticators import AUTHENTICATORS
 from ipchain.experiment.validation.message_counts import MESSAGE_COUNTS
 from ipchain.experiment.validation.message_delays import MESSAGE_DELAYS
+from ipchain.experiment.validation.micro_benchmark import MICRO_BENCHMARK
 from ipchain.experiment.validation.narrow_uplink import NARROW_UPLINK
 from ipchain.experiment.validation.partial_lines import PARTIAL_LINES
 from ipchain.experiment.validation.raft_disk import RAFT_DISK
@@ -38,6 +39,7 @@ MEASUREMENTS: Final[Mapping[str, Measurement]] = MappingProxyType(
             RESILIENCE,
             SMALL_LIES,
             PARTIAL_LINES,
+            MICRO_BENCHMARK,
         )
     }
 )
