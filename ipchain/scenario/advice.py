@@ -21,6 +21,7 @@ from ipchain.scenario.expectations import Decision, Limit, Outcome
 from ipchain.scenario.faults import Byzantine, Fault, KeyFault
 from ipchain.scenario.figures import decimal_text, span_text
 from ipchain.scenario.limits import at_most_a_second, most_a_second
+from ipchain.scenario.link_motions import drafted
 from ipchain.scenario.metric_words import ANY_METRIC
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import delays_between
@@ -54,6 +55,8 @@ def advise_on_votes(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
 
 def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
     """True for an upgrade that adopts no law, and for admitting an office that the scenario does not run."""
+    if any(drafted(content)):
+        return False
     if isinstance(content, AdmitOffice):
         return content.office not in {one.code for one in scenario.offices}
     return isinstance(content, Upgrade) and not law_in(content.version)

@@ -8,14 +8,14 @@ description: >
 tags: [several-ledgers]
 duration: 100 s
 
-offices: [EM, MT, EE, JP, KR, SG]
+offices: [EM, MT, EE, LT, JP, KR, SG, AU]
 
 parties:
   aurora: {name: Aurora Foods (invented), home: EM}
 
 ledgers:
-  west: {offices: [EM, MT, EE], consensus: raft}
-  east: {offices: [JP, KR, SG], consensus: raft}
+  west: {offices: [EM, MT, EE, LT], consensus: raft}
+  east: {offices: [JP, KR, SG, AU], consensus: raft}
 
 links:
   - {id: bridge, between: [west, east], proof: notaries, notaries: [EM, MT, EE, JP, KR, SG], signatures: 2}
@@ -23,26 +23,35 @@ links:
 steps:
   - id: file-one
     at: 5 s
+    say: Aurora files its first mark at EUIPO
     register: {right: aurora, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
   - id: file-two
+    say: Aurora files its second mark
     register: {right: boreal, kind: trade-mark, at_office: EM, owner: aurora, words: BOREAL, nice_classes: [32]}
   - id: with-one-key
     at: 15 s
+    say: The first title is sent to JPO while the thief has one key
     move: {right: aurora, at_office: EM, to_office: JP}
   - id: with-two-keys
     at: 40 s
+    say: The second title is sent while the thief has two
     move: {right: boreal, at_office: EM, to_office: JP}
   - id: reopen
     at: 75 s
     say: The keys are replaced, and JPO proposes to believe the western notaries again
     propose: {at_office: JP, decision: upgrade, reopens: bridge}
   - id: vote
+    say: The eastern offices agree
     vote: {proposal: reopen, ballots: {JP: yes, KR: yes, SG: yes}}
 
 faults:
-  - {id: first-theft,  at: 10 s, until: 60 s, key: {office: MT, event: stolen}}
-  - {id: second-theft, at: 30 s, until: 60 s, key: {office: EE, event: stolen}}
-  - {id: false-list,   at: 10 s, until: 60 s, relay: {link: bridge, what: lying, relayers: 1}}
+  - {id: first-theft,  at: 10 s, until: 60 s, key: {office: MT, event: stolen}, say: A notary's key is stolen}
+  - {id: second-theft, at: 30 s, until: 60 s, key: {office: EE, event: stolen}, say: A second key is stolen}
+  - id: false-list
+    at: 10 s
+    until: 60 s
+    say: One of the two relayers works for the thief
+    relay: {link: bridge, what: lying, relayers: 1}
 
 expect:
   - id: one-key-is-too-few

@@ -24,17 +24,20 @@ variants:
     notaries:  [{id: bridge, between: [west, east], proof: notaries, notaries: [MT, EE, KR, SG], expires: 1 min}]
     hash-lock: [{id: bridge, between: [west, east], proof: hash-lock, expires: 1 min}]
   faults:                          # 'sent': on its way; 'taken': there, and the sender has not heard of it
-    sender:   [{id: halt, after: hand-over, reaches: taken, for: 5 min, crash: all, ledger: west}]
-    receiver: [{id: halt, after: hand-over, reaches: sent,  for: 5 min, crash: all, ledger: east}]
+    sender:
+      - {id: halt, after: hand-over, reaches: taken, for: 5 min, crash: all, ledger: west, say: The west stops}
+    receiver:
+      - {id: halt, after: hand-over, reaches: sent,  for: 5 min, crash: all, ledger: east, say: The east stops}
 
 compare:
   axes: {links: [members, notaries, hash-lock], faults: [sender, receiver]}
-  seeds: 1-10
+  seeds: 1-20
   metrics: [transit_time.max, crossing_time.max]
 
 steps:
   - id: file-mark
     at: 10 s
+    say: Aurora files its mark at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
   - id: hand-over
     at: 30 s
@@ -42,6 +45,7 @@ steps:
     move: {right: aurora-mark, at_office: EM, to_office: JP}
   - id: sale                       # it is entered only if the eastern ledger has the title by then
     at: 7 min
+    say: Aurora sells the mark to Kaze at JPO
     assign: {right: aurora-mark, at_office: JP, from: aurora, to: kaze}
 
 expect:

@@ -345,7 +345,7 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
     text = load("title-in-transit").source.decode()
     for long, short in (("9 min", "70 s"), ("for: 5 min", "for: 20 s"), ("7 min", "65 s"), ("1 min}", "8 s}")):
         text = text.replace(long, short)
-    file.write_text(text.replace("seeds: 1-10", "seeds: 1"), encoding="utf-8")
+    file.write_text(text.replace("seeds: 1-20", "seeds: 1"), encoding="utf-8")
     code, said = command("run", str(file), "--jobs", "1", cwd=tmp_path)
     folder = tmp_path / "runs" / "short"
 
