@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 
+import msgspec
 import pytest
 from conformance import STOLEN_KEYS, THREE_LEDGERS, both, differences, facts_of_ledgers, findings
 
@@ -21,6 +22,7 @@ from ipchain.errors import UsageError
 from ipchain.experiment import transports
 from ipchain.experiment.runner import run
 from ipchain.live.processes.ecosystem import ProcessEcosystem
+from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
 from ipchain.names import SECOND
 from ipchain.scenario.loader import cells_of, load
 from ipchain.scenario_driver.host import StopRun
@@ -127,6 +129,21 @@ def test_a_relayer_process_lies_with_a_key_that_an_office_process_got_before_its
     assert "two-stories" in {one.seen.reason for one in events(live, OnLedger) if type(one.seen) is ProofRefused}
 
 
+def test_the_fork_server_cleans_up_although_nobody_reads_its_reports(tmp_path):
+    folder = tmp_path / "run"
+    folder.mkdir()
+    orders = (RunLayout.of(load(STOLEN_KEYS), "run", folder), RelayerRequest("bridge", 1))
+    unread, output = os.pipe()
+    os.close(unread)
+
+    words = [sys.executable, "-m", "ipchain.live.processes.fork_server"]
+    lines = b"".join(msgspec.json.encode(order) + b"\n" for order in orders)
+    ended = subprocess.run(words, input=lines, stdout=output, stderr=subprocess.DEVNULL, check=False)
+    os.close(output)
+
+    assert (ended.returncode, folder.exists()) == (0, False)
+
+
 def running():
     """The parent of every process that runs."""
     parents = {}
@@ -164,6 +181,7 @@ except ComputerError as error:
         ("launcher", signal.SIGINT, "interrupted interrupted interrupted"),
         ("launcher", signal.SIGKILL, ""),
         ("relayer", signal.SIGKILL, "the process of relayer 2 of the link 'bridge' ended by itself with code -9"),
+        ("fork server", signal.SIGKILL, "ended by itself with code -9"),
     ],
 )
 def test_no_process_and_no_file_is_left_however_the_run_ends(victim, ending, said, tmp_path):
@@ -176,7 +194,7 @@ def test_no_process_and_no_file_is_left_however_the_run_ends(victim, ending, sai
         assert len(offices) == 6
         family = family_of(launcher.pid, running())
         assert family > {relayer, *offices}
-        os.kill(relayer if victim == "relayer" else launcher.pid, ending)
+        os.kill({"launcher": launcher.pid, "relayer": relayer, "fork server": running()[relayer]}[victim], ending)
         assert said in launcher.stdout.read()
     latest = time.monotonic() + PATIENCE_S
     while list(tmp_path.iterdir()) or family & running().keys():

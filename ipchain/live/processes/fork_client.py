@@ -83,6 +83,8 @@ class ForkClient:
         self._spawning: deque[asyncio.Future[ForkedProcess]] = deque()
         """The server answers in the order of the requests."""
         self._alive: dict[int, ForkedProcess] = {}
+        self.is_dismissed = False
+        """Set before the server is told to end its processes."""
         self.ready: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
     async def spawn(self, request: SpawnRequest | RelayerRequest) -> ForkedProcess:
@@ -111,6 +113,11 @@ class ForkClient:
                     ended = self._alive.pop(int(pid)).ended
                     if not ended.done():
                         ended.set_result(int(code))
+        if not self.is_dismissed:  # the server was killed, and nobody else would end its processes
+            for process in self._alive.values():
+                if not process.ended.done():
+                    process.kill()
+                    process.ended.set_result(-signal.SIGKILL)
         gone = ConnectionError("the fork server has exited; see its output above")
         if not self.ready.done():
             self.ready.set_exception(gone)
@@ -140,6 +147,7 @@ async def fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
         await forks.ready
         yield forks
     finally:
+        forks.is_dismissed = True
         process.stdin.close()
         with suppress(TimeoutError):
             async with asyncio.timeout(_CLOSING_S):

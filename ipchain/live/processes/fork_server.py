@@ -188,7 +188,9 @@ def _end_with(work: Callable[[], None]) -> NoReturn:
 
 def _report(word: str, *facts: str | int) -> None:
     """Write one short line atomically, which is safe in a signal handler."""
-    os.write(1, " ".join(map(str, (word, *facts))).encode() + b"\n")
+    # If the run was killed, its relayers exit while the server cleans up. That must not interrupt it.
+    with suppress(BrokenPipeError):
+        os.write(1, " ".join(map(str, (word, *facts))).encode() + b"\n")
 
 
 def main(requests: IO[bytes]) -> None:
