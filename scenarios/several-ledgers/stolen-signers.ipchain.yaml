@@ -67,3 +67,7 @@ expect:
   - id: reopened
     outcome: {step: vote, is: adopted}
     workstream: governance
+  - id: every-signature-was-real
+    always: members-vouch
+    workstream: technical-standards
+    why: The receiver checked the proof correctly; it cannot tell a thief from a notary

@@ -65,3 +65,7 @@ expect:
     outcome: {step: sale, is: refused, because: title-elsewhere}
     where: {links: [members, notaries], faults: receiver}
     workstream: use-cases
+  - id: the-lock-lapsed            # nobody opened it, so the clock does no harm
+    outcome: {step: hand-over, is: refused, because: too-late}
+    where: {links: hash-lock, faults: receiver}
+    workstream: use-cases
