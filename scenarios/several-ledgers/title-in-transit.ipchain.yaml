@@ -53,10 +53,12 @@ expect:
     always: one-title
     where: {links: [members, notaries]}
     workstream: regulation
+    why: A title goes home only on the receiver's answer, never on its silence
   - id: two-owners
     violates: one-title            # an expected failure, as theory says
     where: {links: hash-lock, faults: sender}
     workstream: technical-standards
+    why: The sender's lock lapses by the clock, whether or not the receiver's was opened
   - id: sold-in-the-east
     outcome: {step: sale, is: final}
     where: {links: [members, notaries], faults: sender}
