@@ -184,7 +184,7 @@ class Scenario:
                 if value.ledgers
                 else {"consensus.model": [value.consensus.model]}
             )
-        overrides = list(sweep_overrides(self._value, values or {}))
+        overrides = list(sweep_overrides(self._value, values or {}, allow_large=self._allow_large))
         chosen = self._seeds if seeds is None else _seeds_of(seeds)
         if chosen:
             is_range = chosen == tuple(range(chosen[0], chosen[0] + len(chosen)))

@@ -11,20 +11,24 @@ from math import prod
 from ipchain.api.scenario_data import Data, data_of, one_line, written
 from ipchain.errors import UsageError
 from ipchain.scenario import model
-from ipchain.scenario.comparison import MOST_COMBINATIONS
+from ipchain.scenario.comparison import MOST_CELLS, MOST_COMBINATIONS
 from ipchain.scenario.yaml.problems import ScenarioError, has_errors
 
 Settings = dict[str, dict[str, str]]
 """For each setting that varies, its value in each cell."""
 
 
-def sweep_overrides(scenario: model.Scenario, values: Mapping[str, Iterable[object]]) -> Iterator[str]:
+def sweep_overrides(
+    scenario: model.Scenario, values: Mapping[str, Iterable[object]], *, allow_large: bool
+) -> Iterator[str]:
     """The overrides that vary each path over its values. Raises UsageError and ScenarioError."""
     if not isinstance(values, Mapping):
         raise UsageError("sweep takes paths with their values: sweep({'network.loss': ['0 %', '1 %']})")
     listed = {path: _values(path, several) for path, several in values.items()}
     if (cells := prod(map(len, listed.values()))) > MOST_COMBINATIONS:
         raise UsageError(f"{cells:,} combinations are more than {MOST_COMBINATIONS:,}")
+    if cells > MOST_CELLS and not allow_large:
+        raise UsageError(f"{cells:,} cells are more than {MOST_CELLS}; sweep less, or load with allow_large=True")
     varied = {axis.key for axis in scenario.compare.axes} if scenario.compare else set()
     for key in dict.fromkeys(path.partition(".")[0] for path in listed):
         if key in varied:

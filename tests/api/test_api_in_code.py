@@ -61,7 +61,7 @@ def test_each_cell_of_a_sweep_is_the_scenario_with_those_values_set():
         ({"network.loss": ["101 %"]}, ScenarioError),
         ({"load.none.rate": ["1 / s"]}, ScenarioError),
         ({"seed": [1, 2]}, ScenarioError),
-        ({"offices": range(1, 70)}, ScenarioError),
+        ({"offices": range(1, 70)}, UsageError),
     ],
 )
 def test_a_wrong_sweep_is_refused(values, error):
