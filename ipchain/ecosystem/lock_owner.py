@@ -56,6 +56,7 @@ class LockOwner:
         self._packet: Packet | None = None
         self._next_try_at: Micros = 0
         self._tries = 0
+        self._turn = 0
         self._has_tried_early = False
 
     def begin(self, now: Micros, sent: PacketSent) -> None:
@@ -82,10 +83,15 @@ class LockOwner:
         sender = self._sender
         sender.world.at(now + LOOK_EVERY_US, self._look)
         self._tries += 1
-        if self._packet is None and (office := sender.free_office(self._tries)):
+        if self._packet is None and (office := self._next_office(sender)):
             sender.world.ask(now, office, LinkQuery(sender.link.id, self._sent.number), self._read)
         if self._packet is not None and now >= self._next_try_at and self._act(now, self._packet):
             self._next_try_at = now + RETRY_AFTER_US
+
+    def _next_office(self, end: End) -> OfficeId | None:
+        """Each attempt goes to another office, because one that was expelled enters nothing."""
+        self._turn += 1
+        return end.free_office(self._turn)
 
     def _read(self, _now: Micros, answer: Answer | None) -> None:
         first = answer.link.items[:1] if answer is not None and answer.link is not None else ()
@@ -109,7 +115,7 @@ class LockOwner:
             if self._stage == "sent"
             else (self._sender, Open(link, packet, self._secret))
         )
-        office = packet.to_office if self._stage == "sent" else end.free_office(self._tries)
+        office = packet.to_office if self._stage == "sent" else self._next_office(end)
         if office is None or not end.world.is_free(office):
             return False
         for number, faults in enumerate(self._relayers, 1):
@@ -140,7 +146,7 @@ class LockOwner:
         end.world.at(at, arrive)
 
     def _submit(self, now: Micros, end: End, reference: str, act: Open) -> bool:
-        office = end.free_office(self._tries)
+        office = self._next_office(end)
         if office is not None:
             end.world.submit(now, office, reference, act, self._legal_date, lambda *_: None)
         return office is not None

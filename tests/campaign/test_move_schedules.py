@@ -39,6 +39,10 @@ def test_a_title_that_arrives_in_a_block_that_is_still_being_written_at_the_end_
     assert not failures(result)
 
 
+def test_the_owner_of_a_lapsed_lock_does_not_keep_asking_an_expelled_office():
+    assert not failures(played(535, "hash-lock"))
+
+
 def test_one_schedule_doubles_the_title_only_under_the_hash_lock():
     results = {proof: played(47, proof) for proof in PROOFS}
 
