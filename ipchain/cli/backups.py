@@ -102,6 +102,7 @@ def restore(
     print(visible_text(f"{office} has its records of the copy again, in {place}; start it as usual, without --new"))
     print(_VOTE)
     print(visible_text(f"It votes again under a new key: {new_key_words(office, home / 'keys', str(consortium))}"))
+    print("Stop every office before that; docs/operating.md, 'Lost disk', has the steps.")
     return Exit.HELD
 
 

@@ -270,6 +270,7 @@ async def _entered(client: ControlClient, office: str, action: Action, on: date,
     if taken.was_in:
         print(visible_text(f"{office} already has the reference '{outcome.reference}': nothing new is entered."))
         if not taken.is_pending:
+            print("The first entry is final.")
             return Exit.HELD
     if not taken.is_in:
         print(visible_text(f"{office} refused it: {_REFUSED.get(outcome.refused, outcome.refused)}"))

@@ -61,6 +61,7 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
     assert "final in block" in ipchain(*once, cwd=cwd).out
     again = ipchain(*once, cwd=cwd)
     assert (again.code, "nothing new is entered" in again.out) == (0, True), again
+    assert "is final" in again.out, again
 
     long = ipchain("node", "file", "EM", "oppose", "right=mark-1", "by=bob", f"grounds={'x' * 40_000}", cwd=cwd)
     assert "EM refused it: it is longer than" in long.out, long

@@ -63,6 +63,7 @@ def test_a_lost_store_comes_back_from_a_copy_and_does_not_vote(trio):
     back = restore("running.db")
     assert back.returncode == 0, back.stderr
     assert "not vote" in back.stdout
+    assert "Lost disk" in back.stdout, "the new key is only one of the steps"
     assert f"--consortium {trio.folder / 'consortium.yaml'}" in back.stdout, "what it says to type can be typed"
 
     trio.start("EM")
