@@ -147,7 +147,10 @@ def invented_profile(
     Every legal value of it is marked unverified. Raises UsageError unless the code is in `ALL_INVENTED_CODES`.
     """
     if code not in ALL_INVENTED_CODES:
-        raise UsageError(f"'{shortened(code)}' is no code for an invented office; those are QM to QY")
+        raise UsageError(
+            f"'{shortened(code)}' is no code for an invented office; those are QM to QY, "
+            f"and A0 to {ALL_INVENTED_CODES[-1]}"
+        )
     neighbour = load_profile(near)
     return replace(
         neighbour,

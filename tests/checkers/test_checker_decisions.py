@@ -301,8 +301,8 @@ def test_an_office_whose_registers_do_not_hear_of_a_suspension_is_caught(monkeyp
     odd = []
     init = State.__init__
 
-    def opened(self, *how):
-        init(self, *how)
+    def opened(self, *how, **options):
+        init(self, *how, **options)
         if len(odd) < 1:
             odd.append(self)
 

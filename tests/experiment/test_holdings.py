@@ -223,7 +223,7 @@ def test_a_run_keeps_its_folder_of_files_and_can_be_repeated_without_them(writte
 
 def test_the_tables_of_a_run_have_the_office_that_joined(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    assert main(["run", "office-joins"]) == main(["export", "runs/office-joins-1"]) == 0
+    assert main(["run", "office-joins", "--trace", "all"]) == main(["export", "runs/office-joins-1"]) == 0
     assert "Malta IPRD" in next(tmp_path.rglob("offices.csv")).read_text(encoding="utf-8")
 
 

@@ -46,8 +46,8 @@ def test_every_act_and_every_occasion_is_drawn():
     faults = Counter(fault.id for one in schedules for fault in one.faults)
     checks = Counter(check.id for one in schedules for check in one.expect)
 
-    # A file cannot hold a confidential text, a new store needs a lost disk, and `recognise` a second ledger.
-    assert set(get_args(Verb)) - verbs == {"disclose", "new-store", "recognise"}
+    # A file cannot hold a confidential text, a new store needs a lost disk, and the others a second ledger.
+    assert set(get_args(Verb)) - verbs == {"disclose", "new-store", "recognise", "move", "enrol", "merge", "split"}
     assert min(faults["deaf"], faults["late-reorder"], faults["deposed-0"], checks["steady-leader"]) >= 8
     assert checks["due-dates"] >= 50
     assert any(not office.invented for one in schedules for office in one.offices)

@@ -73,8 +73,11 @@ def raises(*_, **_named):
 
 
 def slow(*_):
-    """Three times the limit, in work and not in time."""
+    """Three times the limit: in work on a slow processor, in processor time on a fast one."""
+    until_ns = time.thread_time_ns() + 3 * wire_fuzz.MOST_US * 1_000
     for _ in range(3 * wire_fuzz.MOST_US // wire_fuzz.YARDSTICK_US):
+        wire_fuzz.yardstick()
+    while time.thread_time_ns() < until_ns:
         wire_fuzz.yardstick()
 
 

@@ -18,7 +18,7 @@ from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.summary import AxisTold, ComparisonSummary
 from ipchain.scenario.comparison import Compared
-from ipchain.scenario.metric_words import METRICS
+from ipchain.scenario.metric_words import LINK_METRICS, METRICS
 from ipchain.sentences.catalogue import section
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
@@ -197,7 +197,7 @@ expect:
 
 
 def test_every_metric_has_its_name_in_both_languages():
-    assert set(section("en", "word-figure")) == set(section("zh", "word-figure")) == set(METRICS)
+    assert set(section("en", "word-figure")) == set(section("zh", "word-figure")) == {*METRICS, *LINK_METRICS}
 
 
 LOSES_QUORUM = """\

@@ -350,7 +350,7 @@ class TestInventedOffices:
         assert len(facts) >= 20
         assert {(fact.source, fact.confidence) for fact in facts} == {("Invented", Confidence.UNVERIFIED)}
 
-    @pytest.mark.parametrize("code", ["EM", "QZ", "QL", "Q1", "qm", "AA"])
+    @pytest.mark.parametrize("code", ["EM", "QZ", "QL", "1Q", "qm", "AA"])
     def test_other_codes_are_not_free(self, code):
         with pytest.raises(UsageError, match="QM to QY"):
             invented_profile(OfficeId(code), "Nowhere", OfficeId("EM"))

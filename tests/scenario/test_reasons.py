@@ -15,7 +15,7 @@ from ipchain.scenario.lexicon import reasons
 from ipchain.scenario_driver.office_keys import NO_KEY
 
 OF_CERTIFICATES = {
-    value for name, value in vars(proof).items() if name.isupper() and isinstance(value, str) and name != "PURPOSE"
+    value for name, value in vars(proof).items() if name.isupper() and isinstance(value, str) and "PURPOSE" not in name
 }
 PRINTED = {
     *OF_REGISTERS,

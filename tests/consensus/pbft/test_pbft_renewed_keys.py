@@ -4,6 +4,7 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
+from msgspec.structs import replace
 from pbft_network import MS, OFFICES, Net
 
 from ipchain.consensus.pbft.settings import PbftSettings
@@ -15,7 +16,7 @@ from ipchain.identity.office_signer import OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Member, Membership
 from ipchain.identity.secret import Secret
-from ipchain.interop.certificate import ISSUER_NOT_SIGNED, PURPOSE, check
+from ipchain.interop.certificate import ISSUER_NOT_SIGNED, PURPOSE, check, vouch
 from ipchain.ledger.block import Batch
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.transaction import Transaction, sign
@@ -166,8 +167,11 @@ def test_an_old_entry_is_certified_under_the_new_keys(model, monkeypatch):
     offices = office_codes(4)
     entry = next(entry.content for block in office.decisions.chain for entry in block.batch.entries)
     old = office.certify(decode_action(entry.kind, entry.payload).right, date(2026, 1, 1))
-    signature = signers(offices, 1)["X01"].sign(PURPOSE, old.header.digest)
-    new = type(old)(*(getattr(old, field) for field in old.__struct_fields__[:-1]), signature)
+    renewed = signers(offices, 1)
+    new = replace(old, signature=renewed["X01"].sign(PURPOSE, old.header.digest))
+    for one in ("X01", "X02"):
+        new = new.with_voucher(one, vouch(old.header.digest, old.index, renewed[one]))
+    old = old.with_voucher("X02", vouch(old.header.digest, old.index, signers(offices, 0)["X02"]))
     members = Membership(tuple(Member(one) for one in offices))
     needs_quorum = model == "pbft"
 
