@@ -4,7 +4,8 @@
     python tests/campaign/answers.py --varied 1-3     shipped scenarios under every model and under random faults
     python tests/campaign/answers.py --drawn 1-50     drawn fault schedules under every model, also with too many liars
 
-A comparison is played with two seeds. The exit code is 1 if an answer is false.
+A comparison is played with two seeds. Of several ledgers, the answer of each ledger alone is checked.
+The exit code is 1 if an answer is false.
 """
 
 import argparse
@@ -27,6 +28,7 @@ from ipchain.experiment.plan import seeds_of
 from ipchain.experiment.runner import run
 from ipchain.experiment.workers import WorkerPool
 from ipchain.report.answer.compose import answer_of
+from ipchain.report.answer.ledgers import answer_of_ledgers
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.scenario.faults import Byzantine, Fault
 from ipchain.scenario.files import shipped_scenarios
@@ -85,8 +87,10 @@ def main():
             print_comparison(scenario, asked.lang)
             continue
         result = run(scenario, measured=False)
-        answer = answer_of(result)
-        wrong = falsehoods(result, answer)
+        parts = {name: answer_of(part) for name, part in result.parts.items()}
+        answer = answer_of_ledgers(result, parts) if parts else answer_of(result)
+        judged = [(result.parts[name], one) for name, one in parts.items()] or [(result, answer)]
+        wrong = [falsehood for part, one in judged for falsehood in falsehoods(part, one)]
         topics[answer.topic] += 1
         false += bool(wrong)
         if wrong or asked.print or not (asked.drawn or asked.varied):

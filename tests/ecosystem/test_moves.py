@@ -351,6 +351,7 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
 
     assert code == 0
     assert re.match(r"Under hash-lock links with sender faults a right had two titles .* known hole", said)
+    assert "it belongs to the owner on the ledger that keeps the title" in said
     for report in (said, *((folder / name).read_text(encoding="utf-8") for name in REPORTS)):
         assert TERRITORIAL in report
 

@@ -186,8 +186,9 @@ class _Writer:
             if not cells:
                 continue
             runs = self._runs(sum(one.broke[cell] for cell in cells), sum(one.tested[cell] for cell in cells))
+            key = "compared.here-not-there"
             if one.guarantee == "one-title" and all(self._cells[name].lock_holes == one.broke[name] for name in cells):
-                what = self._say("compared.lock-hole", runs=runs)
+                what, key = self._say("compared.lock-hole", runs=runs), "compared.one-title-there"
             elif one.guarantee in _BREAKS:
                 what = self._say(_BREAKS[one.guarantee], runs=runs)
             elif one.guarantee:
@@ -195,7 +196,8 @@ class _Writer:
                 what = self._say("compared.broke", guarantee=translate(meaning, self._words.language), runs=runs)
             else:
                 what = self._say("compared.broke-unnamed", runs=runs)
-            yield self._here_not_there(what, cells, {c: n for c, n in one.tested.items() if c not in self._broken})
+            spared = {cell: count for cell, count in one.tested.items() if cell not in self._broken}
+            yield self._here_not_there(what, cells, spared, key)
             told.update(cells)
 
     def _failed_checks(self) -> Iterator[str]:
@@ -208,7 +210,9 @@ class _Writer:
                 spared = {part.cell: part.held for part in check.cells if not part.broke}
                 yield self._here_not_there(what, [part.cell for part in failed], spared)
 
-    def _here_not_there(self, what: str, cells: Collection[str], spared: Mapping[str, int]) -> str:
+    def _here_not_there(
+        self, what: str, cells: Collection[str], spared: Mapping[str, int], key: str = "compared.here-not-there"
+    ) -> str:
         others = [cell for cell, runs in spared.items() if runs]
         if not others:
             return self._say("compared.here", where=self._where(cells), what=what)
@@ -216,7 +220,7 @@ class _Writer:
         is_by_name = there == self._some([name for name in self._cells if name in others])
         if is_by_name and len(others) > 2 and len(others) + len(cells) == len(self._cells):
             there = self._say("compared.other-cells")
-        return self._say("compared.here-not-there", where=self._where(cells), what=what, there=there, runs=runs)
+        return self._say(key, where=self._where(cells), what=what, there=there, runs=runs)
 
     def _runs(self, count: int, total: int) -> str:
         if total == 1:
