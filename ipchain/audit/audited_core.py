@@ -29,7 +29,6 @@ from ipchain.consensus.core import (
     with_fast_path,
 )
 from ipchain.names import Micros, OfficeId
-from ipchain.trace import Rejected
 from ipchain.trace.events import AuditBegan, RuleBroken
 
 AUDITORS: Final[Mapping[str, Callable[[CoreContext, Circumstances, Any], Auditor]]] = {
@@ -121,19 +120,18 @@ class AuditedCore:
     ) -> Sequence[Effect]:
         if self._is_over:
             return effects
-        auditor = self._auditor
+        auditor, status = self._auditor, self._core.status
         if now < auditor.now:
             auditor.clock_went_back = True
-        auditor.now, auditor.message, auditor.timer, auditor.reference = now, message, timer, read
-        auditor.outbox, auditor.has_refused = [], False
-        for effect in effects:
-            if type(effect) is Observe and type(effect.event) is Rejected:
-                auditor.has_refused = True
+        auditor.now, auditor.message, auditor.timer = now, message, timer
+        if auditor.has_routine and auditor.take_routine(effects, status):
+            return effects
+        auditor.reference, auditor.effects, auditor.outbox = read, effects, []
         try:
             auditor.begin()
             if effects:
                 self._follow(effects)
-            auditor.finish(self._core.status)
+            auditor.finish(status)
         except BrokenRule as broken:
             self._is_over = True
             cause = type(message).__name__ if message is not None else f"timer {timer}" if timer else "request"
@@ -144,14 +142,16 @@ class AuditedCore:
     def _follow(self, effects: Sequence[Effect]) -> None:
         auditor = self._auditor
         for effect in effects:
-            if type(effect) is Observe:
+            if type(effect) is Send:
+                auditor.outbox.append((effect.to, effect.message))
+                auditor.sent(effect.to, effect.message)
+            elif type(effect) is Observe:
                 auditor.observed(effect.event)
-            elif type(effect) is Send or type(effect) is Broadcast:
-                to = effect.to if type(effect) is Send else None
-                auditor.outbox.append((to, effect.message))
-                auditor.sent(to, effect.message)
             elif type(effect) is SetTimer:
                 auditor.timers[effect.timer] = effect.after_us
+            elif type(effect) is Broadcast:
+                auditor.outbox.append((None, effect.message))
+                auditor.sent(None, effect.message)
             elif type(effect) is Persist:
                 auditor.stored(effect.record)
                 auditor.restore(effect.record)

@@ -8,14 +8,14 @@ statements themselves, so that they do not share the core's mistakes.
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
+from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Effect, Message, Observe, Record
 from ipchain.encoding import encode
 from ipchain.errors import EncodingError
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import is_signed_by_its_office
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.trace import Event
+from ipchain.trace import Event, Rejected
 
 
 class BrokenRule(Exception):
@@ -23,7 +23,7 @@ class BrokenRule(Exception):
 
 
 def require(holds: object, rule: str) -> None:
-    """Raises BrokenRule unless the condition holds."""
+    """Raises BrokenRule unless the condition holds. Code that runs for every input raises it itself, to save a call."""
     if not holds:
         raise BrokenRule(rule)
 
@@ -43,7 +43,8 @@ def weak(members: Membership) -> int:
 
 def quorum(members: Membership) -> int:
     """Two sets of so many members share an honest one."""
-    return (len(members) + weak(members) + 1) // 2
+    count = len(members.offices)
+    return (count + (count - 1) // 3 + 2) // 2
 
 
 class Auditor:
@@ -71,14 +72,22 @@ class Auditor:
         self.reference = ""
         """The read that the input starts."""
         self.is_start = False
-        self.has_refused = False
-        """True if the core rejected a message during this input."""
+        self.effects: Sequence[Effect] = ()
         self.outbox: list[tuple[OfficeId | None, Message]] = []
         """The messages of this input so far; a broadcast has no receiver."""
         self.timers: dict[str, Micros] = {}
+        self.has_routine = False
+        """True if `take_routine` is implemented."""
 
     def restore(self, record: Record) -> None:
         """Apply a durable record."""
+        raise NotImplementedError
+
+    def take_routine(self, effects: Sequence[Effect], status: CoreStatus) -> bool:
+        """Audit a frequent input in one step, with the result of `begin` to `finish`, if it keeps all rules.
+
+        Otherwise return False and change nothing.
+        """
         raise NotImplementedError
 
     def begin(self) -> None:
@@ -103,6 +112,14 @@ class Auditor:
     def finish(self, status: CoreStatus) -> None:
         """Check that the core did what the input demanded."""
         raise NotImplementedError
+
+    @property
+    def has_refused(self) -> bool:
+        """True if the core rejected a message during this input."""
+        for effect in self.effects:  # noqa: SIM110 - `any` takes three times as long
+            if type(effect) is Observe and type(effect.event) is Rejected:
+                return True
+        return False
 
     @property
     def has_work(self) -> bool:

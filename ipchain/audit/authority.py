@@ -6,7 +6,7 @@ Source: MultiChain white paper (spacing); `consensus.authority.finality` for lap
 from itertools import pairwise
 from math import ceil
 
-from ipchain.audit.auditor import Auditor, Circumstances, require
+from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, require
 from ipchain.consensus.authority.messages import Built, GiveUp, Header, Kept, Signed
 from ipchain.consensus.authority.rotation import LAP
 from ipchain.consensus.authority.settings import RESEND, TURN, AuthoritySettings
@@ -37,7 +37,7 @@ class AuthorityAuditor(Auditor):
 
     def restore(self, record: Record) -> None:
         """Apply an own block or a GiveUp."""
-        if not isinstance(record, Kept):
+        if type(record) is not Kept:
             return
         self._headers |= {block.header.name: block.header for block in record.blocks}
         if record.gave_up:
@@ -124,6 +124,7 @@ class AuthorityAuditor(Auditor):
 
     def finish(self, status: CoreStatus) -> None:
         """Check the fork choice and the timer."""
-        require(status.round > self._head, "authority.follows-the-latest")
-        is_timed = TURN in self.timers or RESEND in self.timers
-        require(is_timed or self.me not in self._members or not self.has_work, "authority.turn-timer-runs")
+        if status.round <= self._head:
+            raise BrokenRule("authority.follows-the-latest")
+        if TURN not in self.timers and RESEND not in self.timers and self.has_work and self.me in self._members:
+            raise BrokenRule("authority.turn-timer-runs")

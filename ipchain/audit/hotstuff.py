@@ -6,7 +6,7 @@ Source: HotStuff paper, algorithms 1 and 4 and section 4.4; Jolteon, figure 2 an
 from collections import defaultdict
 from itertools import pairwise
 
-from ipchain.audit.auditor import Auditor, Circumstances, quorum, require, weak
+from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, quorum, require, weak
 from ipchain.consensus.block_timing import AHEAD_US
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL
@@ -50,6 +50,7 @@ class HotStuffAuditor(Auditor):
     def _begin_epoch(self) -> None:
         roster = self.context.roster
         self._members, self._epoch = roster.at(self.height), roster.epoch_at(self.height)
+        self._quorum, self._seats = quorum(self._members), self._members.seat_of
         self._name = digest_of(("ipchain", "hotstuff", "committee", self._chain, self._members.offices))
         began = roster.since(self.height)
         root = self._proof_at(began).nodes[0] if began else None
@@ -93,7 +94,7 @@ class HotStuffAuditor(Auditor):
 
     def _count(self, offices: set[OfficeId], office: OfficeId, view: int) -> None:
         offices.add(office)
-        if len(offices) >= quorum(self._members):
+        if len(offices) >= self._quorum:
             self._over = max(self._over, view)
 
     def begin(self) -> None:
@@ -101,18 +102,17 @@ class HotStuffAuditor(Auditor):
         if self.context.roster.at(self.height) is not self._members:
             self._begin_epoch()
         message, sender = self.message, self.sender
-        if isinstance(message, QuorumCertificate | TimeoutCertificate):
+        if type(message) is QuorumCertificate or type(message) is TimeoutCertificate:
             self._hear(message)
         elif type(message) is Proposal and message.node.epoch == self._epoch:
             if self._hear(message.justify) and message.justify.node == message.node.parent:
                 self._nodes[message.node.name] = (message.node.height, message.justify.view)
             for certificate in message.timeouts:
                 self._hear(certificate)
-        elif isinstance(message, Vote | Timeout) and message.epoch == self._epoch and sender in self._members:
-            if isinstance(message, Vote):
-                if self._is_said(("vote", self._name, message.view, message.node), message.signature):
-                    self._count(self._votes[message.view, message.node], sender, message.view)
-                return
+        elif type(message) is Vote and message.epoch == self._epoch and sender in self._seats:
+            if self._is_said(("vote", self._name, message.view, message.node), message.signature):
+                self._count(self._votes[message.view, message.node], sender, message.view)
+        elif type(message) is Timeout and message.epoch == self._epoch and sender in self._seats:
             self._hear(message.high)
             if self._is_said(("timeout", self._name, message.view, message.high.view), message.signature):
                 self._latest[sender] = max(message.view, self._latest.get(sender, 0))
@@ -122,7 +122,7 @@ class HotStuffAuditor(Auditor):
         return self.sender not in self.liars or self.is_signed(self.sender, statement, signature)
 
     def _hear(self, certificate: QuorumCertificate | TimeoutCertificate) -> bool:
-        if isinstance(certificate, TimeoutCertificate):
+        if type(certificate) is TimeoutCertificate:
             self._hear(certificate.high)
         is_valid = self._holds(certificate, but_for_high=True)
         if is_valid:
@@ -174,7 +174,7 @@ class HotStuffAuditor(Auditor):
             require(message.node.name in self._durable, "hotstuff.proposal-is-durable")
         elif type(message) is Timeout:
             require(message in self._durable, "hotstuff.timeout-is-durable")
-        elif isinstance(message, QuorumCertificate | TimeoutCertificate):
+        elif type(message) is QuorumCertificate or type(message) is TimeoutCertificate:
             require(self._holds(message), "hotstuff.passes-on-what-holds")
 
     def committed(self, commit: Commit) -> None:
@@ -204,16 +204,18 @@ class HotStuffAuditor(Auditor):
     def finish(self, status: CoreStatus) -> None:
         """Check the view, and that every certificate and quorum had its consequence."""
         view, before, message = status.round, self._view, self.message
-        require(before <= view <= self._over + 1, "hotstuff.view-needs-a-certificate")
-        require(view >= self._voted, "hotstuff.view-is-restored")
+        if not before <= view <= self._over + 1:
+            raise BrokenRule("hotstuff.view-needs-a-certificate")
+        if view < self._voted:
+            raise BrokenRule("hotstuff.view-is-restored")
         if view > before:
             self._view, self._progress_at = view, self.now
-        is_member = self.me in self._members
-        is_timed = VIEW in self.timers or RESEND in self.timers
-        require(is_timed or not (is_member and self.has_work), "hotstuff.view-timer-runs")
-        if self.has_refused or self.sender in self.liars or self.sender not in self._members:
+        is_member = self.me in self._seats
+        if VIEW not in self.timers and RESEND not in self.timers and is_member and self.has_work:
+            raise BrokenRule("hotstuff.view-timer-runs")
+        if message is None or self.sender in self.liars or self.sender not in self._seats or self.has_refused:
             return
-        if isinstance(message, QuorumCertificate | TimeoutCertificate) and message.epoch == self._epoch:
+        if (type(message) is QuorumCertificate or type(message) is TimeoutCertificate) and message.epoch == self._epoch:
             self._learnt(message)
         elif type(message) is Proposal and message.node.epoch == self._epoch and message.node.height > self.height:
             self._learnt(message.justify)
@@ -224,13 +226,13 @@ class HotStuffAuditor(Auditor):
                 require(self._voted == view, "hotstuff.safe-proposal-gets-a-vote")
         elif type(message) is Vote and message.node in self._held:
             voters = self._votes[message.view, message.node] - self.liars
-            require(len(voters) < quorum(self._members) or view > message.view, "hotstuff.quorum-makes-a-certificate")
+            require(len(voters) < self._quorum or view > message.view, "hotstuff.quorum-makes-a-certificate")
         elif type(message) is Timeout and message.epoch == self._epoch and message.view >= before:
             self._learnt(message.high)
             latest = {office: last for office, last in self._latest.items() if office not in self.liars}
             ahead = sum(last > max(view - 1, self._gave_up) for last in latest.values())
             require(ahead < weak(self._members) or not is_member, "hotstuff.joins-a-timeout")
-            is_over = sum(last == message.view for last in latest.values()) >= quorum(self._members)
+            is_over = sum(last == message.view for last in latest.values()) >= self._quorum
             require(not is_over or view > message.view, "hotstuff.quorum-ends-a-view")
 
     def _is_due(self, node: Node) -> bool:
@@ -252,15 +254,15 @@ class HotStuffAuditor(Auditor):
 
     def _holds(self, certificate: QuorumCertificate | TimeoutCertificate, *, but_for_high: bool = False) -> bool:
         """True for a valid certificate of this epoch."""
-        if certificate not in self._valid and self._is_signed_by_quorum(certificate):
-            self._valid.add(certificate)
         if certificate not in self._valid:
-            return False
+            if not self._is_signed_by_quorum(certificate):
+                return False
+            self._valid.add(certificate)
         return but_for_high or isinstance(certificate, QuorumCertificate) or self._holds(certificate.high)
 
     def _is_signed_by_quorum(self, certificate: QuorumCertificate | TimeoutCertificate) -> bool:
         view, signers, signatures = certificate.view, certificate.signers, certificate.signatures
-        if certificate.epoch != self._epoch or len(self._members.seat_of.keys() & signers) < quorum(self._members):
+        if certificate.epoch != self._epoch or len(self._members.seat_of.keys() & signers) < self._quorum:
             return False
         if isinstance(certificate, QuorumCertificate):
             return self.are_signed(self._members, ("vote", self._name, view, certificate.node), signers, signatures)

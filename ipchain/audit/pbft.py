@@ -4,8 +4,9 @@ Source: PBFT paper, sections 4.2 (normal case), 4.3 (checkpoints), 4.4 (view cha
 """
 
 from collections import defaultdict
+from typing import Any, Final
 
-from ipchain.audit.auditor import Auditor, Circumstances, quorum, require, weak
+from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, quorum, require, weak
 from ipchain.consensus.block_timing import AHEAD_US
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.pbft.epochs import EPOCH_STRIDE, interval_for
@@ -30,6 +31,8 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.trace import CopyConfirmed, Event, QuorumReached
 
+_COUNTED: Final = frozenset((Prepare, CommitVote, PrePrepare, Checkpoint))
+
 
 class PbftAuditor(Auditor):
     """`_votes` are the honest votes that the office had to keep, by kind, sequence and digest.
@@ -53,7 +56,10 @@ class PbftAuditor(Auditor):
     def _begin_epoch(self) -> None:
         roster = self.context.roster
         self._members, self._epoch = roster.at(self.height), roster.epoch_at(self.height)
+        self._quorum, self._seats = quorum(self._members), self._members.seat_of
         self._began = self._low = roster.since(self.height)
+        self._proven: set[PreparedCertificate] = set()
+        """The valid certificates of the latest view changes; every office shows nearly the same ones."""
         self._prepared: dict[Height, PreparedCertificate] = {}
         self._asked: defaultdict[int, set[OfficeId]] = defaultdict(set)
         self._highest: dict[OfficeId, int] = {}
@@ -83,6 +89,7 @@ class PbftAuditor(Auditor):
                 self._accepted = {item.sequence: item.digest for item in entered.carried}
             case StableKept(certificate) if certificate.sequence > self._low:
                 self._low = certificate.sequence
+                self._proven.clear()
                 self._prepared = {place: one for place, one in self._prepared.items() if place > self._low}
             case _:
                 pass
@@ -98,21 +105,21 @@ class PbftAuditor(Auditor):
         if type(message) is ReadReply:
             replies = self._replies[message.number]
             replies[sender] = min(message.sequence, replies.get(sender, message.sequence))
-        elif sender not in self._members:
+        elif sender not in self._seats:
             return
         elif type(message) is ViewChange:
             if self._is_of_epoch(message.view) and (sender not in self.liars or self._is_valid(message, sender)):
                 self._asked[message.view].add(sender)
                 self._highest[sender] = max(message.view, self._highest.get(sender, 0))
-        elif isinstance(message, Prepare | CommitVote | PrePrepare | Checkpoint) and sender not in self.liars:
+        elif type(message) in _COUNTED and sender not in self.liars:
             self._count(sender, message)
 
-    def _count(self, office: OfficeId, message: Prepare | CommitVote | PrePrepare | Checkpoint) -> None:
-        if not self._is_open(message.sequence):
-            return
-        if isinstance(message, Checkpoint):
-            self._checkpoints[message.sequence, message.digest].add(office)
-        elif message.view == self._view and self._is_active:
+    def _count(self, office: OfficeId, message: Any) -> None:
+        """Count one of the kinds `_COUNTED`."""
+        if type(message) is Checkpoint:
+            if self._is_open(message.sequence):
+                self._checkpoints[message.sequence, message.digest].add(office)
+        elif message.view == self._view and self._is_active and self._is_open(message.sequence):
             self._votes[type(message), message.sequence, message.digest].add(office)
 
     # ---- effects ---------------------------------------------------------------------------------
@@ -154,7 +161,7 @@ class PbftAuditor(Auditor):
     def _stored_new_view(self, entered: NewView) -> None:
         view, changes, primary = entered.view, entered.view_changes, self._primary_of(entered.view)
         require(
-            len({one.office for one in changes}) >= quorum(self._members)
+            len({one.office for one in changes}) >= self._quorum
             and all(one.view == view and self._is_valid(one, one.office) for one in changes)
             and self.is_signed(primary, ("new-view", view, digest_of((changes, entered.carried))), entered.signature),
             "pbft.new-view-needs-a-quorum",
@@ -182,7 +189,7 @@ class PbftAuditor(Auditor):
         if self.timer != VIEW_CHANGE:
             return False
         if not self._is_active:
-            return len(self._asked[self._view]) >= quorum(self._members) and self.timer_us >= self._wait_us
+            return len(self._asked[self._view]) >= self._quorum and self.timer_us >= self._wait_us
         oldest = self.context.pending.oldest_since()
         if oldest is not None and self.now - oldest >= self._settings.request_age_limit_us:
             return True
@@ -191,7 +198,7 @@ class PbftAuditor(Auditor):
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
         """Check that a vote follows from the durable records."""
-        if isinstance(message, Prepare | PrePrepare):
+        if type(message) is Prepare or type(message) is PrePrepare:
             is_accepted = (message.view, message.digest) == (self._view, self._accepted.get(message.sequence))
             is_role = (self._primary == self.me) == (type(message) is PrePrepare)
             require(self._has_just_left(message.view) or (is_accepted and is_role), "pbft.prepare-is-durable")
@@ -209,7 +216,7 @@ class PbftAuditor(Auditor):
             require(message.sequence >= max(self.context.history.height, *shown, 0), "pbft.reply-covers-its-commits")
         elif type(message) is ReadRequest and self.reference and message.number not in self._reads.values():
             self._reads[self.reference] = message.number
-        elif isinstance(message, ViewChange | NewView):
+        elif type(message) is ViewChange or type(message) is NewView:
             require(message.view <= self._view, "pbft.view-is-durable")
 
     def _has_just_left(self, view: int) -> bool:
@@ -244,38 +251,41 @@ class PbftAuditor(Auditor):
         elif type(event) is CopyConfirmed:
             replies = self._replies[self._reads.get(event.reference, -1)] | {self.me: 0}
             covered = sum(place <= self.height and one in self._members for one, place in replies.items())
-            require(covered >= quorum(self._members), "pbft.read-needs-a-quorum")
+            require(covered >= self._quorum, "pbft.read-needs-a-quorum")
 
     # ---- duties ----------------------------------------------------------------------------------
 
     def finish(self, status: CoreStatus) -> None:
         """Check that every quorum had its consequence."""
-        if self.me not in self._members:
+        if self.me not in self._seats:
             return
         message = self.message
-        if isinstance(message, Prepare | CommitVote | PrePrepare):
+        if type(message) is Prepare or type(message) is CommitVote or type(message) is PrePrepare:
             self._check_slot(message.sequence, message.digest)
             if not self.outbox:
                 return
         elif type(message) is Checkpoint:
-            is_stable = len(self._checkpoints.get((message.sequence, message.digest), ())) >= quorum(self._members)
+            is_stable = len(self._checkpoints.get((message.sequence, message.digest), ())) >= self._quorum
             require(not is_stable or self._low >= message.sequence, "pbft.quorum-makes-stable")
-        elif isinstance(message, ViewChange | NewView) and self.sender not in self.liars and not self.has_refused:
+        elif (type(message) is ViewChange or type(message) is NewView) and self.sender not in self.liars:
             self._check_view(message)
-        due, self._due_checkpoint = self._due_checkpoint, 0
-        require(due <= self._low or self.has_sent(Checkpoint), "pbft.checkpoint-is-announced")
+        if self._due_checkpoint:
+            require(self._due_checkpoint <= self._low or self.has_sent(Checkpoint), "pbft.checkpoint-is-announced")
+            self._due_checkpoint = 0
         if status.round // EPOCH_STRIDE == self._epoch:
             is_active = status.role != "view-change"
-            require((status.round, is_active) == (self._view, self._is_active), "pbft.state-is-the-durable-one")
-            is_timed = self.has_work if is_active else len(self._honest(self._view)) >= quorum(self._members)
-            require(not is_timed or VIEW_CHANGE in self.timers, "pbft.view-timer-runs")
-            is_short = self.timers.get(VIEW_CHANGE, 0) <= self._wait_us or self.clock_went_back
-            require(not is_active or not is_timed or is_short, "pbft.progress-resets-backoff")
+            if status.round != self._view or is_active != self._is_active:
+                raise BrokenRule("pbft.state-is-the-durable-one")
+            if VIEW_CHANGE not in self.timers:
+                is_timed = self.has_work if is_active else len(self._honest(self._view)) >= self._quorum
+                require(not is_timed, "pbft.view-timer-runs")
+            elif is_active and self.timers[VIEW_CHANGE] > self._wait_us:
+                require(self.clock_went_back or not self.has_work, "pbft.progress-resets-backoff")
 
     def _check_slot(self, sequence: Height, digest: Digest) -> None:
         if sequence <= self._low:
             return
-        votes, needed = self._votes, quorum(self._members)
+        votes, needed = self._votes, self._quorum
         prepares, commits = votes[Prepare, sequence, digest], votes[CommitVote, sequence, digest]
         if self.me in commits:
             require(len(commits) < needed or sequence in self._decided, "pbft.quorum-decides")
@@ -286,13 +296,15 @@ class PbftAuditor(Auditor):
             require(sequence in self._accepted, "pbft.proposal-is-accepted")
 
     def _check_view(self, message: ViewChange | NewView) -> None:
+        if self.has_refused:
+            return
         if type(message) is NewView:
             is_past = (message.view, True) <= (self._view, self._is_active)
             require(is_past or not self._is_of_epoch(message.view), "pbft.new-view-is-entered")
             return
         ahead = sum(view > self._view for office, view in self._highest.items() if office not in self.liars)
         require(ahead < weak(self._members), "pbft.joins-a-later-view")
-        can_begin = self._primary == self.me and len(self._honest(self._view)) >= quorum(self._members)
+        can_begin = self._primary == self.me and len(self._honest(self._view)) >= self._quorum
         require(self._is_active or not can_begin, "pbft.primary-begins-its-view")
 
     # ---- the rebuilt state, and proofs -----------------------------------------------------------
@@ -323,17 +335,22 @@ class PbftAuditor(Auditor):
         return members.offices[((members.seat_of.get(first, 0) if first else 0) + view % EPOCH_STRIDE) % len(members)]
 
     def _is_prepared(self, proof: PreparedCertificate) -> bool:
+        if proof in self._proven:
+            return True
         primary, about = self._primary_of(proof.view), (proof.view, proof.sequence, proof.digest)
-        return (
-            len({primary, *proof.signers}) >= quorum(self._members)
+        is_valid = (
+            len({primary, *proof.signers}) >= self._quorum
             and self.is_signed(primary, ("pre-prepare", *about), proof.pre_prepare)
             and self.are_signed(self._members, ("prepare", *about), proof.signers, proof.signatures)
         )
+        if is_valid:
+            self._proven.add(proof)
+        return is_valid
 
     def _is_stable(self, proof: CheckpointCertificate) -> bool:
         statement = ("checkpoint", self._epoch, proof.sequence, proof.digest)
         return proof.sequence == self._began or (
-            len(proof.signers) >= quorum(self._members)
+            len(proof.signers) >= self._quorum
             and self.are_signed(self._members, statement, proof.signers, proof.signatures)
         )
 

@@ -3,12 +3,15 @@
 Source: Raft paper, figure 2 and section 6; dissertation 3.10 (transfer), 4.2.3 and 9.6 (pre-votes), 6.2 and 6.4.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
-from ipchain.audit.auditor import Auditor, Circumstances, require
-from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
+from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, require
+from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Effect, Message, Record, Send, SetTimer
 from ipchain.consensus.raft.election_timer import ELECTION
 from ipchain.consensus.raft.messages import (
+    LARGEST_NUMBER,
     MESSAGE_KINDS,
     AppendAccepted,
     AppendEntries,
@@ -36,12 +39,7 @@ from ipchain.trace import CopyConfirmed, Event, LeaderChosen, SteppedDown
 
 Groups = tuple[tuple[OfficeId, ...], ...]
 
-# The most frequent kind comes first, because `isinstance` is slow for each kind that does not match.
-_FROM_LEADER = (Heartbeat, AppendEntries)
-_ACKNOWLEDGEMENTS = (HeartbeatReply, AppendAccepted)
-_REPLIES = (*_ACKNOWLEDGEMENTS, AppendRefused, LedgerWanted)
-_CANDIDACIES = (PreVote, RequestVote, ClaimLead)
-_REQUESTS = (*_FROM_LEADER, *_CANDIDACIES)
+_REQUESTS = frozenset((Heartbeat, AppendEntries, PreVote, RequestVote, ClaimLead))
 
 
 @dataclass(slots=True)
@@ -72,6 +70,7 @@ class RaftAuditor(Auditor):
 
     def __init__(self, context: CoreContext, circumstances: Circumstances, settings: RaftSettings) -> None:
         super().__init__(context, circumstances)
+        self.has_routine = True
         self._settings = settings
         self._lowest_us, self._highest_us = settings.election_timeout_us
         members = context.roster.at(0)
@@ -96,14 +95,49 @@ class RaftAuditor(Auditor):
         if type(record) is HardState:
             if record.term > self._term:
                 self._known, self._pre_votes, self._campaigns = Term(), None, False
-                self._leader = None
+                self._leader, message = None, self.message
+                if isinstance(message, Heartbeat | AppendEntries) and message.term == record.term:
+                    self._note_leader(message)  # the message of a new leader counts once its term is durable
             self._term, self._vote = record.term, record.voted_for
         elif type(record) is LogRecord:
             self._log[record.previous_index :] = record.entries
-            self._groups = [one for one in self._groups if one[0] <= record.previous_index]
+            while self._groups[-1][0] > record.previous_index:
+                self._groups.pop()
             for index, entry in enumerate(record.entries, record.previous_index + 1):
                 if type(entry) is ChangeEntry:
                     self._groups.append((index, tuple(group for group in (entry.voters, entry.outgoing) if group)))
+
+    def take_routine(self, effects: Sequence[Effect], status: CoreStatus) -> bool:
+        """Two of three inputs: a heartbeat or its reply without news, or an election timer that runs on."""
+        if status.round != self._term or (status.role == "leader") != self._leads:
+            return False
+        message, known = self.message, self._known
+        if self._leads:
+            if effects or type(message) is not HeartbeatReply or message.term != self._term or self._reads:
+                return False
+            sender = self.sender
+            if message.verified > known.matches.get(sender, 0):
+                return False
+            known.heard.add(sender)
+            if message.beat > known.answered.get(sender, 0):
+                known.answered[sender] = message.beat
+            return True
+        effect = effects[0] if len(effects) == 1 else None
+        if type(effect) is Send and type(message) is Heartbeat and type(reply := effect.message) is HeartbeatReply:
+            if (
+                message.term == reply.term == self._term
+                and message.commit <= reply.verified <= known.verified <= self.height
+                and message.commit <= known.told
+            ):
+                self._since = self._heard_at = self.now
+                self._leader, self._pre_votes, self._campaigns = self.sender, None, False
+                return True
+        elif type(effect) is SetTimer and effect.timer == self.timer == ELECTION:
+            is_early = self.now - self._since < self._highest_us
+            if is_early:
+                self.timers[ELECTION] = effect.after_us
+            return is_early
+        return False
 
     # ---- what the input allows and demands ---------------------------------------------------------
 
@@ -115,15 +149,15 @@ class RaftAuditor(Auditor):
         message = self.message
         if message is None:
             self._begin_own()
-        elif isinstance(message, _FROM_LEADER):
+        elif type(message) is AppendEntries or type(message) is Heartbeat:
             self._hear_leader(message)
-        elif isinstance(message, _REPLIES):
-            self._must_enter = message.term
-            if self._leads and message.term == self._term:
-                self._hear_follower(message)
-        elif isinstance(message, _CANDIDACIES):
+        elif type(message) is AppendAccepted or type(message) is HeartbeatReply:
+            self._hear_acknowledgement(message)
+        elif type(message) is AppendRefused or type(message) is LedgerWanted:
+            self._hear_refusal(message)
+        elif type(message) is PreVote or type(message) is RequestVote or type(message) is ClaimLead:
             self._hear_candidate(message)
-        elif isinstance(message, PreVoteReply | RequestVoteReply):
+        elif type(message) is PreVoteReply or type(message) is RequestVoteReply:
             self._hear_voter(message)
         elif type(message) is StandNow:
             self._must_campaign = (message.term, self.sender) == (self._term, self._leader) and self._is_voter(-1)
@@ -150,7 +184,7 @@ class RaftAuditor(Auditor):
         self._must_enter = message.term
         self._since = self._heard_at = self.now
         self._pre_votes, self._campaigns = None, False
-        if isinstance(message, Heartbeat):
+        if not isinstance(message, AppendEntries):
             self._must_commit = message.commit
         elif self._holds(message.previous_index, message.previous_term):
             self._fits = True
@@ -161,30 +195,37 @@ class RaftAuditor(Auditor):
     def _note_leader(self, message: AppendEntries | Heartbeat) -> None:
         known, self._leader = self._known, self.sender
         known.told = max(known.told, message.commit)
-        if isinstance(message, Heartbeat):
+        if not isinstance(message, AppendEntries):
             known.verified = max(known.verified, message.commit)
             return
         known.terms[message.previous_index] = message.previous_term
         for index, entry in enumerate(message.entries, message.previous_index + 1):
             known.entries[index], known.terms[index] = entry, entry.term
 
-    def _hear_follower(self, message: AppendAccepted | AppendRefused | HeartbeatReply | LedgerWanted) -> None:
-        known, sender = self._known, self.sender
-        if not isinstance(message, _ACKNOWLEDGEMENTS):
-            if isinstance(message, LedgerWanted):
-                known.matches[sender] = 0
-            else:
-                known.heard.add(sender)
+    def _hear_acknowledgement(self, message: AppendAccepted | HeartbeatReply) -> None:
+        self._must_enter = message.term
+        if not self._leads or message.term != self._term:
             return
+        known, sender = self._known, self.sender
         known.heard.add(sender)
-        match = message.verified if isinstance(message, HeartbeatReply) else message.match
+        match = message.match if isinstance(message, AppendAccepted) else message.verified
         if match > known.matches.get(sender, 0):
             known.matches[sender] = match
             if match > self.height:
                 self._must_commit = self._counted()
-        if isinstance(message, HeartbeatReply):
-            known.answered[sender] = max(message.beat, known.answered.get(sender, 0))
+        if type(message) is HeartbeatReply:
+            if message.beat > known.answered.get(sender, 0):
+                known.answered[sender] = message.beat
             self._confirm_own_reads()
+
+    def _hear_refusal(self, message: AppendRefused | LedgerWanted) -> None:
+        self._must_enter = message.term
+        if not self._leads or message.term != self._term:
+            return
+        if type(message) is LedgerWanted:
+            self._known.matches[self.sender] = 0
+        else:
+            self._known.heard.add(self.sender)
 
     def _confirm_own_reads(self) -> None:
         for reference, (term, beat) in self._reads.items():
@@ -254,7 +295,6 @@ class RaftAuditor(Auditor):
                 require(is_next, "raft.change-is-joint")
 
     def _stored_as_follower(self, record: LogRecord) -> None:
-        self._note_new_leader()
         known, previous = self._known, record.previous_index
         is_sent = all(known.entries.get(index) == one for index, one in enumerate(record.entries, previous + 1))
         require(is_sent and self._is_leaders(previous), "raft.log-follows-the-leader")
@@ -263,15 +303,15 @@ class RaftAuditor(Auditor):
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
         """Check a message against the durable state. Those of a leader may leave before its entries are durable."""
-        self._note_new_leader()
-        if isinstance(message, _FROM_LEADER):
+        if type(message) is Heartbeat or type(message) is AppendEntries:
+            if not self._term_before <= message.term <= self._term:
+                raise BrokenRule("raft.message-has-the-durable-term")
+        elif type(message) is AppendAccepted or type(message) is HeartbeatReply:
             require(self._term_before <= message.term <= self._term, "raft.message-has-the-durable-term")
-        elif isinstance(message, _ACKNOWLEDGEMENTS):
-            require(self._term_before <= message.term <= self._term, "raft.message-has-the-durable-term")
-            match = message.verified if isinstance(message, HeartbeatReply) else message.match
+            match = message.match if isinstance(message, AppendAccepted) else message.verified
             require(self._is_leaders(match), "raft.acknowledges-what-matches")
             self._known.verified = max(self._known.verified, match)
-        elif isinstance(message, MESSAGE_KINDS):  # not a plugin's own
+        elif type(message) in MESSAGE_KINDS:  # not a plugin's own
             self._sent_other(to, message)
 
     def _sent_other(self, to: OfficeId | None, message: Message) -> None:
@@ -284,7 +324,7 @@ class RaftAuditor(Auditor):
             require(self._grants and term == getattr(self.message, "term", 0), "raft.pre-vote-needs-a-reason")
         else:
             require(self._term_before <= term <= self._term, "raft.message-has-the-durable-term")
-        if isinstance(message, _CANDIDACIES):
+        if type(message) is PreVote or type(message) is RequestVote or type(message) is ClaimLead:
             require((message.last_term, message.last_index) == self._end, "raft.candidate-shows-its-log")
             self._campaigns = type(message) is not PreVote
         elif type(message) is RequestVoteReply and message.granted:
@@ -296,7 +336,6 @@ class RaftAuditor(Auditor):
 
     def committed(self, commit: Commit) -> None:
         """Check a decision against the acknowledgements, or against what the leader said."""
-        self._note_new_leader()
         if self._leader == self.me or self._is_quorum({self.me}):
             require(commit.height <= self._counted(), "raft.commit-needs-a-quorum")
         else:
@@ -319,37 +358,38 @@ class RaftAuditor(Auditor):
             self._reads.pop(event.reference, None)
             require(self._read_indexes.pop(event.reference, self.height + 1) <= self.height, "raft.read-needs-an-index")
 
-    def _note_new_leader(self) -> None:
-        """The message of a new leader counts once its term is durable."""
-        message = self.message
-        if self._leader is None and isinstance(message, _FROM_LEADER) and message.term == self._term:
-            self._note_leader(message)
-
     # ---- duties ----------------------------------------------------------------------------------
 
     def finish(self, status: CoreStatus) -> None:
         """Check the answers that were due, the timers, and the messages of a leader."""
-        self._note_new_leader()
-        require(self._term >= self._must_enter, "raft.newer-term-is-entered")
-        require(self.height >= self._must_commit, "raft.commits-what-is-due")
-        is_leader = status.role == "leader"
-        require(status.round == self._term and is_leader == self._leads, "raft.state-is-the-durable-one")
-        require(not self._must_campaign or self._term > self._term_before, "raft.campaigns-when-due")
-        if self.message is not None and type(self.message) is not HeartbeatReply:
+        if self._term < self._must_enter:
+            raise BrokenRule("raft.newer-term-is-entered")
+        if self.height < self._must_commit:
+            raise BrokenRule("raft.commits-what-is-due")
+        if status.round != self._term or (status.role == "leader") != self._leads:
+            raise BrokenRule("raft.state-is-the-durable-one")
+        if self._must_campaign and self._term <= self._term_before:
+            raise BrokenRule("raft.campaigns-when-due")
+        if type(self.message) in _REQUESTS:
             self._check_answer(self.message)
         if self._leads:
             self._check_leader()
-        else:
-            require(ELECTION in self.timers, "raft.election-timer-runs")
-            require(not (self._campaigns and self._is_elected), "raft.quorum-makes-a-leader")
-            if self.timer == ELECTION and self._is_voter(-1):
-                require(self.now - self._since < self._highest_us, "raft.campaigns-after-its-timeout")
+        elif ELECTION not in self.timers:
+            raise BrokenRule("raft.election-timer-runs")
+        elif self._campaigns and self._is_elected:
+            raise BrokenRule("raft.quorum-makes-a-leader")
+        elif self.timer == ELECTION and self.now - self._since >= self._highest_us and self._is_voter(-1):
+            raise BrokenRule("raft.campaigns-after-its-timeout")
         for to, message in self.outbox:
-            if isinstance(message, _FROM_LEADER):
-                self._check_replication(to, message)
+            if type(message) is Heartbeat:
+                self._check_heartbeat(to, message)
+            elif type(message) is AppendEntries:
+                self._check_append(to, message)
+            elif type(message) is StandNow and self._leads and to is not None:
+                require(self._known.matches.get(to, 0) >= len(self._log), "raft.transferee-is-up-to-date")
 
-    def _check_answer(self, message: Message) -> None:
-        if isinstance(message, _REQUESTS) and message.term < self._term_before:
+    def _check_answer(self, message: Any) -> None:
+        if message.term < self._term_before:
             require(self.outbox, "raft.old-term-is-answered")
         elif type(message) is Heartbeat:
             require(self.has_sent(HeartbeatReply), "raft.heartbeat-is-answered")
@@ -364,35 +404,42 @@ class RaftAuditor(Auditor):
         known, settings = self._known, self._settings
         if type(self.message) is HeartbeatReply:
             self._confirm_own_reads()  # the reply may have changed the voters
-        require(not self._must_step_down, "raft.leader-without-quorum-steps-down")
-        require(self._end[0] == self._term, "raft.leader-begins-with-an-entry")
-        beats = self.timers.get(HEARTBEAT, settings.heartbeat_us + 1) <= settings.heartbeat_us
-        require(
-            not self._peers or (beats and (QUORUM in self.timers) >= settings.check_quorum), "raft.leader-timers-run"
-        )
+        if self._must_step_down:
+            raise BrokenRule("raft.leader-without-quorum-steps-down")
+        if not self._log or self._log[-1].term != self._term:
+            raise BrokenRule("raft.leader-begins-with-an-entry")
+        timers = self.timers
+        beats = HEARTBEAT in timers and timers[HEARTBEAT] <= settings.heartbeat_us
+        if not (beats and (QUORUM in timers) >= settings.check_quorum) and self._peers:
+            raise BrokenRule("raft.leader-timers-run")
         if self.timer == HEARTBEAT:
             reached = {to for to, message in self.outbox if type(message) is Heartbeat}
             require(None in reached or reached == self._peers, "raft.heartbeat-reaches-all")
-            is_idle = self.height == len(self._log) and self.has_work and HANDOVER not in self.timers
-            is_idle = is_idle and self.now - self._log[-1].batch.proposed_at >= settings.block_interval_us
-            known.idle_us = known.idle_us + self.timer_us if is_idle else 0
-            require(known.idle_us <= settings.block_interval_us + 2 * settings.heartbeat_us, "raft.leader-proposes")
-        for to, message in self.outbox:
-            if type(message) is StandNow and to is not None:
-                require(known.matches.get(to, 0) >= len(self._log), "raft.transferee-is-up-to-date")
+            is_idle = self.height == len(self._log) and self.has_work and HANDOVER not in timers
+            if is_idle and self.now - self._log[-1].batch.proposed_at >= settings.block_interval_us:
+                known.idle_us += self.timer_us
+                require(known.idle_us <= settings.block_interval_us + 2 * settings.heartbeat_us, "raft.leader-proposes")
+            else:
+                known.idle_us = 0
 
-    def _check_replication(self, to: OfficeId | None, message: AppendEntries | Heartbeat) -> None:
+    def _check_heartbeat(self, to: OfficeId | None, message: Heartbeat) -> None:
         known = self._known
+        if not known.first or message.commit > self.height:
+            raise BrokenRule("raft.leader-tells-what-is-committed")
+        if message.beat > known.beat:  # noqa: PLR1730 - `max` is a slow call
+            known.beat = message.beat
+        for peer in self._peers if to is None else (to,):
+            if message.commit > known.matches.get(peer, 0):
+                raise BrokenRule("raft.heartbeat-commits-what-matches")
+
+    def _check_append(self, to: OfficeId | None, message: AppendEntries) -> None:
+        known, previous = self._known, message.previous_index
         require(known.first and message.commit <= self.height, "raft.leader-tells-what-is-committed")
-        matches = [known.matches.get(peer, 0) for peer in self._peers] if to is None else [known.matches.get(to, 0)]
-        if isinstance(message, Heartbeat):
-            known.beat = max(known.beat, message.beat)
-            require(message.commit <= min(matches), "raft.heartbeat-commits-what-matches")
-            return
-        previous = message.previous_index
         is_own = self._log[previous : previous + len(message.entries)] == list(message.entries)
         require(is_own and self._holds(previous, message.previous_term), "raft.leader-sends-its-log")
-        require(previous >= max(matches) or type(self.message) is LedgerWanted, "raft.match-index-only-grows")
+        for peer in self._peers if to is None else (to,):
+            if previous < known.matches.get(peer, 0) and type(self.message) is not LedgerWanted:
+                raise BrokenRule("raft.match-index-only-grows")
 
     # ---- the rebuilt state -----------------------------------------------------------------------
 
@@ -405,11 +452,13 @@ class RaftAuditor(Auditor):
 
     def _is_leaders(self, index: int) -> bool:
         """True if the durable log is known to equal the leader's up to this index."""
-        self._note_new_leader()
         return index <= self.height or self._holds(index, self._known.terms.get(index))
 
     def _is_quorum(self, offices: set[OfficeId]) -> bool:
-        return all(2 * len(offices.intersection(group)) > len(group) for group in self._groups[-1][1])
+        for group in self._groups[-1][1]:  # noqa: SIM110 - `all` takes three times as long
+            if 2 * len(offices.intersection(group)) <= len(group):
+                return False
+        return True
 
     @property
     def _is_elected(self) -> bool:
@@ -434,7 +483,9 @@ class RaftAuditor(Auditor):
     def _counted(self) -> Height:
         """The highest index of this term that a majority of every group holds; 0 if there is none."""
         matches = self._known.matches | {self.me: len(self._log)}
-        held = min(sorted(matches.get(one, 0) for one in group)[(len(group) - 1) // 2] for group in self._groups[-1][1])
+        held = LARGEST_NUMBER
+        for group in self._groups[-1][1]:
+            held = min(held, sorted([matches.get(one, 0) for one in group])[(len(group) - 1) // 2])
         return held if self._holds(held, self._term) else 0
 
     def _still_led_after(self, beat: int) -> bool:

@@ -2,8 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
+from typing import Any, Final
 
-from ipchain.audit.auditor import Auditor, Circumstances, require
+from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, require
 from ipchain.consensus.block_timing import AHEAD_US
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.tendermint.messages import (
@@ -26,6 +27,8 @@ from ipchain.trace import Event, RoundEntered
 
 Voters = defaultdict[tuple[type, int, Digest | None], set[OfficeId]]
 """By kind, round and value. Under None stand all voters of that kind and round."""
+
+_COUNTED: Final = frozenset((Prevote, Precommit, Proposal, Polka))
 
 
 class Heard:
@@ -87,7 +90,7 @@ class TendermintAuditor(Auditor):
 
     def _note(self, heard: Heard, office: OfficeId, message: Proposal | Prevote | Precommit) -> None:
         round_ = message.round
-        if isinstance(message, Proposal):
+        if type(message) is Proposal:
             heard.proposals[round_, office].append(message)
         else:
             heard.votes[type(message), round_, message.digest].add(office)
@@ -97,16 +100,17 @@ class TendermintAuditor(Auditor):
 
     def begin(self) -> None:
         """Count the message."""
-        self._has_doubted |= self.has_refused
-        message = self.message
+        if self.effects and self.has_refused:
+            self._has_doubted = True
+        message: Any = self.message
         if type(message) is Status and message.height == self.height + 1:
             latest = self._heard[message.height].latest
             latest[self.sender] = max(message.round, latest.get(self.sender, 0))
-        if not isinstance(message, Prevote | Precommit | Proposal | Polka) or message.height <= self.height:
+        if type(message) not in _COUNTED or message.height <= self.height:
             return
         is_kept = message.height == self.height + 1 and abs(message.round - self._round) <= ROUNDS_KEPT
         is_kept = is_kept and self.sender in self._power and (self.sender not in self.liars or self._is_first(message))
-        if not isinstance(message, Polka):
+        if type(message) is not Polka:
             self._note(self._heard[message.height], self.sender, message)
         if is_kept:
             self._keep(self.sender, message)
@@ -119,8 +123,8 @@ class TendermintAuditor(Auditor):
             and self.is_signed(self.sender, ("prevote", vote.height, vote.round, vote.digest), vote.signature)
         )
 
-    def _keep(self, office: OfficeId, message: Proposal | Prevote | Precommit | Polka) -> None:
-        if isinstance(message, Polka):
+    def _keep(self, office: OfficeId, message: Any) -> None:
+        if type(message) is Polka:
             self._polkas[message.round] = message.digest
             return
         self._note(self._kept, office, message)
@@ -173,7 +177,7 @@ class TendermintAuditor(Auditor):
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
         """Check that a vote is durable, and that a polka holds."""
-        if isinstance(message, Prevote | Precommit | Proposal):
+        if type(message) is Prevote or type(message) is Precommit or type(message) is Proposal:
             require(message.signature in self._durable, "tendermint.vote-is-durable")
         elif type(message) is Polka and message.height == self.height + 1:
             require(self._holds(message), "tendermint.passes-on-what-holds")
@@ -202,17 +206,19 @@ class TendermintAuditor(Auditor):
     def finish(self, status: CoreStatus) -> None:
         """Check that no rule of the algorithm is left that could fire."""
         message, kept, round_ = self.message, self._kept, self._round
-        require(status.round == self._rotation.turn(round_), "tendermint.state-is-the-durable-one")
+        if status.round != self._rotation.turn(round_):
+            raise BrokenRule("tendermint.state-is-the-durable-one")
         if type(message) is Precommit and message.height == self.height + 1 and message.digest != NIL:
             is_decided = self._is_quorum(kept.votes[Precommit, message.round, message.digest])
             require(
                 not is_decided or message.digest in self._wanted or NEXT in self.timers, "tendermint.quorum-decides"
             )
-        require(not kept.latest or not self._are_in(kept, round_ + 1), "tendermint.joins-a-later-round")  # 55
+        if kept.latest and self._are_in(kept, round_ + 1):
+            raise BrokenRule("tendermint.joins-a-later-round")  # 55
         if self.me not in self._power:
             return
-        if PRECOMMIT not in self.timers:
-            require(not self._is_quorum(kept.votes[Precommit, round_, None]), "tendermint.precommit-timer-runs")  # 47
+        if PRECOMMIT not in self.timers and self._is_quorum(kept.votes[Precommit, round_, None]):
+            raise BrokenRule("tendermint.precommit-timer-runs")  # 47
         polka = self._polkas.get(round_)
         if self._step == 0:
             require(not kept.proposals[round_, self._rotation.proposer(round_)], "tendermint.proposal-gets-a-prevote")
@@ -225,16 +231,19 @@ class TendermintAuditor(Auditor):
 
     # ---- quorums, times and proofs ---------------------------------------------------------------
 
-    def _power_of(self, offices: Iterable[OfficeId]) -> int:
-        power = self._power
-        return sum([power.get(office, 0) for office in offices])
-
     def _is_quorum(self, offices: Iterable[OfficeId]) -> bool:
-        return 3 * self._power_of(offices) > 2 * self._total
+        power = 0
+        for office in offices:
+            power += self._power.get(office, 0)
+        return 3 * power > 2 * self._total
 
     def _are_in(self, heard: Heard, round_: int) -> bool:
         """True if more than a third of the power has spoken in this round or a later one."""
-        return 3 * self._power_of(office for office, last in heard.latest.items() if last >= round_) > self._total
+        power = 0
+        for office, last in heard.latest.items():
+            if last >= round_:
+                power += self._power.get(office, 0)
+        return 3 * power > self._total
 
     @property
     def _is_leaving(self) -> bool:

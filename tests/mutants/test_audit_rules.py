@@ -9,6 +9,7 @@ import re
 from collections import Counter, defaultdict
 from contextlib import suppress
 from dataclasses import replace
+from itertools import count
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -154,6 +155,46 @@ def unbroken_rules(model, patches):
 def test_every_rule_is_broken_by_a_wrong_step(model, monkeypatch):
     assert len(rules_of(model)) > 8
     assert unbroken_rules(model, monkeypatch) == set()
+
+
+def test_a_routine_input_is_audited_with_the_same_result_as_any_other(monkeypatch):
+    """Right and wrong steps go to two copies of the auditor, of which one takes no input as routine."""
+    honest, inputs, routine = AuditedCore._audit, count(), Counter()
+
+    def compare(core, now, status, effects, message, timer):
+        quick, full = copied(core._auditor), copied(core._auditor)
+        quick.now, quick.message, quick.timer, full.has_routine = now, message, timer, False
+        if quick.take_routine(effects, status):
+            routine[type(message)] += 1
+            assert honest(AuditedCore(SimpleNamespace(status=status), full), now, effects, message, timer) is effects
+            lasting = (
+                "_known",
+                "_leader",
+                "_pre_votes",
+                "_campaigns",
+                "_since",
+                "_heard_at",
+                "_read_indexes",
+                "timers",
+            )
+            assert [getattr(quick, name) for name in lasting] == [getattr(full, name) for name in lasting]
+
+    def audit_copies(self, now, effects, message=None, timer="", read=""):
+        if next(inputs) % 50 == 0 and not read and not self._auditor.is_start:
+            for status in (self.status, *changed(self.status)):
+                compare(self, now, status, effects, message, timer)
+            for wrong in wrong_effects(list(effects)) if len(effects) == 1 else ():
+                compare(self, now, self.status, wrong, message, timer)
+            for other in changed(message, 1):
+                compare(self, now, self.status, effects, other, timer)
+            compare(self, now + 10**9, self.status, effects, message, timer)
+        return honest(self, now, effects, message, timer, read)
+
+    monkeypatch.setattr(AuditedCore, "_audit", audit_copies)
+
+    assert [play(drawn("raft", seed)).broken for seed in range(4)] == [()] * 4
+    assert len(routine) == 3
+    assert min(routine.values()) > 30
 
 
 @pytest.mark.parametrize("rule", BY_MUTANTS)
