@@ -92,7 +92,9 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
         speed=task.speed,
     )
     collect_if_grown()  # offices and checkers hold half the memory of a long run, and are done
-    return kept(result, task)
+    finished = kept(result, task)
+    result.trace.compact.clear()  # the offices still refer to it, so the collector would scan every event
+    return finished
 
 
 def kept(result: Result, task: Task) -> FinishedRun:
@@ -154,7 +156,8 @@ def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) ->
     Of several ledgers, a figure of single ledgers is that of the one that fares worst.
     """
     scenario = replace(result.scenario, warm_up_us=warm_up_us)
-    measurements = (measure_links if result.parts else measure)(scenario, result.trace.compact)
+    records = result.trace.compact
+    measurements = measure_links(scenario, records) if result.parts else measure(scenario, records, in_detail=False)
     found = {f"{one.name}.{stat}": value for one in measurements for stat, value in one.stats.items()}
     for one in measurements:
         if one.name in BY_KIND:
@@ -168,9 +171,8 @@ def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) ->
         if figure.metric not in own or figure.stat in own[figure.metric].stats:
             continue
         gauge = gauge_of(figure.metric) if result.parts else GAUGES[figure.metric]()
-        for now, event in result.trace.compact:
-            if type(event) in gauge.watches:
-                gauge.observe(now, event)
+        for now, event in records:
+            gauge.observe(now, event)
         end = result.ended_at_us
         value, _ = gauge.figure(figure.stat, ((warm_up_us, end + 1),), end=end)
         if value is not None:

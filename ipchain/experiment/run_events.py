@@ -51,10 +51,11 @@ class RunEvents:
         self.profiles = {office.code: office for office in scenario.offices}
         self._events: dict[type[Event], list[Any]] = defaultdict(list)
         for record in records:
-            kind = type(record[1])
-            # A request of a dishonest office was still made, and its law is still its law.
-            if kind in (Lied, Requested, EffectShown) or getattr(record[1], "office", None) not in self.liars:
-                self._events[kind].append(record)
+            self._events[type(record[1])].append(record)
+        # A request of a dishonest office was still made, and its law is still its law.
+        for kind in self._events.keys() - {Lied, Requested, EffectShown} if self.liars else ():
+            events = self._events[kind]
+            events[:] = [record for record in events if getattr(record[1], "office", None) not in self.liars]
 
     def events(self, kind: type[E]) -> Sequence[tuple[Micros, E]]:
         """The events of one kind, in order."""

@@ -9,7 +9,7 @@ from typing import Final
 from ipchain.checkers.lost_votes import lost_votes
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.run_events import Request, RunEvents
-from ipchain.names import SECOND
+from ipchain.names import SECOND, Micros
 
 STALL_US: Final = 30 * SECOND
 """A request that has waited this long at the end, beyond its office's review, counts as left undecided."""
@@ -17,6 +17,8 @@ STALL_US: Final = 30 * SECOND
 
 def has_stalled(run: RunEvents) -> bool:
     """True if requests stay undecided and no office goes on, unless only offices wait that the others can spare."""
+    if _last_entry_us(run) > run.end_us - STALL_US:
+        return False
     waiting = undecided(run)
     return bool(waiting) and has_stopped(run, waiting) and not _only_the_faulty_wait(run, waiting)
 
@@ -34,8 +36,11 @@ def undecided(run: RunEvents) -> Sequence[Request]:
 
 def has_stopped(run: RunEvents, waiting: Sequence[Request]) -> bool:
     """True if no office has entered anything since soon after the oldest of these requests."""
-    last = max((at for at, _ in run.entries.values()), default=None)
-    return last is None or last <= min(waiting[0].due_us + STALL_US, run.end_us - STALL_US)
+    return _last_entry_us(run) <= min(waiting[0].due_us + STALL_US, run.end_us - STALL_US)
+
+
+def _last_entry_us(run: RunEvents) -> Micros:
+    return max((at for at, _ in run.entries.values()), default=-STALL_US)
 
 
 def _only_the_faulty_wait(run: RunEvents, waiting: Sequence[Request]) -> bool:

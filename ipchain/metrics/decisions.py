@@ -4,15 +4,15 @@ A decision is a block with entries. Its proposal is the block's ledger time, whi
 blocks that are committed after a clock was set wrong or an office began to lie give no times.
 """
 
-from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.metrics.entries import Traffic, count_inside
 from ipchain.metrics.metric import Cut, Figure, Sample, chosen, of_samples
 from ipchain.names import Micros, OfficeId
-from ipchain.trace import BlockCommitted, Event, FaultBegan, RunStarted, Sent
-from ipchain.trace.packed_messages import PackedMessages
+from ipchain.trace import BlockCommitted, Event, FaultBegan, RunStarted
 
 BY_KIND: Final = frozenset({"messages_per_decision", "bytes_per_decision"})
 """The metrics whose `detail` has each kind of message."""
@@ -20,8 +20,7 @@ BY_KIND: Final = frozenset({"messages_per_decision", "bytes_per_decision"})
 _FALSE_TIMES: Final = frozenset({"skew", "byzantine"})
 
 
-@dataclass(slots=True)
-class _Decision:
+class _Decision(Struct):
     proposed_at: Micros
     waiting: set[OfficeId]
 
@@ -75,35 +74,30 @@ def proposal_to_last_commit(decisions: Decisions, stat: str, cut: Cut) -> Figure
     return of_samples(stat, chosen(decisions.to_last, cut))
 
 
-class DecisionCosts:
-    """The messages sent and the decisions made."""
+class FirstCommits:
+    """When each block with entries was first committed."""
 
-    __slots__ = ("_height", "decisions", "traffic")
-    watches: Final[tuple[type[Event], ...]] = (BlockCommitted, Sent, PackedMessages)
+    __slots__ = ("_height", "at")
+    watches: Final[tuple[type[Event], ...]] = (BlockCommitted,)
 
     def __init__(self) -> None:
-        self.decisions: list[Micros] = []
-        self.traffic = Traffic()
+        self.at: list[Micros] = []
         self._height = 0
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note messages, or the first commit of a height."""
-        if type(event) is not BlockCommitted:
-            self.traffic.observe(now, event)
-        elif event.height > self._height:
+        """Note the first commit of a height."""
+        if type(event) is BlockCommitted and event.height > self._height:
             self._height = event.height
-            self.decisions += [now] * bool(event.entries)
-
-    def by_kind(self, cut: Cut, *, in_bytes: bool) -> dict[str, Fraction]:
-        """Messages or bytes per decision for each kind of message, sorted by name."""
-        decided = sum(count_inside(self.decisions, cut.windows))
-        sent = self.traffic.sent_by_kind(cut.windows, in_bytes=in_bytes) if decided else {}
-        return {kind: Fraction(sent[kind], decided) for kind in sorted(sent) if sent[kind]}
+            self.at += [now] * bool(event.entries)
 
 
-def per_decision(costs: DecisionCosts, _stat: str, cut: Cut, *, in_bytes: bool) -> Figure:
+def per_decision(traffic: Traffic, commits: FirstCommits, cut: Cut, *, in_bytes: bool) -> Figure:
     """Messages or bytes sent inside the windows for each decision there; only the mean."""
-    decided = sum(count_inside(costs.decisions, cut.windows))
-    if not decided or not costs.traffic.has_messages:
-        return None, 0
-    return Fraction(costs.traffic.sent(cut.windows, in_bytes=in_bytes), decided), decided
+    return traffic.per(commits.at, cut, in_bytes=in_bytes)
+
+
+def per_decision_by_kind(traffic: Traffic, commits: FirstCommits, cut: Cut, *, in_bytes: bool) -> dict[str, Fraction]:
+    """The same for each kind of message, sorted by name."""
+    decided = sum(count_inside(commits.at, cut.windows))
+    sent = traffic.sent_by_kind(cut.windows, in_bytes=in_bytes) if decided else {}
+    return {kind: Fraction(sent[kind], decided) for kind in sorted(sent) if sent[kind]}

@@ -161,17 +161,16 @@ def count_inside(moments: Sequence[Micros], windows: Sequence[Window]) -> list[i
 
 
 class Traffic:
-    """The messages sent and the entries that became final. Messages may be observed after all other events.
+    """The messages sent. They may be observed after all other events.
 
     A message counts once per receiver, even if it is lost. Its size is that of its canonical encoding, without
     transport headers.
     """
 
-    __slots__ = ("_at", "_packed", "_sent", "_totals", "entries")
-    watches: Final[tuple[type[Event], ...]] = (*Entries.watches, Sent, PackedMessages)
+    __slots__ = ("_at", "_packed", "_sent", "_totals")
+    watches: Final[tuple[type[Event], ...]] = (Sent, PackedMessages)
 
     def __init__(self) -> None:
-        self.entries = Entries()
         self._at: list[Micros] = []
         self._sent: list[Sent] = []
         self._packed: list[PackedMessages] = []
@@ -179,7 +178,7 @@ class Traffic:
         """Cached since the last event."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note messages or an entry."""
+        """Note messages."""
         if self._totals:
             self._totals.clear()
         if type(event) is Sent:
@@ -187,20 +186,16 @@ class Traffic:
             self._sent.append(event)
         elif type(event) is PackedMessages:
             self._packed.append(event)
-        else:
-            self.entries.observe(now, event)
 
-    @property
-    def has_messages(self) -> bool:
-        """False if the run sent or kept no message."""
-        return bool(self._sent or self._packed)
-
-    def sent(self, windows: Sequence[Window], *, in_bytes: bool) -> int:
-        """Messages or bytes sent inside the windows."""
-        return self.sent_by_kind(windows, in_bytes=in_bytes).total()
+    def per(self, moments: Sequence[Micros], cut: Cut, *, in_bytes: bool) -> Figure:
+        """Messages or bytes for each of the moments inside the windows. None if the run sent or kept no message."""
+        count = sum(count_inside(moments, cut.windows))
+        if not count or not (self._sent or self._packed):
+            return None, 0
+        return Fraction(self.sent_by_kind(cut.windows, in_bytes=in_bytes).total(), count), count
 
     def sent_by_kind(self, windows: Sequence[Window], *, in_bytes: bool) -> Counter[str]:
-        """The same for each kind of message."""
+        """Messages or bytes sent inside the windows, for each kind of message."""
         total: Counter[str] = Counter()
         for window in windows:
             if window not in self._totals:
@@ -227,19 +222,6 @@ class Traffic:
         return rows + [(kind, count, sizes[kind]) for kind, count in copies.items()]
 
 
-def messages_per_final(traffic: Traffic, _stat: str, cut: Cut) -> Figure:
-    """Messages sent inside the windows for each entry that became final there; only the mean."""
-    return _per_final(traffic, cut, in_bytes=False)
-
-
-def bytes_per_final(traffic: Traffic, _stat: str, cut: Cut) -> Figure:
-    """Bytes sent inside the windows for each entry that became final there; only the mean."""
-    return _per_final(traffic, cut, in_bytes=True)
-
-
-def _per_final(traffic: Traffic, cut: Cut, *, in_bytes: bool) -> Figure:
-    """The exact quotient; None when no message was seen at all. The samples are the entries."""
-    entries = sum(count_inside(traffic.entries.moments(None), cut.windows))
-    if not entries or not traffic.has_messages:
-        return None, 0
-    return Fraction(traffic.sent(cut.windows, in_bytes=in_bytes), entries), entries
+def per_final(traffic: Traffic, entries: Entries, cut: Cut, *, in_bytes: bool) -> Figure:
+    """Messages or bytes sent inside the windows for each entry that became final there; only the mean."""
+    return traffic.per(entries.anywhere, cut, in_bytes=in_bytes)

@@ -156,22 +156,22 @@ class Fold(Protocol):
 
 
 class MetricFold:
-    """One metric: a rule and its fold. A shared fold gets its events from `Folds`, not through `observe`."""
+    """One metric: a rule and its folds, which watch different kinds of event.
 
-    __slots__ = ("_fold", "_rule")
+    A shared fold gets its events from `Folds`, not through `observe`.
+    """
 
-    def __init__(self, fold: Fold, rule: Callable[[str, Cut], Figure]) -> None:
-        self._fold = fold
+    __slots__ = ("_rule", "handlers", "watches")
+
+    def __init__(self, fold: Fold, rule: Callable[[str, Cut], Figure], *more: Fold) -> None:
         self._rule = rule
-
-    @property
-    def watches(self) -> tuple[type[Event], ...]:
-        """The kinds of event that its fold observes."""
-        return self._fold.watches
+        self.handlers = {kind: one.observe for one in (fold, *more) for kind in one.watches}
+        self.watches = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Pass an event to its fold."""
-        self._fold.observe(now, event)
+        """Pass an event to the fold that watches it."""
+        if type(event) in self.handlers:
+            self.handlers[type(event)](now, event)
 
     def figure(
         self,

@@ -9,8 +9,9 @@ is left out.
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
 from typing import Final
+
+from msgspec import Struct, field
 
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.metrics.metric import Cut, Figure, Sample, chosen, of_samples
@@ -25,8 +26,7 @@ TAKES_EFFECT: Final = frozenset(("final", "pending"))
 """Outcomes that make an entry final on the ledger; a pending right is an entry that is final."""
 
 
-@dataclass(slots=True)
-class Request:
+class Request(Struct, gc=False):
     """One request. `held` says when each office had it; `outcome` is the result at its own office."""
 
     office: OfficeId

@@ -7,7 +7,6 @@ Not here: what a good figure would be.
 """
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 from types import MappingProxyType
@@ -16,20 +15,20 @@ from typing import Final, TypeVar
 from msgspec import Struct
 
 from ipchain.metrics.decisions import (
-    DecisionCosts,
     Decisions,
+    FirstCommits,
     per_decision,
+    per_decision_by_kind,
     proposal_to_first_commit,
     proposal_to_last_commit,
 )
 from ipchain.metrics.entries import (
     Entries,
     Traffic,
-    bytes_per_final,
     final_entries,
     longest_lag_us,
-    messages_per_final,
     office_lag,
+    per_final,
     throughput,
 )
 from ipchain.metrics.imports import Imports, catch_up_time, refused_records
@@ -244,6 +243,14 @@ def _by(kind: type[Folded], rule: Callable[[Folded, str, Cut], Figure]) -> MakeM
     return make
 
 
+def _traffic_per(kind: type[Folded], rule: Callable[[Traffic, Folded, Cut], Figure]) -> MakeMetric:
+    def make(folds: Folds) -> MetricFold:
+        traffic, fold = folds.of(Traffic), folds.of(kind)
+        return MetricFold(fold, lambda _stat, cut: rule(traffic, fold, cut), traffic)
+
+    return make
+
+
 _METRICS: Final[Mapping[str, MakeMetric]] = MappingProxyType(
     {
         "time_to_final": _by(Requests, of_requests(time_to_final)),
@@ -253,12 +260,12 @@ _METRICS: Final[Mapping[str, MakeMetric]] = MappingProxyType(
         "availability": _by(Requests, of_requests(availability)),
         "office_lag": _by(Entries, office_lag),
         "final_entries": _by(Entries, final_entries),
-        "messages_per_final": _by(Traffic, messages_per_final),
-        "bytes_per_final": _by(Traffic, bytes_per_final),
+        "messages_per_final": _traffic_per(Entries, partial(per_final, in_bytes=False)),
+        "bytes_per_final": _traffic_per(Entries, partial(per_final, in_bytes=True)),
         "proposal_to_first_commit": _by(Decisions, proposal_to_first_commit),
         "proposal_to_last_commit": _by(Decisions, proposal_to_last_commit),
-        "messages_per_decision": _by(DecisionCosts, partial(per_decision, in_bytes=False)),
-        "bytes_per_decision": _by(DecisionCosts, partial(per_decision, in_bytes=True)),
+        "messages_per_decision": _traffic_per(FirstCommits, partial(per_decision, in_bytes=False)),
+        "bytes_per_decision": _traffic_per(FirstCommits, partial(per_decision, in_bytes=True)),
         "busy_share": _by(Work, busy_share),
         "leader_changes": _by(Choices, leader_changes),
         "time_without_leader": _by(Leadership, time_without_leader),
@@ -279,11 +286,14 @@ GAUGES: Final[Mapping[str, Callable[[], MetricFold]]] = MappingProxyType(
 """By name, a factory for a metric with its own fold. The checkers of limits use it."""
 
 
-def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
+def measure(
+    scenario: Scenario, records: Iterable[tuple[Micros, Event]], *, in_detail: bool = True
+) -> tuple[Measurement, ...]:
     """Every metric of one run, from its whole trace, in the order of the list; the warm-up is left out.
 
     `detail` has the metric's own statistic for each office, where the metric can be taken there, and during
-    and outside faults, when there were any; per decision, also each kind of message.
+    and outside faults, when there were any; per decision, also each kind of message. Without `in_detail` it has only
+    the kinds of message.
     Figures about messages need a trace that kept them.
     """
     folds = Folds()
@@ -292,33 +302,39 @@ def measure(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tupl
     own = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
     metrics |= {plugin.name: metric_from(plugin, fold) for plugin, fold in own.items()}
     folds.show(records, *own.values())
-    since = scenario.warm_up_us
-    measured = tuple(_measurement(name, metric, timeline, since) for name, metric in metrics.items())
-    entries = folds.of(Entries)
-    lags = {
-        f"{office} longest us": Fraction(longest_lag_us(entries, office, timeline.end)) for office in timeline.offices
-    }
-    costs, whole = folds.of(DecisionCosts), Cut(((since, timeline.end + 1),), timeline.end)
+    whole = Cut(((scenario.warm_up_us, timeline.end + 1),), timeline.end)
     more = {
-        "office_lag": lags,
-        "messages_per_decision": costs.by_kind(whole, in_bytes=False),
-        "bytes_per_decision": costs.by_kind(whole, in_bytes=True),
+        name: per_decision_by_kind(folds.of(Traffic), folds.of(FirstCommits), whole, in_bytes=in_bytes)
+        for name, in_bytes in (("messages_per_decision", False), ("bytes_per_decision", True))
     }
-    return tuple(replace(one, detail={**one.detail, **more.get(one.name, {})}) for one in measured)
+    if in_detail:
+        more["office_lag"] = {
+            f"{office} longest us": Fraction(longest_lag_us(folds.of(Entries), office, timeline.end))
+            for office in timeline.offices
+        }
+    details = {name: _detail(name, one, timeline, scenario.warm_up_us) for name, one in metrics.items() if in_detail}
+    return tuple(
+        _measurement(name, metric, whole, details.get(name, {}) | more.get(name, {}))
+        for name, metric in metrics.items()
+    )
 
 
-def _measurement(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Micros) -> Measurement:
+def _measurement(name: str, metric: MetricFold, whole: Cut, detail: Mapping[str, Fraction]) -> Measurement:
     definition = DEFINITIONS[name]
-    windows = ((warm_up_us, timeline.end + 1),)
     stats: dict[str, Fraction] = {}
     samples = 0
     for stat in definition.stats:
-        value, count = metric.figure(stat, windows, end=timeline.end)
+        value, count = metric.figure(stat, whole.windows, end=whole.end)
         samples = max(samples, count)
         if value is not None:
             stats[stat] = value
+    return Measurement(name, definition.unit, definition.sentence, definition.source, samples, stats, detail)
+
+
+def _detail(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Micros) -> dict[str, Fraction]:
+    windows = ((warm_up_us, timeline.end + 1),)
     detail: dict[str, Fraction] = {}
-    own = definition.stats[0]
+    own = DEFINITIONS[name].stats[0]
     if METRICS[name].by_office:
         for office in timeline.offices:
             value, _ = metric.figure(own, windows, end=timeline.end, office=office)
@@ -332,7 +348,7 @@ def _measurement(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_u
             value, _ = metric.figure(own, parts, end=timeline.end, whole=whole)
             if value is not None:
                 detail[word] = value
-    return Measurement(name, definition.unit, definition.sentence, definition.source, samples, stats, detail)
+    return detail
 
 
 class _Timeline:

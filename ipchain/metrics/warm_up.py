@@ -111,7 +111,8 @@ def settling_of(scenario: Scenario, trace: Trace) -> Settling:
     for now, event in trace.compact:
         if type(event) is FaultBegan:
             until = min(until, now)
-        elif type(event) in entries.watches:
+            break
+        if type(event) in entries.watches:
             entries.observe(now, event)
     found = _best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
     return Settling(found.cut * SECOND, settled=True) if isinstance(found, Settled) else Settling(0, settled=False)

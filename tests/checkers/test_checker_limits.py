@@ -24,6 +24,7 @@ class Fixed:
     def __init__(self):
         self.seen = []
         self.asked = []
+        self.handlers = {OfficeResumed: self.observe}
 
     def observe(self, now, event):
         self.seen.append((now, event.waiting))
