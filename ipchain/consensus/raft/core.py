@@ -65,7 +65,7 @@ class RaftCore:
     def status(self) -> CoreStatus:
         """Role, term, known leader and commit index. A follower without a vote is an observer."""
         r = self._replica
-        role = r.role if r.is_voter or r.leadership is not None else "observer"
+        role = r.role if r.leadership is not None or r.voters.mask & r.my_bit else "observer"
         return CoreStatus(role, r.term, r.leader, r.commit)
 
     def start(self, now: Micros) -> Sequence[Effect]:

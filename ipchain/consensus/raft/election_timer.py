@@ -11,7 +11,7 @@ Not here: what follows the timeout (`election`).
 from typing import Final
 
 from ipchain.consensus.core import CancelTimer, Effect, SetTimer
-from ipchain.errors import invariant
+from ipchain.errors import InvariantViolation
 from ipchain.names import Micros
 from ipchain.random_streams import RandomStream
 
@@ -45,7 +45,8 @@ class ElectionTimer:
 
     def is_over(self, now: Micros, effects: list[Effect]) -> bool:
         """The timer fired. True when the drawn time has passed; otherwise it runs on."""
-        invariant(self._stage != _OFF, "raft.election-timer-runs", now=now)
+        if self._stage == _OFF:
+            raise InvariantViolation("raft.election-timer-runs", now=now)
         silent_us = now - self.since
         if self._stage == _LOWEST:
             if silent_us < self._lowest_us:

@@ -90,8 +90,7 @@ def _follow_leader(r: Replica, now: Micros, effects: list[Effect], leader: Offic
 def _accept(r: Replica, effects: list[Effect], leader: OfficeId, message: AppendEntries) -> None:
     """Persist the new entries, acknowledge them, and advance the commit index."""
     previous, entries = message.previous_index, message.entries
-    held = rules.missing_from(r.log, previous, entries)
-    if held < len(entries):
+    if entries and (held := rules.missing_from(r.log, previous, entries)) < len(entries):
         r.persist_entries(effects, previous + held, entries[held:])
     shown = previous + len(entries)
     match = rules.acknowledged_index(previous, len(entries), r.commit)

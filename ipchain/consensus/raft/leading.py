@@ -73,6 +73,9 @@ def on_heartbeat_reply(r: Replica, now: Micros, sender: OfficeId, message: Heart
     leadership.active |= follower.bit
     if message.beat > leadership.previous_checked_beat:
         leadership.replied_in_time |= follower.bit
+    is_up_to_date = message.expected <= message.verified <= leadership.matches[follower.office_index]
+    if is_up_to_date and follower.replicating and not follower.waiting and not leadership.rounds:
+        return NOTHING
     effects = _on_match(r, leadership, now, follower, message.verified)
     if leadership.rounds and r.leadership is leadership:
         effects = list(effects)
@@ -112,23 +115,21 @@ def send_heartbeats(r: Replica, leadership: Leadership, now: Micros, effects: li
     read_index.begin_round(r, leadership)
     beats: list[tuple[int, int]] = []
     for follower in leadership.progress.values():
-        beats.append(
-            (
-                rules.heartbeat_commit(leadership.matches[follower.office_index], r.commit),
-                follower.sent_at_last_heartbeat,
-            )
-        )
+        commit = rules.heartbeat_commit(leadership.matches[follower.office_index], r.commit)
+        beats.append((commit, follower.sent_at_last_heartbeat))
         follower.sent_at_last_heartbeat = follower.sent
     if beats.count(beats[0]) == len(beats):
         commit, expected = beats[0]
         effects.append(Broadcast(Heartbeat(r.term, leadership.beat, commit, expected)))
     else:
-        for office, (commit, expected) in zip(leadership.progress, beats, strict=True):
+        for place, office in enumerate(leadership.progress):
+            commit, expected = beats[place]
             effects.append(Send(office, Heartbeat(r.term, leadership.beat, commit, expected)))
     effects.append(SetTimer(HEARTBEAT, r.settings.heartbeat_us))
-    for follower in leadership.progress.values():
-        if follower.next < r.log.first and not follower.waiting:
-            replication.replicate(r, leadership, follower, effects)
+    if r.log.first > 1:
+        for follower in leadership.progress.values():
+            if follower.next < r.log.first and not follower.waiting:
+                replication.replicate(r, leadership, follower, effects)
     leadership_transfer.transfer_to_first_leader(r, leadership, now, effects)
     membership_change.advance_membership_change(r, leadership, now, effects)
     leadership.recent_last_indexes.append(r.log.last)

@@ -150,9 +150,7 @@ def advance_commit(r: Replica, leadership: Leadership, now: Micros, effects: lis
     was_full = _uncommitted_bytes(r) >= r.settings.max_uncommitted_bytes
     counted = r.log.term_at(index)
     for height in range(r.commit + 1, index + 1):
-        members = tuple(
-            [office for office, position in r.voters.office_indexes if leadership.matches[position] >= height]
-        )
+        members = tuple([office for office in r.voters.everyone if leadership.matches[r.index_of[office]] >= height])
         batch = r.log.batch_at(height)
         effects.append(
             Observe(QuorumReached(r.me, r.term, height, hexadecimal(batch.digest), interned(members), counted))

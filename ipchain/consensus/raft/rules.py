@@ -75,7 +75,7 @@ def contradicts_committed(log: Log, commit: int, message: AppendEntries) -> bool
     if log.term_at(index) != message.previous_term:
         return True
     overlap = message.entries[: commit - index]
-    return any(log.term_at(index + 1 + step) != entry.term for step, entry in enumerate(overlap))
+    return bool(overlap) and any(log.term_at(index + 1 + step) != entry.term for step, entry in enumerate(overlap))
 
 
 def acknowledged_index(previous_index: int, count: int, commit: int) -> int:
@@ -98,7 +98,7 @@ def follower_commit(commit: int, leader_commit: int, verified: int) -> int:
 
 def heartbeat_commit(match: int, commit: int) -> int:
     """The commit index in a heartbeat: the follower's log is only known to match up to `match` (dissertation 3.5)."""
-    return min(match, commit)
+    return match if match < commit else commit  # noqa: FURB136 - `min` is a slow call
 
 
 def held_by_quorum(matches: Sequence[int], voters: Voters) -> int:

@@ -169,12 +169,12 @@ class Replica:
 
     def commit_up_to(self, effects: list[Effect], index: Height) -> None:
         """Commit everything up to this index, in order. Nothing happens when it is committed already."""
-        if index > self.log.last:
-            raise InvariantViolation("raft.commit-within-log", index=index, last=self.log.last)
+        log = self.log
+        if index > log.last:
+            raise InvariantViolation("raft.commit-within-log", index=index, last=log.last)
         while self.commit < index:
             self.commit += 1
-            effects.append(Commit(self.commit, self.log.batch_at(self.commit), None))
-        log = self.log
+            effects.append(Commit(self.commit, log.entry_at(self.commit).batch, None))
         if index - log.first >= self._compact_after or index - log.evicted >= self._evict_after:
             self._compact_log()
 

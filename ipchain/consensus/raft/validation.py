@@ -112,5 +112,6 @@ def _number(value: object) -> bool:
 
 def _four_numbers(a: int, b: int, c: int, d: int) -> bool:
     """`_number` for all four in one call, because most messages are heartbeats and appends."""
-    are_ints = type(a) is type(b) is type(c) is type(d) is int
-    return are_ints and 0 <= a <= _LARGEST and 0 <= b <= _LARGEST and 0 <= c <= _LARGEST and 0 <= d <= _LARGEST
+    if type(a) is int and type(b) is int and type(c) is int and type(d) is int:
+        return not (a | b | c | d) >> 62 or all(map(_number, (a, b, c, d)))  # `>>` keeps a sign
+    return False

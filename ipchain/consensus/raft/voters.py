@@ -28,7 +28,7 @@ class Voters:
     `simple_quorum` is the majority size in the common case that all offices vote and no change is in progress; else 0.
     """
 
-    __slots__ = ("groups", "mask", "office_indexes", "offices", "outgoing", "simple_quorum", "since")
+    __slots__ = ("everyone", "groups", "mask", "offices", "outgoing", "simple_quorum", "since")
 
     def __init__(
         self,
@@ -41,9 +41,7 @@ class Voters:
         self.outgoing: Final = outgoing
         self.since: Final = since
         self.groups: Final = tuple(_group(group, index_of) for group in groups_of(offices, outgoing))
-        everyone = sorted({*offices, *outgoing})
-        self.office_indexes: Final = tuple(zip(everyone, map(index_of.__getitem__, everyone), strict=True))
-        """All voters with their indexes, sorted by office code."""
+        self.everyone: Final = sorted({*offices, *outgoing} if outgoing else offices)
         plain = len(self.groups) == 1 and len(self.offices) == len(index_of)
         self.simple_quorum: Final = self.groups[0].needed if plain else 0
         self.mask: Final = self.groups[0].mask | self.groups[-1].mask
