@@ -60,20 +60,23 @@ class RandomStream:
 
     def one16(self) -> int:
         """One number, 0 <= number < 65536."""
-        start = self._next
-        if start < len(self._block):
-            self._next = start + 1
-            return self._block[start]
-        return self.take16(1)[0]
+        try:
+            number = self._block[self._next]
+        except IndexError:
+            return self.take16(1)[0]
+        self._next += 1
+        return number
 
     def one32(self) -> int:
         """One number, 0 <= number < 2**32; the same as `below(2**32)` gives."""
         start = self._next
-        if start + 2 <= len(self._block):
-            self._next = start + 2
-            return self._block[start] << 16 | self._block[start + 1]
-        high, low = self.take16(2)
-        return high << 16 | low
+        try:
+            number = self._block[start] << 16 | self._block[start + 1]
+        except IndexError:
+            high, low = self.take16(2)
+            return high << 16 | low
+        self._next = start + 2
+        return number
 
     def below(self, limit: int) -> int:
         """One whole number, 0 <= number < limit, all equally likely; 1 <= limit <= 2**48."""

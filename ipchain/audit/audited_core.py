@@ -1,14 +1,10 @@
 """A core whose inputs and effects pass an auditor. The audit changes no effect, and only adds events."""
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, Final
+from importlib import import_module
+from typing import Final
 
 from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances
-from ipchain.audit.authority import AuthorityAuditor
-from ipchain.audit.hotstuff import HotStuffAuditor
-from ipchain.audit.pbft import PbftAuditor
-from ipchain.audit.raft import RaftAuditor
-from ipchain.audit.tendermint import TendermintAuditor
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.consensus.core import (
     NOTHING,
@@ -31,24 +27,28 @@ from ipchain.consensus.core import (
 from ipchain.names import Micros, OfficeId
 from ipchain.trace.events import AuditBegan, RuleBroken
 
-AUDITORS: Final[Mapping[str, Callable[[CoreContext, Circumstances, Any], Auditor]]] = {
-    "raft": RaftAuditor,
-    "pbft": PbftAuditor,
-    "hotstuff": HotStuffAuditor,
-    "tendermint": TendermintAuditor,
-    "authority": AuthorityAuditor,
+AUDITORS: Final[Mapping[str, str]] = {
+    "raft": "RaftAuditor",
+    "pbft": "PbftAuditor",
+    "hotstuff": "HotStuffAuditor",
+    "tendermint": "TendermintAuditor",
+    "authority": "AuthorityAuditor",
 }
+"""The class in the module of each model. A run imports only its own."""
 
 MakeCore = Callable[[CoreContext], Core]
 
 
 def audited(make_core: MakeCore, settings: Settings, liars: frozenset[OfficeId], *, clocks_are_right: bool) -> MakeCore:
     """Make the cores of honest offices with an auditor, if the protocol has one."""
-    make_auditor = AUDITORS.get(model_of(settings).name)
+    model = model_of(settings).name
+    if model not in AUDITORS:
+        return make_core
+    make_auditor = getattr(import_module(f"ipchain.audit.{model}"), AUDITORS[model])
 
     def make(context: CoreContext) -> Core:
         core = make_core(context)
-        if make_auditor is None or context.me in liars:
+        if context.me in liars:
             return core
         auditor = make_auditor(context, Circumstances(liars, clocks_are_right), settings)
         for record in context.recovered:

@@ -9,7 +9,7 @@ from contextlib import nullcontext, redirect_stdout, suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
-from itertools import combinations
+from itertools import chain, combinations
 from pathlib import Path
 from time import monotonic_ns
 from typing import Annotated, Final
@@ -242,7 +242,10 @@ def _played(
         some = seeds[first : first + together]
         plan = corpus.planned(some) if search.guided else [(seed,) for seed in some]
         parts = [plan[begin : begin + size] for begin in range(0, len(plan), size)]
-        for part in each(partial(_play, target, cells, search), parts, pool):
+        work = partial(_play, target, cells, search)
+        # Workers inherit the modules, tables and laws that the very first part loads.
+        here = int(first == 0 and target in MODELS)
+        for part in chain(map(work, parts[:here]), each(work, parts[here:], pool)):
             for lineage, played in part:
                 corpus.add(lineage, played.pairs)
                 yield lineage, played

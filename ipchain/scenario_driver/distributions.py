@@ -6,6 +6,7 @@ are computed with `ipchain.portable_math` and are equal on all platforms, which 
 
 from array import array
 from functools import cache
+from itertools import accumulate
 
 from ipchain.portable_math import artanh, ln, normal_quantile_short
 
@@ -23,19 +24,15 @@ def normal() -> "array[int]":
 @cache
 def uniform() -> "array[int]":
     """Uniform between -UNIT and UNIT."""
-    return array("i", [2 * i + 1 - UNIT for i in range(UNIT)])
+    return array("i", range(1 - UNIT, UNIT, 2))
 
 
 @cache
 def exponential() -> "array[int]":
     """Exponential with mean UNIT; truncated by the table at about 11.8 means."""
-    total = -ln((UNIT - 0.5) / UNIT)
-    quantiles = [round(UNIT * total)]
-    for m in range(UNIT - 1, 0, -1):
-        # From one quantile to the next: ln((m + 1/2) / (m - 1/2)) = 2 artanh(1 / 2m).
-        total += 2.0 * artanh(0.5 / m)
-        quantiles.append(round(UNIT * total))
-    return array("i", quantiles)
+    # From one quantile to the next: ln((m + 1/2) / (m - 1/2)) = 2 artanh(1 / 2m), nearly 1/m + 1/12m³ for a large m.
+    steps = [1 / m + 1 / (12 * m * m * m) if m > 1_000 else 2.0 * artanh(0.5 / m) for m in range(UNIT - 1, 0, -1)]
+    return array("i", [round(UNIT * total) for total in accumulate(steps, initial=-ln((UNIT - 0.5) / UNIT))])
 
 
 def exponential_at(number: int) -> int:

@@ -50,22 +50,21 @@ class OfficeClock:
         """The time that the clock shows. It is at least 0 and never decreases."""
         if self._is_frozen:
             # Slewing must not count the time spent frozen.
-            self._since = now
-            return self._shown(self._from)
-        wanted, slow = self._wanted(now), self._from + (now - self._since) // 2
-        if wanted < slow:
-            return self._shown(slow)
-        self._from, self._since = wanted, now
-        return self._shown(wanted)
+            self._since, reading = now, self._from
+        else:
+            wanted, reading = self._wanted(now), self._from + (now - self._since) // 2
+            if wanted >= reading:
+                self._from = reading = wanted
+                self._since = now
+        return reading - reading % self._step_us if self._step_us else reading
 
     def _set_errors(self, errors: Sequence[ClockError]) -> None:
         self.errors = tuple(errors)
         self._is_frozen = any(error.is_frozen for error in errors)
         self._step_us = max((error.coarse_us for error in errors), default=0)
 
-    def _shown(self, reading: Micros) -> Micros:
-        step = self._step_us
-        return reading // step * step if step else reading
-
     def _wanted(self, now: Micros) -> Micros:
-        return max(0, now + sum(error.at(now) for error in self.errors))
+        wanted = now
+        for error in self.errors:
+            wanted += error.at(now)
+        return wanted if wanted > 0 else 0  # noqa: FURB136 - `max` is a slow call

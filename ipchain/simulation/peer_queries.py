@@ -5,7 +5,9 @@ The questions of a start travel like other messages. Later polls take a link's m
 their losses from their own stream, so that they shift nothing in a run in which they find nothing.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
+from operator import attrgetter
 from typing import Final, TypeVar
 
 from msgspec import Struct
@@ -18,6 +20,7 @@ from ipchain.simulation.scheduler import Scheduler
 from ipchain.trace import NEVER
 
 _TIDY_AT = 64
+_RANK: Final = attrgetter("records", "start_number")
 
 
 class HeardMessage(Struct, frozen=True, gc=False):
@@ -38,7 +41,7 @@ class LastHeard:
     __slots__ = ("_messages", "stopped_at")
 
     def __init__(self) -> None:
-        self._messages: dict[tuple[OfficeId, OfficeId], list[HeardMessage]] = {}
+        self._messages: defaultdict[tuple[OfficeId, OfficeId], list[HeardMessage]] = defaultdict(list)
         self.stopped_at: dict[OfficeId, Micros] = {}
         """Since when each office that is down has received nothing."""
 
@@ -52,20 +55,21 @@ class LastHeard:
         start_number: int,
     ) -> None:
         """A message left. NEVER: it will not arrive."""
-        for receiver, arrival in zip(receivers, arrivals):  # noqa: B905 - a keyword makes the call twice as slow
+        for place, arrival in enumerate(arrivals):
             if arrival != NEVER:
-                messages = self._messages.setdefault((sender, receiver), [])
+                receiver = receivers[place]
+                messages = self._messages[sender, receiver]
                 messages.append(HeardMessage(arrival, records, start_number))
                 if len(messages) >= _TIDY_AT:
                     # Only the best one matters, and the best one from before the receiver stopped.
                     down_at = self.stopped_at.get(receiver, now)
                     best = (self.latest(moment, sender, receiver) for moment in dict.fromkeys((down_at, now)))
-                    messages[:] = [*filter(None, best), *(message for message in messages if message.arrival > now)]
+                    messages[:] = [*filter(None, best), *[message for message in messages if message.arrival > now]]
 
     def latest(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> HeardMessage | None:
         """The message with the highest record count that the receiver has from the sender; of equals, the newest."""
-        arrived = (message for message in self._messages.get((sender, receiver), ()) if message.arrival <= now)
-        return max(arrived, key=lambda message: (message.records, message.start_number), default=None)
+        arrived = [message for message in self._messages.get((sender, receiver), ()) if message.arrival <= now]
+        return max(arrived, key=_RANK, default=None)
 
     def forget(self, now: Micros, receiver: OfficeId, *, is_file_lost: bool) -> None:
         """An office starts. It lacks what arrived while it was down, and everything if its disk lost the file."""
@@ -77,7 +81,9 @@ class LastHeard:
 
     def forget_sender(self, sender: OfficeId) -> None:
         """The sender has a new key and store, so its earlier messages prove nothing."""
-        self._messages = {link: messages for link, messages in self._messages.items() if link[0] != sender}
+        for (speaker, _), messages in self._messages.items():
+            if speaker == sender:
+                messages.clear()
 
     def lose(self, now: Micros, is_open: Callable[[OfficeId, OfficeId], bool]) -> None:
         """Drop the messages in flight on closed links."""

@@ -209,7 +209,8 @@ class Recovery:
             """The peer receives the question. That of a voter states its record count, like every frame."""
             assert peer.office is not None
             if records is not None and is_running():
-                self._note_sent(then, me, (peer.office_id,), (then,), records, start_number)
+                self._longest_sent[me] = max(self._longest_sent[me], records)
+                self._queries.heard.sent(then, me, (peer.office_id,), (then,), records, start_number)
             return peer.office.height, self._queries.heard.latest(then, me, peer.office_id)
 
         def answered(
@@ -334,25 +335,14 @@ class Recovery:
 
     def sent(self, now: Micros, host: OfficeHost, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]) -> None:
         """A message left an office. Messages from quarantine depend on no record."""
-        found = self._found[host.office_id]
-        if found.may_promise:
+        me = host.office_id
+        if self._found[me].may_promise:
             records = len(host.disk.durable)
-            if records > self._longest_sent[host.office_id]:
-                self._wake(now, host.office_id)
-            self._note_sent(now, host.office_id, receivers, arrivals, records, host.start_number)
-
-    def _note_sent(
-        self,
-        now: Micros,
-        me: OfficeId,
-        receivers: Sequence[OfficeId],
-        arrivals: Sequence[Micros],
-        records: int,
-        start: int,
-    ) -> None:
-        if records > self._longest_sent[me] and any(arrival != NEVER for arrival in arrivals):
-            self._longest_sent[me] = records
-        self._queries.heard.sent(now, me, receivers, arrivals, records, start)
+            if records > self._longest_sent[me]:
+                self._wake(now, me)
+                if arrivals.count(NEVER) < len(arrivals):
+                    self._longest_sent[me] = records
+            self._queries.heard.sent(now, me, receivers, arrivals, records, host.start_number)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on closed lines are lost."""

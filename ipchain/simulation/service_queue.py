@@ -43,7 +43,9 @@ class ServiceQueue:
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Deliver the message after those before it, and after its own processing time."""
-        self._free_at = max(now, self._free_at) + self._processing_us + self._extra_us
+        if self._free_at < now:  # noqa: PLR1730 - `max` is a slow call
+            self._free_at = now
+        self._free_at += self._processing_us + self._extra_us
         self._held += self._extra_us > 0
         self._scheduler.put(self._free_at, self._inside, sender, message)
         return NOTHING

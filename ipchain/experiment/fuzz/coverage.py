@@ -5,6 +5,7 @@ round, or two events close together.
 """
 
 from collections.abc import Callable, Iterable, Mapping
+from itertools import chain
 from typing import Any, Final
 
 from ipchain.consensus.authority import refusals as of_authority
@@ -37,7 +38,9 @@ from ipchain.trace import (
 )
 
 Record = tuple[Micros, Event]
-Probe = Callable[[Iterable[Record]], bool]
+Found = Callable[[Iterable[Record]], bool]
+Probe = tuple[tuple[type[Event], ...], Found]
+"""The kinds of event that show a situation, and the test of their records."""
 
 FAR_BEHIND: Final = 5
 """A lag, in blocks, at which an office catches up from a peer's ledger."""
@@ -45,16 +48,20 @@ FAR_BEHIND: Final = 5
 MEMBERSHIP: Final = frozenset(("admit-office", "expel-office"))
 
 
+def _among(*kinds: type[Event]) -> Callable[[Found], Probe]:
+    return lambda found: (kinds, found)
+
+
 def _an(family: type[Event], /, **fields: object) -> Probe:
     """One event of this kind with these fields."""
 
     def found(records: Iterable[Record]) -> bool:
-        return any(
-            type(event) is family and all(getattr(event, name) == value for name, value in fields.items())
-            for _, event in records
-        )
+        events = [event for _, event in records]
+        for name, value in fields.items():
+            events = [event for event in events if getattr(event, name) == value]
+        return bool(events)
 
-    return found
+    return (family,), found
 
 
 def _survives(bound: str, again: str) -> Probe:
@@ -72,7 +79,7 @@ def _survives(bound: str, again: str) -> Probe:
                 seen.setdefault(value, event.round)
         return False
 
-    return found
+    return (VoteCast,), found
 
 
 def _divided(phase: str) -> Probe:
@@ -86,9 +93,10 @@ def _divided(phase: str) -> Probe:
             if type(event) is VoteCast and event.phase == phase
         )
 
-    return found
+    return (VoteCast,), found
 
 
+@_among(VoteCast)
 def _held_back_by_a_lock(records: Iterable[Record]) -> bool:
     """An office that is locked on a value votes nil while another office votes for a different value."""
     bound: dict[tuple[OfficeId, int], str] = {}
@@ -107,6 +115,7 @@ def _held_back_by_a_lock(records: Iterable[Record]) -> bool:
     return any(wanted.get(question, set()) - locks for question, locks in refused.items())
 
 
+@_among(RoundEntered, VoteCast)
 def _left_before_it_began(records: Iterable[Record]) -> bool:
     """An office asks for a view and, before it has entered any, for a later one."""
     asked: set[OfficeId] = set()
@@ -120,6 +129,7 @@ def _left_before_it_began(records: Iterable[Record]) -> bool:
     return False
 
 
+@_among(NodeProposed)
 def _branches(records: Iterable[Record]) -> bool:
     """Two nodes have the same parent, so at most one can become final."""
     child: dict[str, str] = {}
@@ -128,6 +138,7 @@ def _branches(records: Iterable[Record]) -> bool:
     )
 
 
+@_among(BlockCommitted)
 def _caught_up(records: Iterable[Record]) -> bool:
     highest = 0
     for _, event in records:
@@ -138,14 +149,17 @@ def _caught_up(records: Iterable[Record]) -> bool:
     return False
 
 
+@_among(OfficeStarted)
 def _restarted_with_blocks(records: Iterable[Record]) -> bool:
     return any(type(event) is OfficeStarted and event.again and event.height > 0 for _, event in records)
 
 
+@_among(OfficeStopped)
 def _lost_unsynced(records: Iterable[Record]) -> bool:
     return any(type(event) is OfficeStopped and event.unsynced > 0 for _, event in records)
 
 
+@_among(DecisionEnacted, OfficeStopped)
 def _stopped_as_members_changed(records: Iterable[Record]) -> bool:
     changed_at: Micros | None = None
     for now, event in records:
@@ -156,6 +170,7 @@ def _stopped_as_members_changed(records: Iterable[Record]) -> bool:
     return False
 
 
+@_among(BlockCommitted)
 def _empty_block(records: Iterable[Record]) -> bool:
     return any(type(event) is BlockCommitted and not event.entries for _, event in records)
 
@@ -220,8 +235,14 @@ PROBES: Final[Mapping[str, Mapping[str, Probe]]] = {
 
 
 def situations_reached(model: str, records: Iterable[Record]) -> tuple[str, ...]:
-    """The listed situations that occurred. `records` is iterated several times."""
-    return tuple(name for name, found in PROBES.get(model, {}).items() if found(records))
+    """The listed situations that occurred."""
+    probes = PROBES.get(model, {})
+    chosen: dict[tuple[type[Event], ...], list[Record]] = {kinds: [] for kinds, _ in probes.values()}
+    lists = {kind: [chosen[kinds] for kinds in chosen if kind in kinds] for kind in chain.from_iterable(chosen)}
+    for record in records:
+        for one in lists.get(type(record[1]), ()):
+            one.append(record)
+    return tuple(name for name, (kinds, found) in probes.items() if found(chosen[kinds]))
 
 
 # ---- pairs of state and event -------------------------------------------------------------------
