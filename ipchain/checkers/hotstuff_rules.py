@@ -77,10 +77,10 @@ class HotStuffOrder:
 class _Node:
     """A proposal in the tree. `voters` are those seen so far, or None once the node is certified.
 
-    `members` vote in its epoch, and `quorum` of them are enough.
+    `members` vote in its epoch, and `quorum` of them are enough. A vote for it locks the voter on `locks` (H-I3).
     """
 
-    __slots__ = ("batch", "certified_parent", "height", "members", "parent", "quorum", "view", "voters")
+    __slots__ = ("batch", "certified_parent", "height", "locks", "members", "parent", "quorum", "view", "voters")
 
     def __init__(
         self,
@@ -99,6 +99,7 @@ class _Node:
         self.parent = parent
         self.certified_parent = certified_parent
         self.voters: set[OfficeId] | None = set()
+        self.locks: _Node | None = None
 
     def extends(self, other: "_Node") -> bool:
         """True when the other lies on this branch, or below where an epoch began."""
@@ -111,13 +112,13 @@ class _Node:
 class _Voter:
     """One office's votes and lock so far."""
 
-    __slots__ = ("gave_up", "locked", "voted", "voted_for")
+    __slots__ = ("latest", "lock", "voted_for")
 
     def __init__(self) -> None:
-        self.voted = 0
-        self.voted_for = ""
-        self.gave_up = 0
-        self.locked: _Node | None = None
+        self.latest = 0
+        """The last view in which it voted or timed out."""
+        self.voted_for: _Node | None = None
+        self.lock: _Node | None = None
 
 
 class HotStuffRules:
@@ -190,6 +191,8 @@ class HotStuffRules:
         if not self._is_open(view, event, parent.quorum):
             self._violation(now, "hotstuff.view-not-proven", event, view=view)
         node = _Node(view, event.height, event.batch, parent, event.certified, parent.members)
+        if self._chain == 3:
+            node.locks = parent.parent
         self._nodes[event.node, view] = node
 
     def _parent_of(self, event: NodeProposed) -> _Node | None:
@@ -227,30 +230,28 @@ class HotStuffRules:
     def _voted(self, now: Micros, event: VoteCast) -> None:
         view, voter = event.round, self._voters[event.office]
         if event.phase == "timeout":
-            voter.gave_up = max(voter.gave_up, view)
+            voter.latest = max(voter.latest, view)
             self._timed_out.setdefault(view, {})[event.office] = int(event.choice)
             return
         self.tally.checks += 1
-        if view == voter.voted and event.choice == voter.voted_for:
-            return  # resent after a crash
         node = self._nodes.get((event.choice, view))
         if node is None:
             self._violation(now, "hotstuff.unknown-node", event, view=view)
             return
-        if view <= voter.voted or view <= voter.gave_up:
-            self._violation(now, "hotstuff.vote-goes-back", event, view=view, later=max(voter.voted, voter.gave_up))
-        voter.voted, voter.voted_for = view, event.choice
-        locked = voter.locked
-        if self._chain == 3:
-            if locked is not None and not (node.certified_parent > locked.view or node.extends(locked)):
-                self._violation(now, "hotstuff.against-the-lock", event, view=view, lock=locked.view)
-            # The node certifies its parent, and locks each voter on the node below that (H-I3).
-            lock = node.parent.parent if node.parent else None
-            if lock is not None and (locked is None or lock.view > locked.view):
-                voter.locked = lock
-        if node.voters is not None and event.office in node.members:
-            node.voters.add(event.office)
-            if len(node.voters) >= node.quorum:
+        if view <= voter.latest:
+            if node is not voter.voted_for:  # otherwise resent after a crash
+                self._violation(now, "hotstuff.vote-goes-back", event, view=view, later=voter.latest)
+            return
+        voter.latest, voter.voted_for = view, node
+        lock, locks = voter.lock, node.locks
+        if lock is not None and node.certified_parent <= lock.view and not node.extends(lock):
+            self._violation(now, "hotstuff.against-the-lock", event, view=view, lock=lock.view)
+        if locks is not None and (lock is None or locks.view > lock.view):
+            voter.lock = locks
+        voters = node.voters
+        if voters is not None and event.office in node.members:
+            voters.add(event.office)
+            if len(voters) >= node.quorum:
                 node.voters = None
                 self._has_certificate(now, event, node)
 

@@ -74,8 +74,8 @@ def _newest_first(honest):
     """Of several nodes that get final together, the newest is committed first."""
 
     def commit_ready(self, now, out):
-        if self._final is not None and self.unexecuted is None:
-            height, end, certificate = self._final
+        if self.final is not None and self.unexecuted is None:
+            height, end, certificate = self.final
             chain = end.proposals()
             place = height - chain[0].node.height if chain else 0
             if place > 0:

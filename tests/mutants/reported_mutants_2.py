@@ -122,7 +122,7 @@ REPORTED_2 = tuple(_reported(number, *row) for number, row in enumerate((
      edited(Chaining.learn, "certificate.view <= replica.high.view", "certificate.view == replica.high.view")),
     ("hotstuff", "relab/hotstuff/pull/284", "the parent of a proposal need not be the node that it certifies",
      together(edited(proposal_refusal, "justify.node != node.parent or ", ""),
-              edited(Voting._join, " or message.justify.view != parent.view", ""))),
+              edited(Voting._join, " or justify.view != parent.view", ""))),
     ("hotstuff", "meterio/meter-pov/issues/14", "the signatures in a timeout certificate are not verified",
      edited(timeout_certificate_holds, "verifier.verify(", "True or verifier.verify(")),
     ("hotstuff", "tari-project/tari-ootle/pull/2638", "a timeout does not count if its certificate is behind",

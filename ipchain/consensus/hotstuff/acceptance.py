@@ -9,7 +9,7 @@ from ipchain.consensus.block_timing import has_begun
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff.certificates import is_number
 from ipchain.consensus.hotstuff.committee import Committee
-from ipchain.consensus.hotstuff.messages import LARGEST, Proposal
+from ipchain.consensus.hotstuff.messages import Proposal
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros
 
@@ -19,18 +19,7 @@ def is_body_of(batch: Batch, digest: Digest, committee: Committee) -> bool:
     return batch.proposer in committee.seat_of and is_number(batch.proposed_at) and batch.digest == digest
 
 
-def is_well_formed(message: Proposal) -> bool:
-    """True if all numbers and digests can be encoded, so that the node can be hashed."""
-    node = message.node
-    return (
-        0 <= node.epoch <= LARGEST
-        and 1 <= node.height <= LARGEST
-        and 1 <= node.view <= LARGEST
-        and len(node.parent) == len(node.batch) == 32
-    )
-
-
-def proposal_refusal(message: Proposal, *, now: Micros, committee: Committee, block_size: int) -> str | None:
+def proposal_refusal(message: Proposal, now: Micros, committee: Committee, block_size: int) -> str | None:
     """Return the reason to reject a well-formed proposal of this epoch, or None."""
     node, justify, timeouts, batch = message.node, message.justify, message.timeouts, message.batch
     if justify.node != node.parent or justify.view >= node.view:

@@ -34,7 +34,7 @@ def is_ahead(claim: Status, replica: Replica) -> bool:
 
 def lacks_nodes(replica: Replica) -> bool:
     """True when a quorum voted for a node that is not here: every honest one of them can give it."""
-    return replica.tree.find(replica.high.node) is None
+    return replica.high.node not in replica.tree.nodes
 
 
 class CatchUpSession:
@@ -89,7 +89,7 @@ class CatchUpSession:
         after = replica.committee.leader_of(replica.committee.last_of_window(replica.view) + 1)
         out.extend(Send(member, question) for member in (replica.leader, after) if member != replica.me)
 
-    def handled_idle_status(self, sender: OfficeId, message: Status) -> bool:
+    def absorbs(self, sender: OfficeId, message: Status) -> bool:
         """Handle the common status of a peer that is level with this office and needs nothing. True if it was one."""
         replica = self._replica
         if (
@@ -156,9 +156,9 @@ class CatchUpSession:
                 self.fetch(now, member, out)
                 return
 
-    def took_proposal(self, sender: OfficeId, message: Proposal) -> None:
-        """Note a proposal, which may answer the open request."""
-        if sender == self.asked and message.node.height == self._reached + 1:
+    def took_proposal(self, message: Proposal) -> None:
+        """Note a proposal from the member that was asked, which may answer the request."""
+        if message.node.height == self._reached + 1:
             self._reached += 1
 
     def on_progress(self, now: Micros, out: list[Effect]) -> None:
@@ -187,7 +187,7 @@ class CatchUpSession:
         beyond = message.first + PAGE
         if beyond <= history.height:
             return
-        end = replica.tree.find(replica.high.node)
+        end = replica.tree.nodes.get(replica.high.node)
         if end is not None:
             heights = range(message.first, beyond)
             out.extend(Send(sender, proposal) for proposal in end.proposals() if proposal.node.height in heights)

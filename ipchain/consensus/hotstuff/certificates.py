@@ -6,7 +6,7 @@ check the structure first, so malformed input cannot make them raise.
 Not here: the effects of a certificate (`chaining`, `pacemaker`).
 """
 
-from collections.abc import Sequence
+from functools import lru_cache
 from typing import Final
 
 from ipchain.consensus.hotstuff.committee import Committee, committee_name
@@ -31,16 +31,14 @@ def quorum_certificate_holds(
     certificate: QuorumCertificate, membership: Membership, committee: Digest, verifier: Verifier
 ) -> bool:
     """True when distinct members, a quorum of them, voted for this node. `committee` is their name in votes."""
-    if not (is_number(certificate.view) and len(certificate.node) == 32):
-        return False
+    view, signers = certificate.view, tuple(certificate.signers)
     return (
-        _are_quorum(certificate.signers, membership)
-        and len(certificate.signatures) == len(certificate.signers)
+        0 <= view <= LARGEST
+        and len(certificate.node) == 32
+        and len(certificate.signatures) == len(signers)
+        and _are_quorum(signers, membership)
         and not verifier.forged(
-            PURPOSE,
-            vote_statement(committee, certificate.view, certificate.node),
-            certificate.signers,
-            certificate.signatures,
+            PURPOSE, vote_statement(committee, view, certificate.node), signers, certificate.signatures
         )
     )
 
@@ -54,7 +52,7 @@ def timeout_certificate_holds(certificate: TimeoutCertificate, committee: Commit
     if not (is_number(view) and all(map(is_number, certified))):
         return False
     return (
-        _are_quorum(certificate.signers, committee.membership)
+        _are_quorum(tuple(certificate.signers), committee.membership)
         and len(certificate.signers) == len(certified) == len(certificate.signatures)
         and certificate.high.view == max(certified)
         and all(
@@ -69,7 +67,7 @@ def verify_commit_proof(
 ) -> bool:
     """True when these members made exactly this batch final at this height."""
     nodes, certificate = proof.nodes, proof.certificate
-    if proof.chain not in {2, 3} or len(nodes) < proof.chain or not all(map(_is_node, nodes)):
+    if proof.chain not in {2, 3} or len(nodes) < proof.chain or not all(node.is_well_formed for node in nodes):
         return False
     end = nodes[-1]
     return (
@@ -92,16 +90,8 @@ def _follows(parent: Node, child: Node) -> bool:
     )
 
 
-def _is_node(node: Node) -> bool:
-    return (
-        is_number(node.epoch)
-        and is_number(node.height)
-        and is_number(node.view)
-        and len(node.parent) == len(node.batch) == 32
-    )
-
-
-def _are_quorum(signers: Sequence[OfficeId], membership: Membership) -> bool:
+@lru_cache(maxsize=16)  # all offices check the signers of one certificate at about the same time
+def _are_quorum(signers: tuple[OfficeId, ...], membership: Membership) -> bool:
     """True if these are a quorum of members, in ascending order and without duplicates."""
     return len(signers) >= byzantine_quorum(len(membership.offices)) and membership.are_distinct(signers)
 

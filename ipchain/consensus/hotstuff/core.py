@@ -50,6 +50,7 @@ class HotStuffCore:
     """One office's replica. It resumes from the recovered records and the ledger."""
 
     __slots__ = (
+        "_absorbers",
         "_asked_at",
         "_catch_up",
         "_chaining",
@@ -70,8 +71,13 @@ class HotStuffCore:
         self._catch_up = CatchUpSession(replica, self._chaining, self._voting, self._pacemaker)
         self._view_timer_runs = False
         self._asked_at: Micros | None = None
+        self._absorbers: dict[type, Callable[..., bool]] = {
+            Vote: self._voting.collector.absorbs,
+            Status: self._catch_up.absorbs,
+        }
+        """They see a message first, and return True if it needs no handler and has no effects."""
         self._handlers: dict[type, Callable[..., None]] = {
-            Proposal: self._on_proposal,
+            Proposal: self._voting.on_proposal,
             Vote: self._voting.on_vote,
             Timeout: self._pacemaker.on_timeout,
             QuorumCertificate: self._on_certificate,
@@ -84,35 +90,45 @@ class HotStuffCore:
     # ---- the four inputs ------------------------------------------------------------------------
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        """Handle a message. Most votes take the `fast_path` instead."""
-        if type(message) is Status and self._catch_up.handled_idle_status(sender, message):
-            return NOTHING
-        replica = self._replica
-        if replica.halted:
+        """Handle a message. Most votes and statuses take the `fast_path` instead."""
+        replica, kind = self._replica, type(message)
+        if replica.halted or (kind in self._absorbers and self._absorbers[kind](sender, message)):
             return NOTHING
         out: list[Effect] = []
-        if self._chaining.check_epoch(now, out):
-            self._begin_epoch()
-        handler = self._handlers.get(type(message))
+        if self._chaining.unexecuted is not None:
+            self._check_epoch(now, out)
+        handler = self._handlers.get(kind)
         if handler is None:
             replica.refuse(sender, message, refusals.UNKNOWN_KIND, out)
-        elif sender not in (replica.committee.everyone if type(message) in REPAIR else replica.committee.seat_of):
-            replica.refuse(sender, message, refusals.STRANGER, out)
-        else:
+        elif sender in replica.committee.seat_of or (kind in REPAIR and sender in replica.committee.everyone):
             handler(now, sender, message, out)
+            if self._catch_up.asked == sender and type(message) is Proposal:
+                self._catch_up.took_proposal(message)
             self._settle(now, out)
+        else:
+            replica.refuse(sender, message, refusals.STRANGER, out)
         return out or NOTHING
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """Count votes directly: only one vote per proposal completes the quorum."""
-        return self._voting.collector.fast_path(fallback)
+        """Absorb messages directly: one vote per proposal completes the quorum, and few statuses are news."""
+        absorbers = self._absorbers
+
+        def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+            absorbs = absorbers.get(type(message))
+            return NOTHING if absorbs is not None and absorbs(sender, message) else fallback(now, sender, message)
+
+        return receive
 
     def request(self, now: Micros) -> Sequence[Effect]:
         """Handle new entries or new members: propose, or start the view timer."""
         replica = self._replica
-        if replica.halted or (self._view_timer_runs and not replica.leads and not self._chaining.members_changed()):
+        if replica.halted:
             return NOTHING
-        return self._settled(now, [])
+        out: list[Effect] = []
+        is_new_epoch = self._check_epoch(now, out)
+        if is_new_epoch or not self._view_timer_runs or (replica.leads and not self._voting.collector.leader_waits):
+            self._settle(now, out)
+        return out or NOTHING
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Start. After a restart, resend the last messages and ask for missed decisions."""
@@ -127,7 +143,8 @@ class HotStuffCore:
             self._pacemaker.resend(out)
             self._voting.vote_again(out)
             self._catch_up.ask(now, out)
-        return self._settled(now, out)
+        self._settle(now, out)
+        return out
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle an expired timer."""
@@ -149,7 +166,10 @@ class HotStuffCore:
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(now, out)
-        return self._settled(now, out)
+        if self._chaining.unexecuted is not None:
+            self._check_epoch(now, out)
+        self._settle(now, out)
+        return out or NOTHING
 
     @property
     def status(self) -> CoreStatus:
@@ -160,12 +180,6 @@ class HotStuffCore:
         if self._pacemaker.has_given_up:
             return CoreStatus("waiting", replica.view, None, replica.executed)
         return CoreStatus("leader" if replica.leads else "replica", replica.view, replica.leader, replica.executed)
-
-    def _on_proposal(self, now: Micros, sender: OfficeId, message: Proposal, out: list[Effect]) -> None:
-        """Handle the leader's proposal, or an old one during catch-up."""
-        self._voting.on_proposal(now, sender, message, out)
-        if self._catch_up.asked is not None:
-            self._catch_up.took_proposal(sender, message)
 
     # ---- certificates that travel alone ----------------------------------------------------------
 
@@ -189,43 +203,65 @@ class HotStuffCore:
 
     # ---- after an input --------------------------------------------------------------------------
 
-    def _begin_epoch(self) -> None:
+    def _check_epoch(self, now: Micros, out: list[Effect]) -> bool:
+        """Begin a new epoch if the last decision, now executed, has changed the members or their keys. True if so."""
+        self._chaining.unexecuted = None
+        replica = self._replica
+        roster = replica.seat.roster
+        if roster.newest is replica.committee.membership and not (
+            roster.is_renewed_after(replica.executed) and roster.epoch_at(replica.executed) != replica.committee.epoch
+        ):
+            return False
+        self._chaining.end_epoch(now, out)
         self._pacemaker.begin_epoch()
         self._voting.collector.close()
-
-    def _settled(self, now: Micros, out: list[Effect]) -> Sequence[Effect]:
-        if self._chaining.check_epoch(now, out):
-            self._begin_epoch()
-        self._settle(now, out)
-        return out or NOTHING
+        return True
 
     def _settle(self, now: Micros, out: list[Effect]) -> None:
         """Do everything that the last input has made possible."""
         replica, chaining, catch_up = self._replica, self._chaining, self._catch_up
         if catch_up.early:
             catch_up.commit_ready(now, out)
-        chaining.commit_ready(now, out)
-        more = True
-        while more and replica.leads and not replica.halted and self._voting.propose(now, out):
-            # A sole member needs no votes, and continues as soon as it has executed its decision.
+            if replica.halted:
+                drop_effects_after_halt(out, TIMERS)
+                return
+        if chaining.final is not None:
             chaining.commit_ready(now, out)
-            more = chaining.unexecuted is None
-        alone = not more and replica.safety.is_free(replica.view)
-        if replica.halted:
-            drop_effects_after_halt(out, TIMERS)
-            return
+        may_propose = replica.leads and self._lead(now, out)
         if self._voting.unannounced or self._pacemaker.unannounced:
             self._voting.tell(out)
         if replica.wants_help_of is not None:
             member, replica.wants_help_of = replica.wants_help_of, None
             if catch_up.asked is None and lacks_nodes(replica):
                 catch_up.fetch(now, member, out)
-        if chaining.unexecuted is not None and (alone or chaining.has_more or (catch_up.early and catch_up.has_more)):
-            out.append(SetTimer(timing.GO_ON, 0))
+        goes_on = may_propose or chaining.final is not None or (catch_up.early and catch_up.has_more)
+        if goes_on:
+            out.append(SetTimer(timing.GO_ON, 0))  # as soon as the office has executed this input's decision
         if catch_up.asked is not None:
             catch_up.on_progress(now, out)
-        if not self._view_timer_runs or self._pacemaker.has_given_up:
+        if not self._view_timer_runs or replica.safety.gave_up >= replica.view:
             self._watch_progress(now, out)
+        self._voting.collector.leader_waits = replica.leads and not goes_on and self._waits_for_votes()
+
+    def _waits_for_votes(self) -> bool:
+        """True if this view's proposal lacks votes, and no timeout, catch-up or renewed key needs a further step."""
+        replica, collector = self._replica, self._voting.collector
+        return (
+            collector.is_open
+            and collector.view == replica.view > replica.safety.gave_up
+            and self._catch_up.asked is None
+            and not replica.seat.roster.is_renewed_after(replica.executed)
+        )
+
+    def _lead(self, now: Micros, out: list[Effect]) -> bool:
+        """Propose. A sole member needs no votes, and continues up to a decision; True if it could go further."""
+        replica, chaining = self._replica, self._chaining
+        while self._voting.propose(now, out):
+            if chaining.final is not None:
+                chaining.commit_ready(now, out)
+            if chaining.unexecuted is not None:
+                return replica.safety.is_free(replica.view)
+        return False
 
     # ---- progress -------------------------------------------------------------------------------
 

@@ -43,6 +43,16 @@ class Node(Struct, frozen=True, array_like=True, dict=True, tag=180):
         """The digest of the node. It covers every ancestor."""
         return digest_of(self)
 
+    @cached_field
+    def is_well_formed(self) -> bool:
+        """True if a leader can have proposed it. Otherwise it may not even have a name."""
+        return (
+            0 <= self.epoch <= LARGEST
+            and 1 <= self.height <= LARGEST
+            and 1 <= self.view <= LARGEST
+            and len(self.parent) == len(self.batch) == 32
+        )
+
 
 # ---- certificates: a quorum of signatures -------------------------------------------------------
 # Signers are distinct and sorted by code; `signatures` has the same order.

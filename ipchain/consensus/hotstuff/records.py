@@ -10,6 +10,7 @@ Source: HotStuff paper, section 4.2, which assumes that memory survives.
 Not here: deleting old records; `recovery` skips obsolete ones.
 """
 
+from functools import lru_cache
 from typing import Annotated
 
 from msgspec import Meta, Struct
@@ -59,10 +60,14 @@ def promise_of(record: Record) -> Promise[int] | None:
     """What a record binds its office to, for the safety kernel; None where it is none of these."""
     if type(record) is Accepted:
         node = record.proposal.node
-        statement = vote_statement(record.committee, node.view, node.name)
-        return Promise(voting_term(node.view), (Statement(VOTE, WHOLE_TERM, statement),))
+        return _promise_of_vote(record.committee, node.view, node.name)
     if type(record) is GaveUp:
         timeout = record.timeout
         statement = timeout_statement(record.committee, timeout.view, timeout.high.view)
         return Promise(leaving_term(timeout.view), (Statement(TIMEOUT, WHOLE_TERM, statement),))
     return None
+
+
+@lru_cache(maxsize=16)  # the same for all voters
+def _promise_of_vote(committee: Digest, view: int, node: Digest) -> Promise[int]:
+    return Promise(voting_term(view), (Statement(VOTE, WHOLE_TERM, vote_statement(committee, view, node)),))

@@ -74,7 +74,7 @@ def _restore_proposal(replica: Replica, chaining: Chaining, proposal: Proposal) 
         replica.high = proposal.justify
     if proposal.node.view > replica.view:
         replica.restore_view(proposal.node.view, proposal.entry_certificate)
-    parent = replica.tree.find(proposal.node.parent)
+    parent = replica.tree.nodes.get(proposal.node.parent)
     if parent is not None:
         chaining.grow(proposal, parent)
     elif proposal.node.height > replica.executed:

@@ -8,14 +8,14 @@ Not here: which node may get a vote (`rules`).
 
 from ipchain.consensus.core import Effect, Observe
 from ipchain.consensus.hotstuff.committee import Committee
-from ipchain.consensus.hotstuff.messages import Proposal, QuorumCertificate, Timeout, TimeoutCertificate
+from ipchain.consensus.hotstuff.messages import Proposal, QuorumCertificate, Timeout, TimeoutCertificate, Vote
 from ipchain.consensus.hotstuff.records import Accepted, GaveUp, leaving_term, promise_of, voting_term
 from ipchain.consensus.hotstuff.statements import PURPOSE, TIMEOUT, VOTE, timeout_statement, vote_statement
 from ipchain.consensus.hotstuff.tree import Lock
 from ipchain.consensus.safety_kernel import WHOLE_TERM, SafetyKernel
 from ipchain.encoding import hexadecimal
 from ipchain.identity.keys import Signer
-from ipchain.names import Digest, Signature
+from ipchain.names import Digest
 from ipchain.trace import NodeProposed, VoteCast
 
 
@@ -46,9 +46,10 @@ class SafetyRecord:
         if view > self.lock.view:
             self.lock = Lock(view, node)
 
-    def sign_vote(self, committee: Committee, view: int, node: Digest) -> Signature:
+    def sign_vote(self, committee: Committee, view: int, node: Digest) -> Vote:
         """Sign a vote. It may be sent only after `bind` has persisted it."""
-        return self._kernel.sign(voting_term(view), VOTE, WHOLE_TERM, vote_statement(committee.name, view, node))
+        signature = self._kernel.sign(voting_term(view), VOTE, WHOLE_TERM, vote_statement(committee.name, view, node))
+        return Vote(committee.epoch, view, node, signature)
 
     def bind(self, committee: Committee, proposal: Proposal, out: list[Effect]) -> None:
         """Vote for this node and no other in its view: durable before everything later in `out`."""

@@ -8,16 +8,14 @@ Bounded: one vote of each member for one proposal.
 Not here: what a certificate leads to (`chaining`).
 """
 
-from collections.abc import Sequence
 from itertools import compress
 from typing import Final
 
-from ipchain.consensus.core import NOTHING, Effect, Message, Receive
 from ipchain.consensus.hotstuff.committee import Committee
 from ipchain.consensus.hotstuff.messages import QuorumCertificate, Vote
 from ipchain.consensus.hotstuff.statements import PURPOSE
 from ipchain.identity.keys import Verifier
-from ipchain.names import Digest, Micros, OfficeId, Signature
+from ipchain.names import Digest, OfficeId, Signature
 
 INVALID_NODE: Final = Digest(b"")
 """Marks a vote with an invalid signature. It matches no node, and blocks a second vote of that member."""
@@ -26,7 +24,7 @@ INVALID_NODE: Final = Digest(b"")
 class VoteCollector:
     """The votes for `node` in `view`. The proposer's own is the signature of its proposal."""
 
-    __slots__ = ("_committee", "count", "node", "quorum", "view", "votes")
+    __slots__ = ("_committee", "count", "leader_waits", "node", "quorum", "view", "votes")
 
     def __init__(self) -> None:
         self.view = -1
@@ -34,6 +32,8 @@ class VoteCollector:
         self.count = 0
         self.quorum = 0
         self.votes: list[Vote | None] = []
+        self.leader_waits = False
+        """Set by `core` while the leader can only wait for votes. Then late votes and new entries need no step."""
 
     def open(self, committee: Committee, own_seat: int, own: Vote) -> None:
         """Begin to collect votes for a proposal that just left."""
@@ -47,6 +47,7 @@ class VoteCollector:
     def close(self) -> None:
         """The certificate is made, or the view is over: later votes change nothing."""
         self.quorum = 0
+        self.leader_waits = False
 
     @property
     def is_open(self) -> bool:
@@ -58,9 +59,10 @@ class VoteCollector:
     ) -> tuple[QuorumCertificate | None, tuple[OfficeId, ...]]:
         """Return the certificate if enough votes are valid, and the members whose invalid votes were discarded."""
         committee = self._committee
-        places = [vote is not None and vote.node == self.node for vote in self.votes]
-        signers = tuple(compress(committee.offices, places))
-        signatures = tuple(vote.signature for vote in compress(self.votes, places) if vote)
+        node = self.node
+        by_seat = [vote if vote is not None and vote.node == node else None for vote in self.votes]
+        signers = tuple(compress(committee.offices, by_seat))
+        signatures = tuple(vote.signature for vote in filter(None, by_seat))
         wrong = verifier.forged(PURPOSE, statement, signers, signatures)
         if not wrong:
             return QuorumCertificate(committee.epoch, self.view, self.node, signers, signatures), ()
@@ -70,19 +72,28 @@ class VoteCollector:
         self.count -= len(liars)
         return None, liars
 
-    def fast_path(self, fallback: Receive) -> Receive:
-        """Return a handler that counts votes below the quorum and passes all other messages to `fallback`."""
+    def absorbs(self, sender: OfficeId, vote: Vote) -> bool:
+        """Count a vote below the quorum, or ignore a late one. Returns False for all others.
 
-        def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-            if type(message) is Vote and message.node == self.node and message.view == self.view:
-                if not self.quorum:
-                    return NOTHING
-                seat = self._committee.seat_of.get(sender)
-                count = self.count + 1
-                if count != self.quorum and seat is not None and self.votes[seat] is None:
-                    self.count = count
-                    self.votes[seat] = message
-                    return NOTHING
-            return fallback(now, sender, message)
+        A late vote for the last proposal is no mistake, even if that proposal's epoch has ended meanwhile.
+        """
+        if vote.view != self.view or vote.node != self.node:
+            return self.leader_waits and self._is_for_earlier_view(sender, vote)
+        if not self.quorum:
+            return True
+        seat = self._committee.seat_of.get(sender)
+        if self.count + 1 == self.quorum or seat is None or self.votes[seat] is not None:
+            return False
+        self.count += 1
+        self.votes[seat] = vote
+        return True
 
-        return receive
+    def _is_for_earlier_view(self, sender: OfficeId, vote: Vote) -> bool:
+        """True for a member's well-formed vote in an earlier view of this epoch."""
+        committee = self._committee
+        return (
+            0 <= vote.view < self.view
+            and vote.epoch == committee.epoch
+            and len(vote.node) == 32
+            and sender in committee.seat_of
+        )

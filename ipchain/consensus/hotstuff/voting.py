@@ -10,7 +10,7 @@ Not here: the voting rule (`rules`), and the effects of certificates (`chaining`
 from ipchain.consensus.block_timing import BlockPacer, is_recent
 from ipchain.consensus.core import Broadcast, Effect, Observe, Send
 from ipchain.consensus.hotstuff import refusals
-from ipchain.consensus.hotstuff.acceptance import is_well_formed, proposal_refusal
+from ipchain.consensus.hotstuff.acceptance import proposal_refusal
 from ipchain.consensus.hotstuff.certificates import is_number
 from ipchain.consensus.hotstuff.chaining import Chaining
 from ipchain.consensus.hotstuff.messages import Node, Proposal, Vote
@@ -46,7 +46,7 @@ class Voting:
         replica = self._replica
         if not (replica.leads and replica.safety.is_free(replica.view)):
             return False
-        parent = replica.tree.find(replica.high.node)
+        parent = replica.tree.nodes.get(replica.high.node)
         if parent is None:
             return False
         chain = parent.proposals()
@@ -57,7 +57,7 @@ class Voting:
             batch = Batch(replica.me, now, ())
         committee, view = replica.committee, replica.view
         node = Node(committee.epoch, parent.height + 1, view, parent.name, batch.digest)
-        signature = replica.safety.sign_vote(committee, view, node.name)
+        signature = replica.safety.sign_vote(committee, view, node.name).signature
         proposal = Proposal(
             node, replica.high, (replica.entry_certificate,) if replica.entry_certificate else (), signature, batch
         )
@@ -110,7 +110,7 @@ class Voting:
         self._pacemaker.tell(out)
 
     def on_vote(self, now: Micros, sender: OfficeId, message: Vote, out: list[Effect]) -> None:
-        """Handle a vote that `VoteCollector.fast_path` passed on."""
+        """Handle a vote that `VoteCollector.absorbs` has left."""
         replica, collector = self._replica, self.collector
         if not (is_number(message.view) and len(message.node) == 32):
             replica.refuse(sender, message, refusals.MALFORMED, out)
@@ -163,11 +163,10 @@ class Voting:
 
     def on_proposal(self, now: Micros, sender: OfficeId, message: Proposal, out: list[Effect]) -> None:
         """Handle a proposal from any peer: add it to the tree, and vote if the rules allow."""
-        replica = self._replica
-        if not is_well_formed(message):
+        replica, node = self._replica, message.node
+        if not node.is_well_formed:
             replica.refuse(sender, message, refusals.MALFORMED, out)
             return
-        node = message.node
         if node.epoch != replica.committee.epoch:
             if node.epoch > replica.committee.epoch:
                 replica.wants_help_of = sender
@@ -175,7 +174,8 @@ class Voting:
             return
         if node.height <= replica.executed:
             return
-        if replica.tree.find(node.name) is not None:
+        tree = replica.tree
+        if node.name in tree.nodes:
             if replica.safety.voted_for == node.name:
                 self.vote_again(out)
             return
@@ -183,35 +183,35 @@ class Voting:
         if refusal is not None:
             replica.refuse(sender, message, refusal, out)
             return
-        parent = replica.tree.find(node.parent)
+        parent = tree.nodes.get(node.parent)
         if parent is None:
-            replica.tree.wait(sender, message)
+            tree.wait(sender, message)
             replica.wants_help_of = sender
-            return
-        ready = [(sender, message, parent)]
+        elif self._join(now, sender, message, parent, out) and tree.orphans:
+            self._join_orphans(now, node.name, out)
+
+    def _join_orphans(self, now: Micros, name: Digest, out: list[Effect]) -> None:
+        """Add the proposals that waited for this node, and those that waited for them."""
+        tree = self._replica.tree
+        ready = tree.claim(name)
         while ready:
-            sender, proposal, parent = ready.pop()
-            branch = self._join(now, sender, proposal, parent, out)
-            if branch is not None:
-                for orphan in replica.tree.claim(branch.name):
-                    ready.append((*orphan, branch))  # noqa: PERF401 - there is rarely one
+            sender, orphan = ready.pop()
+            if self._join(now, sender, orphan, tree.nodes[orphan.node.parent], out):
+                ready += tree.claim(orphan.node.name)
 
     def _refusal(self, now: Micros, message: Proposal, out: list[Effect]) -> str | None:
         """Return the reason to reject a proposal. Its valid certificates are applied in any case."""
-        replica, tree = self._replica, self._replica.tree
-        node = message.node
-        refusal = proposal_refusal(
-            message, now=now, committee=replica.committee, block_size=replica.settings.block_size
-        )
+        replica, node = self._replica, message.node
+        refusal = proposal_refusal(message, now, replica.committee, replica.settings.block_size)
         if refusal is not None:
             return refusal
         leader = message.batch.proposer  # `proposal_refusal` has checked that
         if not self._is_signed(leader, node.view, node.name, message.signature):
             return refusals.BAD_SIGNATURE
-        other = tree.in_view(node.view)
+        other = replica.tree.in_view(node.view)
         if other is not None and other.proposal is not None:
             replica.accuse(leader, VOTE, node.view, other.name, node.name, out)
-            if replica.high.node != node.name and not tree.is_awaited(node.name):
+            if replica.high.node != node.name and not replica.tree.is_awaited(node.name):
                 return refusals.SECOND_PROPOSAL
         if message.timeouts and not self._pacemaker.learn(now, message.timeouts[0], out):
             return refusals.BAD_CERTIFICATE
@@ -219,28 +219,25 @@ class Voting:
             return refusals.BAD_CERTIFICATE
         return None
 
-    def _join(
-        self, now: Micros, sender: OfficeId, message: Proposal, parent: Branch, out: list[Effect]
-    ) -> Branch | None:
-        """Add a proposal below its parent; None if it is invalid there."""
-        replica = self._replica
-        node = message.node
-        if node.height != parent.height + 1 or message.justify.view != parent.view:
-            replica.refuse(sender, message, refusals.WRONG_PARENT, out)
-            return None
-        if not self._chaining.certifies(message.justify, parent):
-            replica.refuse(sender, message, refusals.BAD_CERTIFICATE, out)
-            return None
-        if not replica.seat.pending.acceptable(message.batch, node.height):
-            replica.refuse(sender, message, refusals.UNACCEPTABLE, out)
-            return None
-        branch = self._chaining.grow(message, parent)
-        if message.batch.entries:
-            replica.loaded_at = now
-        # Others may build on an old proposal, so it joins the tree. A vote would endorse its timestamp.
-        if is_recent(message.batch.proposed_at, now):
-            self._vote(branch, message, out)
-        return branch
+    def _join(self, now: Micros, sender: OfficeId, message: Proposal, parent: Branch, out: list[Effect]) -> bool:
+        """Add a proposal below its parent. Returns False if it is invalid there."""
+        replica, node, justify, batch = self._replica, message.node, message.justify, message.batch
+        if node.height != parent.height + 1 or justify.view != parent.view:
+            refusal = refusals.WRONG_PARENT
+        elif justify not in (parent.certificate, replica.high) and not replica.holds(justify):
+            refusal = refusals.BAD_CERTIFICATE
+        elif not replica.seat.pending.acceptable(batch, node.height):
+            refusal = refusals.UNACCEPTABLE
+        else:
+            branch = self._chaining.grow(message, parent)
+            if batch.entries:
+                replica.loaded_at = now
+            # Others may build on an old proposal, so it joins the tree. A vote would endorse its timestamp.
+            if is_recent(batch.proposed_at, now):
+                self._vote(branch, message, out)
+            return True
+        replica.refuse(sender, message, refusal, out)
+        return False
 
     def _vote(self, branch: Branch, message: Proposal, out: list[Effect]) -> None:
         """Vote once in a view, for what the rules allow."""
@@ -252,20 +249,14 @@ class Voting:
             and replica.rules.may_vote(branch, message, safety.lock)
         ):
             safety.bind(replica.committee, message, out)
-            self._send_vote(branch.view, branch.name, out)
-
-    def _send_vote(self, view: int, name: Digest, out: list[Effect]) -> None:
-        replica = self._replica
-        committee = replica.committee
-        signature = replica.safety.sign_vote(committee, view, name)
-        out.append(Send(committee.leader_of(view), Vote(committee.epoch, view, name, signature)))
+            out.append(Send(replica.leader, safety.sign_vote(replica.committee, branch.view, branch.name)))
 
     def vote_again(self, out: list[Effect]) -> None:
         """The proposer does not have this office's vote: the same vote again, as long as it can count."""
         replica, safety = self._replica, self._replica.safety
         counts = safety.voted_view == replica.view > safety.gave_up
         if safety.voted_for is not None and counts and not replica.leads:
-            self._send_vote(safety.voted_view, safety.voted_for, out)
+            out.append(Send(replica.leader, safety.sign_vote(replica.committee, replica.view, safety.voted_for)))
 
     def propose_again(self, now: Micros, to: OfficeId | None, out: list[Effect]) -> None:
         """Resend this view's proposal to one member, or to all with None.
@@ -276,7 +267,7 @@ class Voting:
         counts = safety.voted_view == replica.view > safety.gave_up
         if safety.voted_for is None or not (replica.leads and counts):
             return
-        branch = replica.tree.find(safety.voted_for)
+        branch = replica.tree.nodes.get(safety.voted_for)
         if branch is None or branch.proposal is None:
             return
         out.append(Broadcast(branch.proposal) if to is None else Send(to, branch.proposal))

@@ -134,7 +134,7 @@ def test_an_old_proposal_joins_the_tree_and_gets_no_new_vote(age, voted):
     net.give(net.offices[ME], net.offices[0], old)
 
     assert net.reasons(net.offices[ME]) == []
-    assert net.replica(ME).tree.find(old.node.name) is not None
+    assert old.node.name in net.replica(ME).tree.nodes
     assert (net.replica(ME).safety.voted_for == old.node.name) is voted
 
 
@@ -306,7 +306,7 @@ def test_a_second_proposal_is_taken_in_after_all_when_a_quorum_voted_for_it():
 
     assert accusations(net, ME) == [(net.offices[0], "vote", 1)]
     assert net.reasons() == []
-    assert net.replica(ME).tree.find(other.node.name) is not None
+    assert other.node.name in net.replica(ME).tree.nodes
     assert not said(effects, Vote)
 
 

@@ -16,17 +16,17 @@ def test_a_decision_keeps_exactly_the_descendants_and_counts_those_with_entries(
     paths = {BEFORE_ALL: ()}  # of each node, from below the root
     loaded = set()
     for view in range(1, 500):
-        parent = tree.find(dice.choose([*paths]) if dice.happens(forks_in_ten, 10) else [*paths][-1])
+        parent = tree.nodes.get(dice.choose([*paths]) if dice.happens(forks_in_ten, 10) else [*paths][-1])
         batch = Batch("EM", view, (SignedTransaction(b"", b""),) * dice.below(2))
         node = Node(0, parent.height + 1, view, parent.name, batch.digest)
         tree.add(Proposal(node, beginning_of(0, parent.view, parent.name), (), b"", batch), parent)
         paths[node.name] = (*paths[parent.name], node.name)
         loaded |= {node.name} if batch.entries else set()
         if len(paths[node.name]) > 3:
-            decided = tree.find(paths[node.name][0])
-            tree.move_root(decided.name, decided.height, decided.view)
+            decided = tree.nodes.get(paths[node.name][0])
+            tree.move_root(decided.proposal.node)
             paths = {name: path[1:] for name, path in paths.items() if path[:1] == (decided.name,)}
 
         assert len(tree) == len(paths)
-        assert all(map(tree.find, paths))
+        assert tree.nodes.keys() == paths.keys()
         assert tree.loaded == sum(name in loaded for name, path in paths.items() if path)
