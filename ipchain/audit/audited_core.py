@@ -123,10 +123,10 @@ class AuditedCore:
         auditor, status = self._auditor, self._core.status
         if now < auditor.now:
             auditor.clock_went_back = True
-        auditor.now, auditor.message, auditor.timer = now, message, timer
+        auditor.now, auditor.message, auditor.timer, auditor.reference = now, message, timer, read
         if auditor.has_routine and auditor.take_routine(effects, status):
             return effects
-        auditor.reference, auditor.effects, auditor.outbox = read, effects, []
+        auditor.effects, auditor.outbox = effects, []
         try:
             auditor.begin()
             if effects:

@@ -57,6 +57,11 @@ class Auditor:
     purpose = ""
     """The domain of the protocol's signatures."""
 
+    __slots__ = (
+        "clock_went_back", "context", "effects", "has_routine", "height", "is_start", "liars", "me", "message", "now",
+        "outbox", "reference", "sender", "timer", "timer_us", "timers",
+    )  # fmt: skip
+
     def __init__(self, context: CoreContext, circumstances: Circumstances) -> None:
         self.context = context
         self.me = context.me

@@ -68,6 +68,12 @@ class Term:
 class RaftAuditor(Auditor):
     """`_since` is the last moment at which the election timer had to restart."""
 
+    __slots__ = (
+        "_campaigns", "_fits", "_grants", "_groups", "_heard_at", "_highest_us", "_known", "_leader", "_leads", "_log",
+        "_lowest_us", "_must_campaign", "_must_commit", "_must_enter", "_must_step_down", "_peers", "_pre_votes",
+        "_read_indexes", "_reads", "_settings", "_since", "_term", "_term_before", "_vote",
+    )  # fmt: skip
+
     def __init__(self, context: CoreContext, circumstances: Circumstances, settings: RaftSettings) -> None:
         super().__init__(context, circumstances)
         self.has_routine = True
@@ -108,10 +114,12 @@ class RaftAuditor(Auditor):
                     self._groups.append((index, tuple(group for group in (entry.voters, entry.outgoing) if group)))
 
     def take_routine(self, effects: Sequence[Effect], status: CoreStatus) -> bool:
-        """Two of three inputs: a heartbeat or its reply without news, or an election timer that runs on."""
+        """Two of three inputs: a heartbeat or reply without news, an election timer that runs on, ignored entries."""
         if status.round != self._term or (status.role == "leader") != self._leads:
             return False
         message, known = self.message, self._known
+        if message is None and not (effects or self.timer or self.reference or self.is_start):
+            return True
         if self._leads:
             if effects or type(message) is not HeartbeatReply or message.term != self._term or self._reads:
                 return False

@@ -69,7 +69,8 @@ def copied(value):
     """A copy of the auditor's own containers; messages and the core's context are shared."""
     if isinstance(value, Auditor | Term | Heard):
         other = copy.copy(value)
-        for name in getattr(value, "__slots__", None) or vars(value):
+        slots = [name for kind in type(value).__mro__ for name in vars(kind).get("__slots__", ())]
+        for name in (*slots, *getattr(value, "__dict__", ())):
             setattr(other, name, copied(getattr(value, name)))
         return other
     if isinstance(value, defaultdict):
@@ -118,7 +119,8 @@ def unbroken_rules(model, patches):
     def audit_copies(self, now, effects, message=None, timer="", read=""):
         def show(status, effects, *cause, **memory):
             fork = AuditedCore(SimpleNamespace(status=status), copied(self._auditor))
-            vars(fork._auditor).update(memory)
+            for name, value in memory.items():
+                setattr(fork._auditor, name, value)
             with suppress(AssertionError, IndexError, ValueError):  # not even of the right form
                 told = honest(fork, now, effects, *cause)
                 if told is not effects:
@@ -163,7 +165,7 @@ def test_a_routine_input_is_audited_with_the_same_result_as_any_other(monkeypatc
 
     def compare(core, now, status, effects, message, timer):
         quick, full = copied(core._auditor), copied(core._auditor)
-        quick.now, quick.message, quick.timer, full.has_routine = now, message, timer, False
+        quick.now, quick.message, quick.timer, quick.reference, full.has_routine = now, message, timer, "", False
         if quick.take_routine(effects, status):
             routine[type(message)] += 1
             assert honest(AuditedCore(SimpleNamespace(status=status), full), now, effects, message, timer) is effects

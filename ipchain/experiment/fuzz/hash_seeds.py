@@ -4,6 +4,7 @@ All offices of a simulation share one process, and so one order of sets. A decis
 same at every office there, and differs between real ones.
 """
 
+import gc
 import json
 import os
 import subprocess
@@ -23,6 +24,9 @@ from ipchain.scenario.writer import self_contained
 SAME_TRACE: Final = "same-trace"
 """The name of this check."""
 
+_PROGRAM: Final = f"import gc; gc.disable(); import {__name__} as module; module.serve()"
+"""Loading makes no garbage, and `play` frees its own."""
+
 Process = subprocess.Popen[str]
 
 
@@ -31,7 +35,7 @@ def started(hash_seed: str = "1") -> Iterator[Process]:
     """A new process that loads the program and waits for schedules."""
     # -P: a folder named ipchain in the user's working directory is not the program.
     with subprocess.Popen(  # noqa: S603 - our own interpreter and module
-        (sys.executable, "-P", "-m", __name__),
+        (sys.executable, "-P", "-c", _PROGRAM),
         env={**os.environ, "PYTHONHASHSEED": hash_seed, "PYTHONPATH": os.pathsep.join(filter(None, sys.path))},
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
@@ -87,7 +91,11 @@ def _digest(name: str, text: str, code: list[tuple[str, str]]) -> str:
         return type(error).__name__
 
 
-if __name__ == "__main__":
+def serve() -> None:
+    """In the new process: read schedules, and print their digests."""
     import_module("ipchain.simulation.world")
     # One line, because forked workers may hold the pipe open.
-    sys.stdout.writelines(f"\n{SAME_TRACE} {_digest(*one)}\n" for one in json.loads(sys.stdin.readline()))
+    for one in json.loads(sys.stdin.readline()):
+        gc.freeze()
+        print(f"\n{SAME_TRACE} {_digest(*one)}")
+    gc.freeze()  # spares the interpreter a last collection over all modules
