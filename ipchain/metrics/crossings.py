@@ -16,11 +16,10 @@ means the same at the checking office. If that is unknown, the layer is unjudged
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Final, Literal
 
-from msgspec import Struct
+from msgspec import Struct, field
 
 from ipchain.errors import EncodingError
 from ipchain.governance.motions import VERBS as GOVERNANCE_VERBS
@@ -73,8 +72,7 @@ class Crossing(Struct, frozen=True):
     why: str = ""
 
 
-@dataclass(slots=True)
-class _Extension:
+class _Extension(Struct):
     """An extension that took effect, and when each office executed it."""
 
     event: EntryExecuted

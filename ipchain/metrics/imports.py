@@ -1,8 +1,9 @@
 """The import of existing rights: how long each office took, and how many records were left out."""
 
-from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Final
+
+from msgspec import Struct, field
 
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.metrics.metric import Cut, Figure, of_samples
@@ -11,8 +12,7 @@ from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, ImportBegan, OfficeStarted
 
 
-@dataclass(slots=True)
-class OfficeImport:
+class OfficeImport(Struct):
     """One office's import, in records. `waiting` has the size of each entry that no office has executed yet.
 
     `unreadable` were left out when the files were read, `refused` by the ledger for the reasons `reasons`. `done` is

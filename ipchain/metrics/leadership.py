@@ -5,9 +5,10 @@ So a leader that is cut off still counts until it notices. A paused leader leads
 replaced. A regular rotation leaves no gap, because the next leader is already known.
 """
 
-from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.metrics.entries import count_inside
 from ipchain.metrics.metric import Cut, Figure, Window, overlap, statistic
@@ -25,8 +26,7 @@ from ipchain.trace import (
 )
 
 
-@dataclass(slots=True)
-class Reign:
+class Reign(Struct):
     """One office led one round from `since` to `until`, which is None while it still leads.
 
     `is_over`: the turn ended regularly. `follows`: it began after a regular end.

@@ -9,18 +9,18 @@ Not here: whether the result follows from the ballots, which a checker judges.
 """
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
 from fractions import Fraction
 from math import lcm
 from typing import Final
+
+from msgspec import Struct, field
 
 from ipchain.metrics.metric import Cut, Figure, Sample, chosen, of_samples
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BallotTaken, Event, MotionDecided, MotionOpened, OfficeStarted, Requested, StepDecided
 
 
-@dataclass(slots=True)
-class Motion:
+class Motion(Struct):
     """One motion. `outcome` is empty until an office reports it; `known` is when its proposer did."""
 
     proposer: OfficeId

@@ -1,7 +1,6 @@
 """The way of each packet between ledgers, and the measures of the links. They read the trace of the ecosystem."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from fractions import Fraction
 from types import MappingProxyType
 from typing import Final
@@ -20,8 +19,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, OnLedger, PacketSent, PacketSettled, PacketTaken, ProofCarried, RunEnded
 
 
-@dataclass(slots=True)
-class Journey:
+class Journey(Struct):
     """One packet. Each time is that of the first office to execute the entry; None if it never came to that.
 
     `carried_at` and `carried_back_at` are when the proofs that counted were handed in. `reason` is the receiver's.

@@ -14,11 +14,10 @@ Not here: entries an office is behind (`entries`), and which of two copies is ri
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Final
 
-from msgspec import Struct
+from msgspec import Struct, field
 
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import SECOND, Height, Micros, OfficeId
@@ -103,8 +102,7 @@ def percentile_of(ramps: Sequence[Ramp], per_cent: int) -> Fraction | None:
     raise AssertionError((whole, per_cent))
 
 
-@dataclass(slots=True)
-class _Status:
+class _Status(Struct):
     """One status over the run: its values by position, what each office has, and since when it is behind."""
 
     positions: list[tuple[Height, int]] = field(default_factory=list)

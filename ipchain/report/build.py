@@ -1,11 +1,9 @@
 """Identifies this build of ipchain: version, commit, code digest and dependency versions."""
 
 import platform
-import subprocess
 import sys
 from functools import cache
 from importlib.machinery import EXTENSION_SUFFIXES
-from pathlib import Path
 
 from ipchain.version import PACKAGE, VERSION
 
@@ -28,14 +26,15 @@ def commit() -> str | None:
     recorded = PACKAGE / "shipped" / "commit"  # written by hatch_build.py
     if recorded.is_file():
         return recorded.read_text(encoding="ascii").strip() or None
-    root = _git("rev-parse", "--show-toplevel")
     # An installed package may be inside another project's repository, whose commit is not ours.
-    if root is None or Path(root).resolve() != PACKAGE.parent.resolve():
+    if not (PACKAGE.parent / ".git").exists():
         return None
     return _git("describe", "--always", "--dirty", "--abbrev=40", "--exclude=*")
 
 
 def _git(*words: str) -> str | None:
+    import subprocess  # noqa: PLC0415 - most verbs name no commit
+
     try:
         done = subprocess.run(  # noqa: S603 - fixed words, no text of a user
             ("git", "-C", str(PACKAGE.parent), *words),  # noqa: S607 - whichever git the user has

@@ -27,7 +27,7 @@ from ipchain.scenario.fit_forecast import describe_fits
 from ipchain.scenario.guarantees import built_in_guarantees
 from ipchain.scenario.lexicon import Entry as WordEntry
 from ipchain.scenario.lexicon import lexicon, reasons
-from ipchain.scenario.loader import cell_of, text_of
+from ipchain.scenario.loader import load_cells, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of, link_guarantees
 from ipchain.scenario.steps import Load, Step
@@ -52,10 +52,10 @@ def describe_votes(scenario: Scenario) -> tuple[str, ...]:
     for cell in scenario.compare.cells:
         chosen.setdefault(tuple(one for one in cell.choice if one[0] in _DECISIVE), cell.choice)
     # The size was checked when the file was loaded.
-    text = text_of(scenario, allow_large=True)
+    cells = load_cells(text_of(scenario, allow_large=True), chosen.values())
     told: list[str] = []
-    for decisive, choice in chosen.items():
-        sentences = _told(cell_of(text, choice))
+    for decisive, cell in zip(chosen, cells, strict=True):
+        sentences = _told(cell)
         if decisive and sentences:
             told.append(f"With {', '.join(f'{key} {variant}' for key, variant in decisive)}:")
         told += sentences

@@ -7,7 +7,7 @@ It evaluates nothing that a file says. It runs the plugins that a file names onl
 """
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -126,8 +126,7 @@ def cells_of(scenario: Scenario, *, allow_large: bool = False) -> tuple[Scenario
     """The scenario of every cell, in the order of the comparison; the scenario alone where it compares nothing."""
     if scenario.compare is None:
         return (scenario,)
-    text = text_of(scenario, allow_large=allow_large)
-    return tuple(cell_of(text, cell.choice) for cell in scenario.compare.cells)
+    return load_cells(text_of(scenario, allow_large=allow_large), [cell.choice for cell in scenario.compare.cells])
 
 
 def text_of(scenario: Scenario, *, allow_large: bool = False) -> ScenarioText:
@@ -180,13 +179,21 @@ def load_as_played(text: ScenarioText) -> Scenario:
 
 def cell_of(text: ScenarioText, choice: Choice) -> Scenario:
     """The scenario of one cell of a comparison. Raises ScenarioError."""
-    found = from_text(text)
-    report = ProblemReport()
-    tree = _tree(found, text.overrides, report, allow_large=text.allow_large)
-    cell = _cell(tree, choice, found, report, allow_large=text.allow_large) if isinstance(tree, MapNode) else None
-    if cell is None or has_errors(report.problems):
-        raise ScenarioError(report.problems)
-    return replace(cell, overrides=text.overrides, beside=text.beside)
+    return load_cells(text, [choice])[0]
+
+
+def load_cells(text: ScenarioText, choices: Iterable[Choice]) -> tuple[Scenario, ...]:
+    """The scenarios of these cells, from one reading of the text. Raises ScenarioError."""
+    found, of_text = from_text(text), ProblemReport()
+    tree = _tree(found, text.overrides, of_text, allow_large=text.allow_large)
+    cells = []
+    for choice in choices:
+        report = ProblemReport([*of_text.problems])
+        cell = _cell(tree, choice, found, report, allow_large=text.allow_large) if isinstance(tree, MapNode) else None
+        if cell is None or has_errors(report.problems):
+            raise ScenarioError(report.problems)
+        cells.append(replace(cell, overrides=text.overrides, beside=text.beside))
+    return tuple(cells)
 
 
 def _examined(

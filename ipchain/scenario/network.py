@@ -11,6 +11,8 @@ from functools import cache
 from itertools import permutations
 from typing import Final, Literal, cast
 
+from msgspec import Struct
+
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
@@ -253,13 +255,11 @@ def _stated(file: Form, key: str, parse: Parse[Value]) -> Value | None:
     return group.value("value", parse)
 
 
-@dataclass(frozen=True, slots=True)
-class _Delay:
+class _Delay(Struct, frozen=True):
     us: Micros | None
 
 
-@dataclass(frozen=True, slots=True)
-class _Bandwidth:
+class _Bandwidth(Struct, frozen=True):
     bps: int | None
 
 

@@ -1,8 +1,8 @@
 """The offices and parties of a scenario: the files of `nodes/offices/`, and invented offices near a real city.
 
 `load_profile("EM")` reads one file, `read_profile` the bytes of any such file, with all mistakes and their places.
-`known_codes` and `names_of` read only the head of each file, up to its first empty line, because they serve lists
-and suggestions. Profiles are illustrative models made from public sources, not statements by an office.
+`known_codes`, `names_of` and `place_of` read only the head of a file, up to its first empty line, because they need
+no law. Profiles are illustrative models made from public sources, not statements by an office.
 Invented offices have the codes QM to QY, which ISO 3166 leaves to users (QZ is taken: it is the CPVO in WIPO ST.3);
 their law is one generic profile, `nodes/invented.yaml`. Codes: WIPO ST.3. Format: nodes/README.md.
 
@@ -13,8 +13,9 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
+from importlib.resources.abc import Traversable
 from string import ascii_uppercase, digits
-from typing import Final
+from typing import Final, NamedTuple
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId, PartyId
@@ -63,6 +64,15 @@ class Party:
     id: PartyId
     name: str
     home: OfficeId
+
+
+class Place(NamedTuple):
+    """The fields of a profile that say where the office is."""
+
+    city: str
+    latitude_udeg: int
+    longitude_udeg: int
+    time_zone: str
 
 
 LANGUAGES: Final = ("en", "fr", "es", "ru", "ar", "zh")
@@ -114,10 +124,25 @@ def _checked_profile(tree: Node) -> OfficeProfile:
     return profile
 
 
-@cache
 def known_codes() -> Mapping[OfficeId, str]:
     """All offices that can be named in a scenario, by code, with their English names; sorted by code."""
-    return {code: head_names[0] for code, head_names in _heads()}
+    return _EnglishNames()
+
+
+class _EnglishNames(Mapping[OfficeId, str]):
+    """Most callers ask only for codes, so a file is read when its name is wanted."""
+
+    def __getitem__(self, code: OfficeId) -> str:
+        return _names_in(_head(code), code)[0]
+
+    def __contains__(self, code: object) -> bool:
+        return code in _files()
+
+    def __iter__(self) -> Iterator[OfficeId]:
+        return iter(_files())
+
+    def __len__(self) -> int:
+        return len(_files())
 
 
 @cache
@@ -151,17 +176,26 @@ def invented_profile(
             f"'{shortened(code)}' is no code for an invented office; those are QM to QY, "
             f"and A0 to {ALL_INVENTED_CODES[-1]}"
         )
-    neighbour = load_profile(near)
-    return replace(
-        neighbour,
-        code=code,
-        name=name,
-        names=dict.fromkeys(LANGUAGES, name),
+    return OfficeProfile(
+        code,
+        name,
+        dict.fromkeys(LANGUAGES, name),
+        *place_of(near),
         legal=replace(_invented_law(), office=code),
         invented=True,
         weight=weight,
         review_us=review_us,
     )
+
+
+@cache
+def place_of(code: OfficeId) -> Place:
+    """Where a real office is, without reading its law. Raises UsageError for a code that no shipped file has."""
+    file = form(_head(code), "an office file", _HEAD_KEYS, []) if code in _files() else None
+    if file and (place := _place(file)):
+        return place
+    whole = load_profile(code)
+    return Place(whole.city, whole.latitude_udeg, whole.longitude_udeg, whole.time_zone)
 
 
 @cache
@@ -178,19 +212,24 @@ def _profile(file: Form) -> OfficeProfile | None:
     code = file.value("code", _code)
     name = file.value("name", free_text)
     names = _names(file)
-    city = file.value("city", free_text)
-    latitude = file.value("latitude", lambda text: _udeg(text, 90))
-    longitude = file.value("longitude", lambda text: _udeg(text, 180))
-    zone = file.value("time_zone", _zone)
+    place = _place(file)
     file.value("region", listed(REGIONS))
     file.values("machine_made", listed(LANGUAGES))
     file.values("known_as", free_text)
     legal = legal_profile(code or OfficeId("??"), file)
-    if code is None or name is None or names is None or city is None or zone is None or legal is None:
+    if code is None or name is None or names is None or place is None or legal is None:
         return None
-    if latitude is None or longitude is None:
+    return OfficeProfile(code, name, names, *place, legal)
+
+
+def _place(file: Form) -> Place | None:
+    city = file.value("city", free_text)
+    latitude = file.value("latitude", lambda text: _udeg(text, 90))
+    longitude = file.value("longitude", lambda text: _udeg(text, 180))
+    zone = file.value("time_zone", _zone)
+    if city is None or latitude is None or longitude is None or zone is None:
         return None
-    return OfficeProfile(code, name, names, city, latitude, longitude, zone, legal)
+    return Place(city, latitude, longitude, zone)
 
 
 def _names(file: Form) -> Mapping[str, str] | None:
@@ -226,14 +265,23 @@ def _zone(text: str) -> str | InvalidValue:
 @cache
 def _heads() -> tuple[tuple[OfficeId, tuple[str, ...]], ...]:
     """Each office's code with its names, the English one first."""
-    folder = shipped("nodes") / "offices"
-    files = {file.name.removesuffix(".yaml"): file for file in folder.iterdir() if file.name.endswith(".yaml")}
-    return tuple((OfficeId(code), _names_in(files[code].read_bytes(), code)) for code in sorted(files))
+    return tuple((code, _names_in(_head(code), code)) for code in _files())
 
 
-def _names_in(raw: bytes, code: str) -> tuple[str, ...]:
-    name = f"nodes/offices/{code}.yaml"
-    head = tree_and_problems(raw.partition(b"\n\n")[0], name)[0] or read_tree(raw, name)
+@cache
+def _files() -> Mapping[OfficeId, Traversable]:
+    files = (file for file in (shipped("nodes") / "offices").iterdir() if file.name.endswith(".yaml"))
+    by_code = {OfficeId(file.name.removesuffix(".yaml")): file for file in files}
+    return {code: by_code[code] for code in sorted(by_code)}
+
+
+@cache
+def _head(code: OfficeId) -> Node:
+    raw, name = _files()[code].read_bytes(), f"nodes/offices/{code}.yaml"
+    return tree_and_problems(raw.partition(b"\n\n")[0], name)[0] or read_tree(raw, name)
+
+
+def _names_in(head: Node, code: str) -> tuple[str, ...]:
     if not isinstance(head, MapNode):
         return (code,)
     named = (head.get("names"), head.get("name"), head.get("known_as"))

@@ -5,7 +5,7 @@ A schema pattern accepts at least everything that the parser accepts.
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from types import MappingProxyType
 from typing import Any, Final, Literal, NamedTuple
@@ -62,8 +62,7 @@ class Moment(NamedTuple):
     edge: str
 
 
-@dataclass(frozen=True, slots=True)
-class Random:
+class Random(Struct, frozen=True):
     """So many offices, drawn when the fault begins."""
 
     count: int

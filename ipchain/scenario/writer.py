@@ -32,7 +32,7 @@ from ipchain.scenario.ledgers import ledger_lines
 from ipchain.scenario.loader import cells_of, load_text, text_of
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.network import network_lines, without_table
-from ipchain.scenario.offices import OfficeProfile, known_codes, load_profile
+from ipchain.scenario.offices import OfficeProfile, known_codes, place_of
 from ipchain.scenario.parsed import ProblemReport
 from ipchain.scenario.plugins.section import DESCRIPTIONS, plugin_lines
 from ipchain.scenario.repair import repaired_tree
@@ -325,7 +325,7 @@ def _offices(scenario: Scenario) -> Iterator[Line]:
 def _near(office: OfficeProfile) -> str:
     """The real office whose place an invented one has."""
     for code in known_codes():
-        real = load_profile(code)
+        real = place_of(code)
         if (real.latitude_udeg, real.longitude_udeg) == (office.latitude_udeg, office.longitude_udeg):
             return code
     raise AssertionError(office.code, office.city)

@@ -3,14 +3,14 @@
 There is one row per meaning: a word that means different things in law and in consensus has several rows.
 """
 
-from dataclasses import dataclass
 from functools import cache
+
+from msgspec import Struct
 
 from ipchain.sentences.catalogue import ENGLISH, Language, section, template
 
 
-@dataclass(frozen=True, slots=True)
-class Row:
+class Row(Struct, frozen=True):
     """One meaning of a word, in one area such as `consensus` or `law`."""
 
     term: str

@@ -1,8 +1,9 @@
 """Where each title was during a run with several ledgers: on one ledger, on its way, or in two places."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
 from typing import Literal
+
+from msgspec import Struct, field
 
 from ipchain.checkers.title import TAKES_EFFECT
 from ipchain.names import Micros
@@ -17,8 +18,7 @@ Place = tuple[Micros, Tone, tuple[str, ...], LocalizedText]
 """From when, how it is drawn, on which ledgers, and in words."""
 
 
-@dataclass(slots=True)
-class _Title:
+class _Title(Struct):
     owners: LocalizedText
     ledgers: list[str] = field(default_factory=list)
     packets: set[str] = field(default_factory=set)
