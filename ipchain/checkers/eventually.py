@@ -20,7 +20,7 @@ from ipchain.checkers.ledgers import SameLedger
 from ipchain.checkers.liveness import BOUND_US
 from ipchain.checkers.timeline import Heights, Timeline
 from ipchain.checkers.title import TAKES_EFFECT
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Handlers, Record, Verdict, say, untested, verdict_on
 from ipchain.metrics.leadership import Leadership
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.expectations import Eventually, Expectation
@@ -49,6 +49,7 @@ class EventuallyChecker:
         "_refused",
         "_timeline",
         "_when",
+        "handlers",
         "id",
         "watches",
     )  # fmt: skip
@@ -78,6 +79,7 @@ class EventuallyChecker:
         self.watches: tuple[type[Event], ...] = tuple(
             dict.fromkeys((*Timeline.watches, StoreOpened, *wanted[self._check.what]))
         )
+        self.handlers: Handlers = {BlockCommitted: self._on_block, EntryExecuted: self._on_entry}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the events that the condition depends on."""
@@ -90,20 +92,28 @@ class EventuallyChecker:
             if type(event) is FaultBegan and event.fault == self._when.after:
                 self._hit = event.targets if self._when.after_edge == "starts" else ()
         elif type(event) is EntryExecuted:
-            if event.reference == self._check.entry and self._entry is None:
-                if event.outcome in TAKES_EFFECT:
-                    self._entry = (now, event)
-                elif self._refused is None and event.outcome != "repeated":
-                    self._refused = (now, event)
+            self._on_entry(now, event)
         elif type(event) is EvidenceHeld:
             if event.against == self._check.against and self._check.offence in {"equivocation", event.offence}:
                 self._holds_proof.setdefault(event.office, now)
+        elif type(event) is BlockCommitted:
+            self._on_block(now, event)
         elif type(event) in Heights.watches:
             self._heights.observe(now, event)
-            if type(event) is BlockCommitted and event.office in self._check.offices:
-                self._fork.observe(now, event)
         elif type(event) in Leadership.watches:
             self._leadership.observe(now, event)
+
+    def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
+        if event.reference == self._check.entry and self._entry is None:
+            if event.outcome in TAKES_EFFECT:
+                self._entry = (now, event)
+            elif self._refused is None and event.outcome != "repeated":
+                self._refused = (now, event)
+
+    def _on_block(self, now: Micros, event: BlockCommitted) -> None:
+        self._heights.observe(now, event)
+        if event.office in self._check.offices:
+            self._fork.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare that time with the deadline."""

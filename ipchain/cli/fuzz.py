@@ -247,7 +247,8 @@ def _played(
         here = int(first == 0 and target in MODELS)
         for part in chain(map(work, parts[:here]), each(work, parts[here:], pool)):
             for lineage, played in part:
-                corpus.add(lineage, played.pairs)
+                if search.guided:
+                    corpus.add(lineage, played.pairs)
                 yield lineage, played
             if deadline.is_over:
                 return

@@ -86,6 +86,7 @@ class Faults:
         self._offices = OfficeFaults(world, topology.offices)
         self._link_faults = LinkFaults(world, topology)
         self._byzantine = ActiveByzantineFaults(world)
+        self._waiting = [fault for fault in world.scenario.faults if fault.after]
 
     @property
     def listeners(self) -> Listeners:
@@ -105,7 +106,7 @@ class Faults:
 
     def begin_after(self, now: Micros, step: str, milestone: str = "final") -> None:
         """Begin the faults that wait for this milestone of a step."""
-        for fault in self._world.scenario.faults:
+        for fault in self._waiting:
             if fault.after == step and fault.reaches == milestone:
                 self._world.at(now, partial(self._begin, fault=fault))
 

@@ -97,5 +97,5 @@ def serve() -> None:
     # One line, because forked workers may hold the pipe open.
     for one in json.loads(sys.stdin.readline()):
         gc.freeze()
-        print(f"\n{SAME_TRACE} {_digest(*one)}")
+        sys.stdout.write(f"\n{SAME_TRACE} {_digest(*one)}\n")
     gc.freeze()  # spares the interpreter a last collection over all modules
