@@ -11,6 +11,7 @@ Not here: key files, rotation and revocation.
 import hashlib
 from collections import defaultdict
 from collections.abc import Sequence
+from operator import itemgetter
 from typing import Final, Protocol
 
 from nacl.bindings import crypto_sign
@@ -157,8 +158,11 @@ def signed_with(key: bytes, network: str, office: OfficeId, purpose: str, statem
     return Ed25519Verifier(network, {office: key}).verify(office, purpose, statement, signature)
 
 
-MadeSignatures = dict[tuple[str, bytes], tuple[bytes, dict[OfficeId, Signature]]]
-"""By purpose and statement: half the signature, which is the same for all, and the signatures by office."""
+Signed = dict[bytes, tuple[bytes, dict[OfficeId, Signature]]]
+"""By statement: half the signature, which is the same for all, and the signatures by office."""
+
+MadeSignatures = dict[str, Signed]
+"""By purpose."""
 
 _ENTRY: Final = "transaction"
 """The purpose of entries. Each has one signer, so their signatures are recorded by office, in far less memory."""
@@ -185,21 +189,21 @@ class IdealSignatures:
         """True if the office's signer made this signature for this purpose and statement."""
         if purpose == _ENTRY:
             return office in self._entries and self._entries[office].get(statement) == signature
-        known = self._made.get((purpose, statement))
-        return known is not None and known[1].get(office) == signature
+        try:
+            return self._made[purpose][statement][1][office] == signature
+        except KeyError:
+            return False
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Compare all signatures at once, and one by one only on a mismatch."""
-        known = self._made.get((purpose, statement))
-        made = known[1] if known is not None else {}
-        if purpose == _ENTRY:
-            made = {office: signed[statement] for office, signed in self._entries.items() if statement in signed}
-        right = tuple(map(made.get, offices))
-        if right == tuple(signatures):
-            return ()
-        return tuple(place for place, pair in enumerate(zip(right, signatures, strict=True)) if pair[0] != pair[1])
+        try:
+            if itemgetter(*offices)(self._made[purpose][statement][1]) == signatures:
+                return ()
+        except (KeyError, TypeError):
+            pass  # somebody has not signed, or nobody is named
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "IdealSignatures":
         """Return self: ideal keys never change."""
@@ -214,7 +218,7 @@ def _half(told: bytes) -> bytes:
 class IdealSigner:
     """One office's signer of ideal signatures."""
 
-    __slots__ = ("_entries", "_halves", "_made", "_network", "office")
+    __slots__ = ("_entries", "_made", "_network", "_purposes", "office")
 
     def __init__(
         self, office: OfficeId, network: str, made: MadeSignatures, entries: dict[bytes, Signature] | None = None
@@ -223,20 +227,21 @@ class IdealSigner:
         self._network = network
         self._made = made
         self._entries = {} if entries is None else entries
-        self._halves: dict[str, bytes] = {}
-        """By purpose: this office's half of every signature."""
+        self._purposes: dict[str, tuple[bytes, Signed]] = {}
+        """By purpose: this office's half of every signature, and what all offices have signed."""
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """Make a signature and record it."""
-        half = self._halves.get(purpose)
-        if half is None:
+        if purpose not in self._purposes:
             # The encoding carries lengths: two different triples never share one half.
-            half = self._halves[purpose] = _half(encode((self._network, self.office, purpose)))
+            half = _half(encode((self._network, self.office, purpose)))
+            self._purposes[purpose] = (half, self._made.setdefault(purpose, {}))
+        half, signed = self._purposes[purpose]
         if purpose == _ENTRY:
             return self._entries.setdefault(statement, Signature(half + _half(statement)))
-        known = self._made.get((purpose, statement))
+        known = signed.get(statement)
         if known is None:
-            known = self._made[purpose, statement] = (_half(statement), {})
+            known = signed[statement] = (_half(statement), {})
         return known[1].setdefault(self.office, Signature(half + known[0]))
 
     def about(self, height: Height) -> "IdealSigner":

@@ -426,26 +426,18 @@ class Office:
             invariant(False, "office.commits-in-order", decided=height, held=held)
         receipts, state_events = self._state.apply(height, batch, self._decisions)
         header = self._decisions.extend(batch, self._registers.root, proof).header
-        me = self._me
+        block, previous, batch_name, state_root = header.hex_digests
+        me, entries = self._me, batch.entry_hex_digests
         if height % EVICT_EVERY == 0 and self._config.shared is not None:
             self._config.shared.reach(me, height)
         # Positional arguments are faster. Offices that share a block also share its hexadecimal digests.
-        effects: list[Effect] = [
-            Persist(BlockRecord(header, batch, proof)),
-            Observe(
-                BlockCommitted(
-                    me,
-                    header.height,
-                    *header.hex_digests,
-                    batch.proposer,
-                    batch.entry_hex_digests,
-                    header.time,
-                    certified_by(proof),
-                )
-            ),
-        ]
+        height, voters = header.height, certified_by(proof)
+        committed = BlockCommitted(
+            me, height, block, previous, batch_name, state_root, batch.proposer, entries, header.time, voters
+        )
+        effects: list[Effect] = [Persist(BlockRecord(header, batch, proof)), Observe(committed)]
         for index, receipt in enumerate(receipts):
-            effects.append(Observe(executed(me, header.height, index, batch.entries[index], receipt)))
+            effects.append(Observe(executed(me, height, index, batch.entries[index], receipt)))
         if owed := self._mark_committed(batch, receipts):
             effects += [SetTimer(REVIEW_TIMER + reference, self._config.review_us) for reference in owed]
         if self._keys.consensus_key_changed_at:

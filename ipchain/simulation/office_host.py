@@ -247,8 +247,6 @@ class OfficeHost:
                 self._trace.record(now, effect.event)
             elif type(effect) is Send:
                 self._send(now, effect.to, effect.message)
-            elif type(effect) is SetTimer:
-                self._timers.set(effect.timer, now + effect.after_us)
             elif type(effect) is Persist:
                 if self.disk.is_full:
                     self.disk.write(effect.record)
@@ -264,6 +262,8 @@ class OfficeHost:
                     return
             elif type(effect) is Broadcast:
                 self._broadcast(now, effect.message)
+            elif type(effect) is SetTimer:
+                self._timers.set(effect.timer, now + effect.after_us)
             elif type(effect) is CancelTimer:
                 self._timers.running.pop(effect.timer, None)
             elif type(effect) is CrashNow:
@@ -415,11 +415,10 @@ class _Timers:
         self._scheduler.now = now
         if self.running.get(timer) != serial or host.office is None:
             return
-        if not (host.busy or host.is_paused or host.inbox):
-            if effects := self._expire(now, timer, serial):
-                host.carry_out(now, effects)
-        else:
+        if host.busy or host.is_paused or host.inbox:
             host.enqueue(now, partial(self._expire, timer=timer, serial=serial))
+        elif effects := self._expire(now, timer, serial):
+            host.carry_out(now, effects)
 
     def _expire(self, now: Micros, timer: str, serial: int) -> Sequence[Effect]:
         host = self._host

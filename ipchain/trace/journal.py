@@ -25,7 +25,7 @@ Listeners = Mapping[type[Event], tuple[Watcher, ...]]
 """The callbacks for each kind of event."""
 
 _HASH_CHUNK: Final = 64
-"""Records hashed together: few enough to be still in the processor's cache."""
+"""A message has the pending records hashed if there are so many: they are then still in the processor's cache."""
 
 _LINES_PER_CHUNK: Final = 256
 
@@ -107,12 +107,10 @@ class Trace:
         """Record an event and pass it to the watchers."""
         record = (now, event)
         self.compact.append(record)
-        pending = self._pending
-        pending.append(record)
-        if len(pending) >= _HASH_CHUNK:
-            self._flush()
-        callbacks = self._callbacks.get(type(event))
-        if callbacks is None:
+        self._pending.append(record)
+        try:
+            callbacks = self._callbacks[type(event)]
+        except KeyError:
             callbacks = self._callbacks_for(type(event))
         for callback in callbacks:
             callback(now, event)
@@ -236,13 +234,9 @@ class Trace:
         return self._callbacks[kind]
 
     def _flush(self) -> None:
-        """Hash the pending records. For speed they are encoded as one list, whose header is skipped."""
+        """Hash the pending records. For speed they are encoded as lists, whose headers of 1 or 3 bytes are skipped."""
         pending = self._pending
-        if pending:
-            self._digest.update(memoryview(self._encode(pending))[_header_bytes(len(pending)) :])
-            pending.clear()
-
-
-def _header_bytes(count: int) -> int:
-    """The size of the header of a MessagePack array with `count` elements."""
-    return 1 if count < 16 else 3 if count < 1 << 16 else 5
+        for start in range(0, len(pending), _LINES_PER_CHUNK):
+            chunk = pending[start : start + _LINES_PER_CHUNK]
+            self._digest.update(memoryview(self._encode(chunk))[1 if len(chunk) < 16 else 3 :])
+        pending.clear()

@@ -10,9 +10,7 @@ Bounded: at most 2K slots (`ensure` is asked for sequences inside the window onl
 Not here: what a quorum leads to (`normal_case`).
 """
 
-from collections.abc import Callable, Sequence
-from itertools import compress
-from operator import attrgetter
+from collections.abc import Sequence
 from typing import Final, TypeVar
 
 from msgspec import Struct
@@ -173,7 +171,7 @@ STRUCK_DIGEST: Final = Digest(b"")
 """Marks a vote with an invalid signature. It matches no digest, and blocks a second vote of that member."""
 
 
-class Tally(Struct, frozen=True):
+class Tally(Struct, frozen=True, gc=False):
     """The valid votes of one phase for one digest: voters in the order of seats, and their signatures.
 
     `struck` are the seats whose signatures were wrong.
@@ -184,13 +182,9 @@ class Tally(Struct, frozen=True):
     struck: tuple[int, ...]
 
 
-_signature: Final[Callable[[object], Signature]] = attrgetter("signature")
-
-
 def tally(
     votes: list[VoteT | None],
     digest: Digest,
-    count: int,
     checked: frozenset[int],
     statement: bytes,
     committee: Committee,
@@ -198,31 +192,39 @@ def tally(
 ) -> Tally:
     """Check the votes for `digest` and strike out those with a wrong signature.
 
-    A struck vote counts for nothing from then on, and the member gets no second one for this slot. `count` of the
-    votes are for `digest`; `checked` are seats found right before.
+    A struck vote counts for nothing from then on, and the member gets no second one for this slot. `checked` are
+    seats found right before.
     """
-    # Usually all votes are for this digest, so none needs filtering.
-    places: Sequence[object] = votes
-    signers = tuple(compress(committee.offices, places))
-    if len(signers) != count:
-        places = [vote is not None and vote.digest == digest for vote in votes]
-        signers = tuple(compress(committee.offices, places))
-    signatures = tuple(map(_signature, compress(votes, places)))
-    if not checked:
-        wrong = verifier.forged(PURPOSE, statement, signers, signatures)
-        if not wrong:
-            return Tally(signers, signatures, ())
+    offices, signers, signatures = committee.offices, [], []
+    for seat, vote in enumerate(votes):
+        if vote is not None and vote.digest == digest:
+            signers.append(offices[seat])
+            signatures.append(vote.signature)
+    held = Tally(tuple(signers), tuple(signatures), ())
+    if checked:
+        wrong = _forged_unless_checked(held, checked, statement, committee, verifier)
     else:
-        wrong = tuple(
-            place
-            for place, office in enumerate(signers)
-            if committee.seat_of[office] not in checked
-            and not verifier.verify(office, PURPOSE, statement, signatures[place])
-        )
-    struck = tuple(committee.seat_of[signers[place]] for place in wrong)
+        wrong = verifier.forged(PURPOSE, statement, held.signers, held.signatures)
+    return _strike(votes, held, wrong, committee) if wrong else held
+
+
+def _forged_unless_checked(
+    held: Tally, checked: frozenset[int], statement: bytes, committee: Committee, verifier: Verifier
+) -> tuple[int, ...]:
+    return tuple(
+        place
+        for place, office in enumerate(held.signers)
+        if committee.seat_of[office] not in checked
+        and not verifier.verify(office, PURPOSE, statement, held.signatures[place])
+    )
+
+
+def _strike(votes: list[VoteT | None], held: Tally, wrong: tuple[int, ...], committee: Committee) -> Tally:
+    """Strike out the votes at these places of `held`."""
+    struck = tuple(committee.seat_of[held.signers[place]] for place in wrong)
     for seat in struck:
         vote = votes[seat]
         assert vote is not None, seat
         votes[seat] = type(vote)(vote.view, vote.sequence, STRUCK_DIGEST, _UNSIGNED)
-    right = [place for place in range(len(signers)) if place not in wrong]
-    return Tally(tuple(signers[place] for place in right), tuple(signatures[place] for place in right), struck)
+    right = [place for place in range(len(held.signers)) if place not in wrong]
+    return Tally(tuple(held.signers[at] for at in right), tuple(held.signatures[at] for at in right), struck)

@@ -94,15 +94,7 @@ class Voting:
         """The certificate, if after striking out forged PREPAREs there are still enough."""
         replica = self._replica
         statement = vote_statement(PREPARE, replica.view, slot.sequence, digest)
-        counted = tally(
-            slot.prepares,
-            digest,
-            slot.prepare_count,
-            slot.checked_prepares,
-            statement,
-            replica.committee,
-            replica.verifier,
-        )
+        counted = tally(slot.prepares, digest, slot.checked_prepares, statement, replica.committee, replica.verifier)
         if counted.struck:
             # A forged vote must not make us verify the valid ones twice.
             slot.checked_prepares = replica.committee.seats_of(counted.signers)
@@ -118,15 +110,7 @@ class Voting:
         """The certificate, if after striking out forged COMMITs there are still enough."""
         replica = self._replica
         statement = vote_statement(COMMIT, replica.view, slot.sequence, digest)
-        counted = tally(
-            slot.commits,
-            digest,
-            slot.commit_count,
-            slot.checked_commits,
-            statement,
-            replica.committee,
-            replica.verifier,
-        )
+        counted = tally(slot.commits, digest, slot.checked_commits, statement, replica.committee, replica.verifier)
         if counted.struck:
             slot.checked_commits = replica.committee.seats_of(counted.signers)
             slot.commit_count -= len(counted.struck)
