@@ -118,10 +118,10 @@ def ln(x: float) -> float:
 def artanh(z: float) -> float:
     """Inverse hyperbolic tangent for |z| <= 1/2, by its power series."""
     square = z * z
-    term, total, odd = z, z, 1
-    while abs(term) > 1e-18:
+    term, total, odd = z, z, 1.0
+    while term > 1e-18 or term < -1e-18:
         term *= square
-        odd += 2
+        odd += 2.0
         total += term / odd
     return total
 

@@ -267,7 +267,10 @@ class Office:
         if type(message) is Relay:
             return self._receive_relay(now, message)
         effects = self._core.receive(now, sender, message)
-        return self._execute_commits(now, effects) if effects else effects
+        for effect in effects:
+            if type(effect) is Commit:
+                return self._execute_commits(now, effects)
+        return effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle an expired timer of the office or the core."""

@@ -140,7 +140,7 @@ def _arrivals(name: str, model: LoadModel, load: LoadContext) -> Iterator[Arriva
     last_us, left = load.from_us, _SPARE_REQUESTS + int(10 * load.rate * (load.until_us - load.from_us) / SECOND)
     while (one := called(name, next, rest, _OVER)) is not _OVER:
         at_us, action = (one.at_us, one.action) if isinstance(one, Arrival) else (one, None)
-        if not isinstance(at_us, Integral) or (action is not None and type(action) not in VERB_OF):
+        if not isinstance(at_us, (int, Integral)) or (action is not None and type(action) not in VERB_OF):
             raise misbehaved(name, f"{one!r} is neither whole microseconds nor an Arrival with an action", source)
         if int(at_us) < last_us:
             raise misbehaved(name, f"arrivals come in order from `from_us` on, and {at_us} is before {last_us}", source)

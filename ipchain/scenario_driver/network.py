@@ -265,35 +265,31 @@ class Network:
         return [now + base + (spread * table[number] >> 16) for (base, spread), number in drawn]
 
     def send(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> Micros | None:
-        """The arrival of one message by the fast path; None if the sender has no fast path."""
-        if not self._plain[sender]:
-            return None
+        """The arrival of one message on a usual link, or NEVER; None on another link. It draws as `arrivals` does."""
         link = self._links[sender, receiver]
+        if not link.is_usual:
+            return None
+        if link.loss and self._stream.one32() < link.loss:
+            return NEVER
+        mean = link.mean_us
         if not link.spread_us:
-            return now + link.mean_us
-        return now + link.mean_us + (link.spread_us * self._table[self._stream.one16()] >> 16)
+            return now + mean
+        drawn = mean + (link.spread_us * self._table[self._stream.one16()] >> 16)
+        return now + (drawn if drawn > mean // 10 else mean // 10)  # noqa: FURB136 - `max` is a slow call
 
     def copies(
         self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], size_bytes: int
     ) -> tuple[tuple[OfficeId, ...], list[Micros]]:
         """The receiver and arrival time of each copy of a message. NEVER means lost."""
-        stream = self._stream
         arrivals: list[Micros] = []
         twice: list[OfficeId] = []
         for receiver in receivers:
-            link = self._links[sender, receiver]
-            if not link.is_usual:
-                copies = self.arrivals(now, link, size_bytes)
+            if (arrival := self.send(now, sender, receiver)) is not None:
+                arrivals.append(arrival)
+            else:
+                copies = self.arrivals(now, self._links[sender, receiver], size_bytes)
                 arrivals += copies
                 twice += (receiver,) * (len(copies) - 1)
-            # The same draws as in `arrivals`, without the tests for all that a usual link lacks.
-            elif link.loss and stream.one32() < link.loss:
-                arrivals.append(NEVER)
-            elif link.spread_us:
-                drawn, least = link.mean_us + (link.spread_us * self._table[stream.one16()] >> 16), link.mean_us // 10
-                arrivals.append(now + (drawn if drawn > least else least))  # noqa: FURB136 - `max` is a slow call
-            else:
-                arrivals.append(now + link.mean_us)
         if twice:
             return tuple(one for one in receivers for _ in range(1 + (one in twice))), arrivals
         return tuple(receivers), arrivals

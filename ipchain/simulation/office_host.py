@@ -35,6 +35,9 @@ from ipchain.trace import NEVER, Lost, OfficePaused, OfficeResumed, OfficeStoppe
 Input = Callable[[Micros], Effects]
 """A call into the office, made when the office is free."""
 
+Rest = tuple[Effects, int]
+"""The effects of an input, and the index of the first one that waits for the disk or the processor."""
+
 OnSent = Callable[[Micros, "OfficeHost", Sequence[OfficeId], Sequence[Micros]], None]
 """Called for every message that a host sends, with its receivers and their arrival times."""
 
@@ -132,9 +135,9 @@ class OfficeHost:
         self._receivers: Mapping[OfficeId, Receiver] = {}
         self._peers: tuple[Receiver, ...] = ()
         self._timers = _Timers(self, scheduler)
-        self._waits = _Waits(self, scheduler)
+        self._waits = _Waits(self._go_on)
         self._behaviours: tuple[str, ...] = ()
-        self._suspended: tuple[Effects, int] | None = None
+        self._suspended: Rest | None = None
         """Where to continue after a sync that ended during a pause."""
 
     def connect(self, receivers: Mapping[OfficeId, Receiver]) -> None:
@@ -202,9 +205,8 @@ class OfficeHost:
         self.update_receiver()
         self._trace.record(now, OfficeResumed(self.office_id, len(self.inbox)))
         if self._suspended is not None and self.office is not None:
-            effects, effect_index = self._suspended
-            self._suspended = None
-            self._finish(now, effects, effect_index)
+            rest, self._suspended = self._suspended, None
+            self._go_on(now, self.start_number, rest)
         self._drain(now)
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
@@ -234,12 +236,11 @@ class OfficeHost:
 
     def carry_out(self, now: Micros, effects: Effects, effect_index: int = 0) -> None:
         """Carry out the effects from `effect_index` on. After a `Persist`, continue when the disk has synced."""
-        if self.crash_point is not None and not effect_index:
-            cut = cut_at(self.crash_point, effects, self.peer_ids)
-            if cut is not None:
+        if not effect_index:
+            if self.crash_point is not None and (cut := cut_at(self.crash_point, effects, self.peer_ids)) is not None:
                 self.crash_point, effects = None, cut
-        if self.processor is not None and not effect_index:
-            effects = self.processor.timed(effects)
+            if self.processor is not None:
+                effects = self.processor.timed(effects)
         for effect in effects[effect_index:] if effect_index else effects:
             effect_index += 1
             # The most frequent effects come first.
@@ -248,17 +249,17 @@ class OfficeHost:
             elif type(effect) is Send:
                 self._send(now, effect.to, effect.message)
             elif type(effect) is Persist:
-                if self.disk.is_full:
-                    self.disk.write(effect.record)
+                disk = self.disk
+                if not (disk.sync_us or disk.is_full):
+                    disk.durable.append(effect.record)
+                    continue
+                disk.write(effect.record)
+                if disk.is_full:
                     self.crash(now)
                     return
-                if not self.disk.sync_us:
-                    self.disk.durable.append(effect.record)
-                    continue
-                self.disk.write(effect.record)
                 # Consecutive records share one sync.
                 if effect_index == len(effects) or type(effects[effect_index]) is not Persist:
-                    self._wait(now + self.disk.sync_us, effects, effect_index)
+                    self._wait(now + disk.sync_us, effects, effect_index)
                     return
             elif type(effect) is Broadcast:
                 self._broadcast(now, effect.message)
@@ -282,23 +283,23 @@ class OfficeHost:
         self.update_receiver()
         self._scheduler.put(until, self._waits, self.start_number, (effects, effect_index))
 
-    def go_on(self, now: Micros, effects: Effects, effect_index: int) -> None:
-        """The disk or the processor is done."""
+    def _go_on(self, now: Micros, start_number: int, rest: Rest) -> None:
+        """The disk or the processor is done: carry out the remaining effects, which may have to wait again."""
+        self._scheduler.now = now
+        if start_number != self.start_number or self.office is None:
+            return
         if self.is_paused:
             # A paused office does not see the sync finish, so a crash may still lose the record.
-            self._suspended = (effects, effect_index)
+            self._suspended = rest
             return
-        self._finish(now, effects, effect_index)
-        if self.inbox:
-            self._drain(now)
-
-    def _finish(self, now: Micros, effects: Effects, effect_index: int) -> None:
-        """Finish the sync and carry out the remaining effects, which may need another sync."""
+        effects, effect_index = rest
         if type(effects[effect_index - 1]) is Persist:
             self.disk.sync()
         self.busy = False
         self.carry_out(now, effects, effect_index)
         self.update_receiver()
+        if self.inbox:
+            self._drain(now)
 
     def _drain(self, now: Micros) -> None:
         """Process the inbox while the office is free."""
@@ -332,7 +333,8 @@ class OfficeHost:
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, (to,), [arrival]))
         if self.sent is not None:
             self.sent(now, self, (to,), (arrival,))
-        self._scheduler.put(arrival, self._receivers[to], sender, message)
+        if arrival != NEVER:
+            self._scheduler.put(arrival, self._receivers[to], sender, message)
 
     def _deliver(
         self,
@@ -381,18 +383,12 @@ class OfficeHost:
 
 
 class _Waits:
-    """The scheduler delivers the end of a host's wait like a message. One from before a restart is ignored."""
+    """The scheduler delivers the end of a host's wait like a message, with the start's number as its sender."""
 
-    __slots__ = ("_host", "_scheduler")
+    __slots__ = ("receive",)
 
-    def __init__(self, host: OfficeHost, scheduler: Scheduler) -> None:
-        self._host = host
-        self._scheduler = scheduler
-
-    def receive(self, now: Micros, start_number: int, rest: tuple[Effects, int]) -> None:
-        self._scheduler.now = now
-        if self._host.start_number == start_number and self._host.office is not None:
-            self._host.go_on(now, rest[0], rest[1])
+    def __init__(self, go_on: Callable[[Micros, int, Rest], None]) -> None:
+        self.receive = go_on
 
 
 class _Timers:

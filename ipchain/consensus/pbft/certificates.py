@@ -9,6 +9,7 @@ Not here: membership (`committee`, `epochs`).
 
 from collections.abc import Sequence
 from functools import lru_cache
+from itertools import repeat
 
 from ipchain.consensus.core import History
 from ipchain.consensus.pbft.committee import Committee
@@ -152,7 +153,9 @@ class CachingVerifier:
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """Verify one by one, because any signature may be cached."""
+        """Verify one by one, unless all signatures are cached."""
+        if self._new.issuperset(zip(offices, repeat(purpose), repeat(statement), signatures, strict=False)):
+            return ()
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:

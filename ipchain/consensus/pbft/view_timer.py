@@ -74,11 +74,8 @@ class ViewTimer:
     def _waiting_since(self) -> Micros | None:
         """Since when the oldest entry, or the oldest accepted proposal, waits to be executed; None when none does."""
         replica = self._replica
-        moments = [
-            slot.accepted_at
-            for sequence, slot in replica.slots.by_sequence.items()
-            if sequence > replica.executed and slot.digest is not None
-        ]
+        slots = map(replica.slots.by_sequence.get, range(replica.executed + 1, replica.highest_accepted + 1))
+        moments = [slot.accepted_at for slot in slots if slot is not None and slot.digest is not None]
         oldest = replica.seat.pending.oldest_since()
         if oldest is not None:
             moments.append(oldest)
