@@ -88,7 +88,7 @@ class AuditedCore:
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Audit the handling of a timer."""
         self._auditor.timer_us = self._auditor.timers.pop(timer, 0)
-        return self._audit(now, self._core.timeout(now, timer), timer=timer)
+        return self._audit(now, self._core.timeout(now, timer), None, timer)
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Audit the handling of a message."""
@@ -123,7 +123,8 @@ class AuditedCore:
         auditor, status = self._auditor, self._core.status
         if now < auditor.now:
             auditor.clock_went_back = True
-        auditor.now, auditor.message, auditor.timer, auditor.reference = now, message, timer, read
+        auditor.now, auditor.message = now, message
+        auditor.timer, auditor.reference = timer, read
         if auditor.has_routine and auditor.take_routine(effects, status):
             return effects
         auditor.effects, auditor.outbox = effects, []
