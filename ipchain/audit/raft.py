@@ -118,10 +118,8 @@ class RaftAuditor(Auditor):
         if status.round != self._term or (status.role == "leader") != self._leads:
             return False
         message, known = self.message, self._known
-        if message is None and not (effects or self.timer or self.reference or self.is_start):
-            return True
-        if self._leads:
-            if effects or type(message) is not HeartbeatReply or message.term != self._term or self._reads:
+        if type(message) is HeartbeatReply:
+            if effects or not self._leads or message.term != self._term or self._reads:
                 return False
             sender = self.sender
             if message.verified > known.matches.get(sender, 0):
@@ -130,17 +128,19 @@ class RaftAuditor(Auditor):
             if message.beat > known.answered.get(sender, 0):
                 known.answered[sender] = message.beat
             return True
-        effect = effects[0] if len(effects) == 1 else None
-        if type(effect) is Send and type(message) is Heartbeat and type(reply := effect.message) is HeartbeatReply:
-            if (
-                message.term == reply.term == self._term
-                and message.commit <= reply.verified <= known.verified <= self.height
-                and message.commit <= known.told
-            ):
+        if not effects:
+            return message is None and not (self.timer or self.reference or self.is_start)
+        if self._leads or len(effects) > 1:
+            return False
+        effect = effects[0]
+        if type(message) is Heartbeat and type(effect) is Send and type(reply := effect.message) is HeartbeatReply:
+            if message.term != self._term or reply.term != self._term or message.commit > known.told:
+                return False
+            if message.commit <= reply.verified <= known.verified <= self.height:
                 self._since = self._heard_at = self.now
                 self._leader, self._pre_votes, self._campaigns = self.sender, None, False
                 return True
-        elif type(effect) is SetTimer and effect.timer == self.timer == ELECTION:
+        elif self.timer == ELECTION and type(effect) is SetTimer and effect.timer == ELECTION:
             is_early = self.now - self._since < self._highest_us
             if is_early:
                 self.timers[ELECTION] = effect.after_us

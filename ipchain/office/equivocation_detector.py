@@ -60,6 +60,7 @@ class EquivocationDetector:
         self._settings = settings
         self._message_table = model_of(settings).message_table
         self._verifier = verifier
+        self._members = (office.height, current_members(settings, office))
         self._notes: dict[tuple[OfficeId, Asked], Heard] = {}
         self._new: list[Heard] = []
         self._accused: set[tuple[OfficeId, str]] = set()
@@ -100,8 +101,10 @@ class EquivocationDetector:
         kind = self._message_table.kinds.get(type(message))
         if kind is None or kind.signs is None:
             return NOTHING
+        if self._members[0] != self._office.height:
+            self._members = (self._office.height, current_members(self._settings, self._office))
         try:
-            statement = kind.signs(message, current_members(self._settings, self._office))
+            statement = kind.signs(message, self._members[1])
         except (TypeError, ValueError, OverflowError):
             return NOTHING  # the numbers cannot be encoded; the core rejects them too
         heard = Heard(sender, statement, field_of(message, kind.signature))

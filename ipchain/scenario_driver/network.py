@@ -27,6 +27,8 @@ WHOLE: Final = 1 << 32
 _TABLE_AFTER_DRAWS: Final = 60_000
 """After this many delays of broadcasts it pays to precompute all 65,536 possible delays."""
 
+_ONE: Final = Fraction(1)
+
 _TABLES: Final = {"normal": normal, "uniform": uniform, "exponential": exponential, "measured": uniform}
 
 
@@ -39,7 +41,7 @@ class DirectedLink:
     - No message arrives before `held_until`; `held` counts the messages held back.
     - `garble` is the probability of corruption; `garbled` counts the corrupted messages.
     - `is_open` is False during a partition, or if there is no route.
-    - `mean_us` caches `delay_us`. `is_usual` is True if it has only delay, jitter and single losses.
+    - `mean_us` caches `delay_us`. `is_usual` is True if it has only delay, jitter, single losses and duplicates.
     - `offsets_us` are measured differences from the delay. One is drawn in place of the jitter.
     """
 
@@ -53,7 +55,7 @@ class DirectedLink:
     disorder_us: Micros = 0
     bandwidth_bps: int | None = None
     plus_us: Micros = 0
-    times: Fraction = Fraction(1)
+    times: Fraction = _ONE
     tail_us: Micros = 0
     burst_us: Micros = 0
     held_until: Micros = 0
@@ -85,18 +87,20 @@ class DirectedLink:
     @property
     def delay_us(self) -> Micros:
         """The mean delay, including faults."""
+        if self.times is _ONE:
+            return self.base_us + self.plus_us
         numerator, denominator = self.times.as_integer_ratio()
         return self.base_us * numerator // denominator + self.plus_us
 
     @property
     def is_plain(self) -> bool:
         """True if the link has only delay and jitter."""
-        return not self.loss and not self.has_more_than_loss
+        return not (self.loss or self.duplicate or self.is_special)
 
     @property
-    def has_more_than_loss(self) -> bool:
-        """True unless the link has only delay, jitter and loss."""
-        is_faulty = self.duplicate or self.reorder or self.tail_us or self.held_until or self.garble
+    def is_special(self) -> bool:
+        """True unless the link has only delay, jitter, loss and duplicates."""
+        is_faulty = self.reorder or self.tail_us or self.held_until or self.garble
         return not self.is_open or bool(is_faulty) or self.bandwidth_bps is not None or bool(self.offsets_us)
 
 
@@ -205,19 +209,24 @@ class Network:
         self._single.clear()
         self._lossy.clear()
         is_direct = self._uplink_bps is None and self._delay_model is None
+        slow: set[OfficeId] = set()
         for link in self._links.values():
             link.mean_us = link.delay_us
-            link.is_usual = is_direct and not link.burst_us and not link.has_more_than_loss
+            link.is_usual = is_direct and not link.burst_us and not link.is_special
+            if link.duplicate or not link.is_usual:
+                slow.add(link.sender)
         for office in self._offices:
+            self._plain[office] = False
+            if office in slow:
+                continue
             row = [self._links[office, other] for other in self._offices if other != office]
             # Normal jitter of up to a fifth of the delay never reaches the minimum delay of `arrivals`.
-            plain = is_direct and all(
-                link.is_plain and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in row
-            )
-            self._plain[office] = plain
-            if plain:
+            if is_direct and all(
+                not link.loss and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in row
+            ):
+                self._plain[office] = True
                 self._rows[office] = [(place, link.mean_us, link.spread_us) for place, link in enumerate(row)]
-            elif row and all(link.is_usual and link.loss and 0 < 5 * link.spread_us <= link.mean_us for link in row):
+            elif row and all(link.loss and 0 < 5 * link.spread_us <= link.mean_us for link in row):
                 self._lossy[office] = max(link.loss for link in row), [(link.mean_us, link.spread_us) for link in row]
         if self._until_tables <= 0:
             self._make_tables()
@@ -264,35 +273,42 @@ class Network:
         drawn = zip(row, self._stream.take16(count)[2::3])  # noqa: B905 - a keyword makes the call twice as slow
         return [now + base + (spread * table[number] >> 16) for (base, spread), number in drawn]
 
-    def send(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> Micros | None:
-        """The arrival of one message on a usual link, or NEVER; None on another link. It draws as `arrivals` does."""
-        link = self._links[sender, receiver]
+    def send(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> Micros | tuple[Micros, Micros] | None:
+        """The arrival of one message on a usual link, NEVER, or two if it is duplicated; None on another link.
+
+        It draws as `arrivals` does.
+        """
+        link, stream = self._links[sender, receiver], self._stream
         if not link.is_usual:
             return None
-        if link.loss and self._stream.one32() < link.loss:
+        if link.loss and stream.one32() < link.loss:
             return NEVER
         mean = link.mean_us
-        if not link.spread_us:
-            return now + mean
-        drawn = mean + (link.spread_us * self._table[self._stream.one16()] >> 16)
-        return now + (drawn if drawn > mean // 10 else mean // 10)  # noqa: FURB136 - `max` is a slow call
+        if link.spread_us:
+            drawn = mean + (link.spread_us * self._table[stream.one16()] >> 16)
+            arrival = now + (drawn if drawn > mean // 10 else mean // 10)  # noqa: FURB136 - `max` is a slow call
+        else:
+            arrival = now + mean
+        if link.duplicate and stream.one32() < link.duplicate:
+            return (arrival, arrival + 1 + stream.below(link.disorder_us + 1))
+        return arrival
 
     def copies(
         self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], size_bytes: int
     ) -> tuple[tuple[OfficeId, ...], list[Micros]]:
         """The receiver and arrival time of each copy of a message. NEVER means lost."""
         arrivals: list[Micros] = []
-        twice: list[OfficeId] = []
+        reached = tuple(receivers)
         for receiver in receivers:
-            if (arrival := self.send(now, sender, receiver)) is not None:
+            arrival = self.send(now, sender, receiver)
+            if isinstance(arrival, int):
                 arrivals.append(arrival)
-            else:
-                copies = self.arrivals(now, self._links[sender, receiver], size_bytes)
-                arrivals += copies
-                twice += (receiver,) * (len(copies) - 1)
-        if twice:
-            return tuple(one for one in receivers for _ in range(1 + (one in twice))), arrivals
-        return tuple(receivers), arrivals
+                continue
+            copies = arrival or self.arrivals(now, self._links[sender, receiver], size_bytes)
+            if len(copies) > 1:
+                reached = (*reached[: len(arrivals)], receiver, *reached[len(arrivals) :])
+            arrivals += copies
+        return reached, arrivals
 
     def arrivals(self, now: Micros, link: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
         """The arrival times of one message on one link: (NEVER,) if lost, two if duplicated."""

@@ -326,8 +326,8 @@ class OfficeHost:
         size = size_bytes(message)
         sender = self.office_id
         arrival = self._network.send(now, sender, to)
-        if arrival is None:
-            arrivals = self._network.arrivals(now, self._network.link(sender, to), size)
+        if not isinstance(arrival, int):
+            arrivals = arrival or self._network.arrivals(now, self._network.link(sender, to), size)
             self._deliver(now, message, (to,) * len(arrivals), list(arrivals), size)
             return
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, (to,), [arrival]))

@@ -299,9 +299,9 @@ def pairs_reached(records: Iterable[Record]) -> frozenset[Pair]:
         kind = type(event)
         if kind is EntryExecuted and event.office == event.signer:
             acts.add((f"{event.kind} {event.status_before}".strip(), f"{event.verb} ({event.reason or event.outcome})"))
-        if (named := _NAMED.get(kind)) is None:
+        if kind not in _NAMED:
             continue
-        office, name = event.office, named(event)
+        office, name = event.office, _NAMED[kind](event)
         found.add((office in leaders, heights.get(office, 0) + 1 < highest, last.get(office, "nothing"), name))
         if kind in _STEPS:
             last[office] = name
