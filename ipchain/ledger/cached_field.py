@@ -40,4 +40,8 @@ def with_cached(struct: Struct, **values: object) -> Struct:
 
 def drop_cached(struct: object) -> None:
     """Free the cached fields. Each is computed again if it is read."""
-    struct.__dict__.clear()
+    # Even an empty dictionary takes 64 bytes, and a frozen struct refuses `del struct.__dict__`.
+    for kind in type(struct).__mro__:
+        if "__dict__" in vars(kind):
+            vars(kind)["__dict__"].__delete__(struct)
+            return

@@ -30,39 +30,28 @@ RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
 
 
 EVICT_EVERY: Final = 1024
-"""An office calls `SharedExecution.reach` once in so many blocks."""
+"""Once in so many blocks, an office evicts the shared results that are as many blocks old."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class SharedExecution:
     """A cache of executions and blocks that the offices of one simulation share.
 
     Results are keyed by all their inputs, so an office with a different ledger or state misses the cache. A run gives
-    the same trace with and without it.
+    the same trace with and without it. Only recent blocks stay; an office that is further behind executes them again.
     """
 
     executions: SharedExecutions = field(default_factory=SharedExecutions)
     blocks: BuiltBlocks = field(default_factory=dict)
-    _heights: dict[OfficeId, Height] = field(default_factory=dict)
-    _restarted: set[OfficeId] = field(default_factory=set)
+    evicted_below: Height = 0
 
-    def join(self, office: OfficeId) -> None:
-        """An office starts. If it starts again it replays its ledger, and others may too: nothing more is evicted."""
-        if office in self._heights:
-            self._restarted.add(office)
-        self._heights[office] = 0
-
-    def reach(self, office: OfficeId, height: Height) -> None:
-        """An office has committed this block. Evict what all offices are past."""
-        before = min(self._heights.values())
-        self._heights[office] = height
-        passed = min(self._heights.values())
-        if passed == before or self._restarted:
-            return
+    def evict(self, below: Height) -> None:
+        """Drop the results below this height, and the cached fields of their blocks."""
+        self.evicted_below = max(self.evicted_below, below)
         results = self.executions.rights
-        for key in [key for key in results if key[1] < passed]:
+        for key in [key for key in results if key[1] < below]:
             del results[key]
-        for parts in [parts for parts, block in self.blocks.items() if block.header.height < passed]:
+        for parts in [parts for parts, block in self.blocks.items() if block.header.height < below]:
             self.blocks.pop(parts).drop_cached()
 
 

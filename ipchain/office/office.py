@@ -100,8 +100,6 @@ class Office:
 
     def __init__(self, config: OfficeConfig) -> None:
         shared = config.shared
-        if shared is not None:
-            shared.join(config.me)
         self._config = replace(config, records=())
         self._me = config.me
         self._decisions = DecidedBlocks(shared.blocks if shared else None, config.archive)
@@ -432,7 +430,7 @@ class Office:
         block, previous, batch_name, state_root = header.hex_digests
         me, entries = self._me, batch.entry_hex_digests
         if height % EVICT_EVERY == 0 and self._config.shared is not None:
-            self._config.shared.reach(me, height)
+            self._config.shared.evict(height - EVICT_EVERY)
         # Positional arguments are faster. Offices that share a block also share its hexadecimal digests.
         height, voters = header.height, certified_by(proof)
         committed = BlockCommitted(
@@ -473,8 +471,15 @@ class Office:
         receipts, state_events = self._state.apply(record.header.height, record.batch, self._decisions)
         if self._state.root != record.header.state_root:
             raise ReplayMismatch(self._me, record.header.height)
-        self._decisions.add(Block(record.header, record.batch), record.proof)
+        block = Block(record.header, record.batch)
+        self._decisions.add(block, record.proof)
         self._mark_committed(record.batch, receipts)
+        shared = self._config.shared
+        if shared is not None and block.header.height < shared.evicted_below:
+            # The replay has cached again what was evicted.
+            block.drop_cached()
+            if block.header.height % EVICT_EVERY == 0:
+                shared.evict(block.header.height)
         if state_events:
             members = self._state.council.constitution.members
             self._epochs.follow(record.header.height, members, changed_consensus_keys(state_events, self._keys))

@@ -86,28 +86,30 @@ def test_a_packed_run_leaves_the_same_files(file, tmp_path, monkeypatch, all_pac
 
 
 @pytest.mark.parametrize(
-    ("fault", "evicts"),
+    "fault",
     [
-        ("", True),
-        ("faults: [{id: cut, partition: {isolate: US}, at: 1 ms}]", False),
-        ("faults: [{id: down, crash: JP, at: 1 ms, for: 1 s}]", False),
+        "",
+        "faults: [{id: cut, partition: {isolate: US}, at: 1 ms}]",
+        "faults: [{id: down, crash: JP, at: 1 ms}]",
+        "faults: [{id: down, crash: JP, at: 1 ms, for: 1 s}]",
+        "faults: [{id: down, crash: JP, at: 95 s, for: 1 s}]",
     ],
 )
-def test_shared_executions_stay_while_an_office_may_need_them(file, monkeypatch, fault, evicts):
+def test_only_recent_executions_are_shared_whoever_is_behind_or_restarts(file, monkeypatch, fault):
     file.write_text(QUIET + fault)
+    whole = run(file, measured=False)
     shared = SharedExecution()
     monkeypatch.setattr(world, "SharedExecution", lambda: shared)
     monkeypatch.setattr(office, "EVICT_EVERY", 2)
 
-    ledger = run(file, measured=False).ledgers["EM"]
+    result = run(file, measured=False)
 
-    entries = sum(len(record.batch.entries) for record in ledger)
+    ledger = result.ledgers["EM"]
     assert len(ledger) > 6
-    if evicts:
-        assert len(shared.blocks) <= 3
-        assert len(shared.executions.rights) < entries / 2
-    else:
-        assert (len(shared.blocks), len(shared.executions.rights)) == (len(ledger), entries)
+    assert result.digest == whole.digest
+    assert len(shared.blocks) <= 4
+    assert min(height for _, height, *_ in shared.executions.rights) > len(ledger) - 4
+    assert not any(vars(entry) for record in ledger[:-4] for entry in record.batch.entries)
 
 
 def test_run_and_report_unpack_only_the_messages_that_the_page_shows(file, tmp_path, monkeypatch):
