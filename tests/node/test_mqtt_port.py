@@ -1,8 +1,10 @@
 """The line between offices over a real broker: what arrives, what is lost, and what ends it."""
 
 import asyncio
+import socket
 from collections import Counter
 from contextlib import asynccontextmanager, suppress
+from functools import partial
 
 import pytest
 from aiomqtt import MqttError
@@ -13,12 +15,13 @@ from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
+from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
-from ipchain.node.mqtt import echo
+from ipchain.node.mqtt import connection, echo
 from ipchain.node.mqtt import port as port_module
-from ipchain.node.mqtt.connection import MOST_WAITING, BrokerLogin, Outbox, topics_of
+from ipchain.node.mqtt.connection import MOST_WAITING, BrokerLogin, Outbox, client_of, topics_of
 from ipchain.node.mqtt.echo import HOPELESS_AFTER, Echo, NotAuthorised
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.task_group import end
@@ -345,3 +348,30 @@ def test_a_port_keeps_trying_however_long_its_broker_is_down(broker, monkeypatch
         return port.notes.notes["no-connection"] > 1030 or port.life.done()
 
     asyncio.run(play())
+
+
+@pytest.mark.parametrize("ending", ["cancelled while it dials", "cancelled while it waits", "timed out"])
+def test_a_connection_that_is_given_up_is_closed(monkeypatch, ending):
+    """Left open, it would keep its will at a broker that answers late, and end only when it is collected."""
+    if ending == "timed out":
+        monkeypatch.setattr(connection, "TIMEOUT_S", 0.01)
+
+    async def play(silent_broker):
+        client = client_of(BrokerLogin(BrokerAddress(*silent_broker.getsockname(), secured=False)), print)
+        entering = asyncio.create_task(client.__aenter__())
+        await asyncio.sleep(0)
+        with silent_broker.accept()[0] as line:  # blocks the loop, so that the client still dials
+            line.setblocking(False)
+            receive = partial(asyncio.get_running_loop().sock_recv, line, 1000)
+            if ending == "cancelled while it waits":
+                assert await receive()
+            if ending != "timed out":
+                entering.cancel()
+            with pytest.raises(MqttError if ending == "timed out" else asyncio.CancelledError):
+                await entering
+            async with asyncio.timeout(PATIENCE_S):
+                while await receive():
+                    pass
+
+    with socket.create_server(("127.0.0.1", 0)) as silent_broker:
+        asyncio.run(play(silent_broker))

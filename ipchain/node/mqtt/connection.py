@@ -13,7 +13,7 @@ from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from math import inf
-from typing import Any, Final
+from typing import Any, Final, Self
 
 from aiomqtt import Client, Message, Will
 
@@ -106,8 +106,48 @@ class BrokerLogin:
     credentials: Credentials | None = None
 
 
+class _ClosingClient(Client):
+    """Closes its socket however it is left. The library's stays open after a timeout or a cancellation."""
+
+    _is_dialling = False
+    _is_left = False
+
+    async def __aenter__(self) -> Self:
+        try:
+            return await super().__aenter__()
+        except BaseException:
+            self._leave()
+            raise
+
+    async def __aexit__(self, *error: Any) -> None:  # noqa: PYI036 - passed on
+        try:
+            await super().__aexit__(*error)
+        finally:
+            self._leave()
+
+    def _client_connect(self) -> None:
+        """Runs in a thread, which a cancellation does not stop."""
+        self._is_dialling = True
+        try:
+            super()._client_connect()
+        finally:
+            self._loop.call_soon_threadsafe(self._dialled)
+
+    def _dialled(self) -> None:
+        self._is_dialling = False
+        self._close_if_left()
+
+    def _leave(self) -> None:
+        self._is_left = True
+        self._loop.call_soon(self._close_if_left)  # after the calls by which the library registers the socket
+
+    def _close_if_left(self) -> None:
+        if self._is_left and not self._is_dialling:
+            self._client._sock_close()  # noqa: SLF001 - the public way sends a packet first
+
+
 def client_of(login: BrokerLogin, arrived: Arrived, will: tuple[str, bytes] | None = None) -> Client:
-    """Create an unconnected client; call it on the loop that will use it. Raises BrokerProblem.
+    """Create a client for one connection; call it on the loop that will use it. Raises BrokerProblem.
 
     It sets no client id, because a second client with a known id would disconnect this one. `will` is the topic and
     payload that the broker publishes when the connection breaks.
@@ -120,7 +160,7 @@ def client_of(login: BrokerLogin, arrived: Arrived, will: tuple[str, bytes] | No
             payload: Any = item.payload
             arrived(item.topic.value, payload, item.retain)
 
-    return Client(
+    return _ClosingClient(
         login.address.host,
         login.address.port,
         queue_type=CallbackQueue,
