@@ -1,10 +1,9 @@
 """Commands and filings for the tests of key changes at running offices."""
 
 import asyncio
-import subprocess
-import sys
 from datetime import date
 
+from forked_command import run_forked
 from node_network import PATIENCE_S, mark, until
 
 from ipchain.node.control_client import connect
@@ -15,8 +14,7 @@ DAY = date(2026, 3, 2)
 
 def typed(network, *words):
     """Run an ipchain command in the network's folder."""
-    command = [sys.executable, "-m", "ipchain", *words]
-    return subprocess.run(command, cwd=network.folder, capture_output=True, text=True, timeout=PATIENCE_S, check=False)
+    return run_forked(*words, cwd=network.folder, timeout=PATIENCE_S)
 
 
 def rotate(network, office="EM", at="EM", *words, role="event"):

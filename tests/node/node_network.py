@@ -2,10 +2,10 @@
 
 import asyncio
 import signal
-import subprocess
-import sys
 import time
-from contextlib import asynccontextmanager, contextmanager, suppress
+from contextlib import asynccontextmanager, contextmanager
+
+from forked_command import Forked
 
 from ipchain.names import PartyId, RightId
 from ipchain.node.broker.server import running_broker
@@ -73,7 +73,7 @@ class NodeNetwork:
         """The process of one office, its log in a file of its own."""
         new = () if self.data(office).exists() else ("--new",)
         command = [
-            sys.executable, "-m", "ipchain", "node", office,
+            "node", office,
             "--consortium", self.folder / "consortium.yaml",
             "--broker", str(self.broker.address),
             "--data", self.data(office),
@@ -81,7 +81,7 @@ class NodeNetwork:
             "--test-keys", *new, *words,
         ]  # fmt: skip
         with (self.folder / f"{office}.log").open("ab") as log:
-            process = subprocess.Popen(command, stdout=log, stderr=log, env=environment)
+            process = Forked(*command, stdout=log, stderr=log, env=environment)
         self.processes[office] = process
         return process
 
@@ -136,8 +136,7 @@ class NodeNetwork:
 
     def end(self):
         for process in self.processes.values():
-            with suppress(ProcessLookupError):
-                process.kill()
+            process.kill()
         for process in self.processes.values():
             process.wait(PATIENCE_S)
 

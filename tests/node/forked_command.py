@@ -1,0 +1,161 @@
+"""`python -m ipchain WORDS` as a process of its own, forked from a server that has done the imports.
+
+Imports are most of a short command and of an office's start, and the tests of real offices make hundreds of both.
+Everything after the imports is the same: arguments, environment, folder, streams, signals and the exit code.
+Two servers take turns, so that offices differ in their hash seeds. Tests of the start itself use `subprocess`.
+"""
+
+import atexit
+import gc
+import json
+import os
+import select
+import signal
+import socket
+import subprocess
+import sys
+from contextlib import ExitStack, suppress
+from functools import cache
+from importlib import import_module
+from itertools import cycle
+from pathlib import Path
+from tempfile import TemporaryFile
+
+PRELOADED = ("app", "consortium", "filing", "key_changes", "node", "node_run", "replay")
+"""Of `ipchain.cli`. A command imports whatever else it needs."""
+
+READ_AT_START = ("PYTHON", "LANG", "LC_", "TZ")
+"""Variables that a fork cannot change."""
+
+
+class Forked:
+    """A running command, with the methods of `subprocess.Popen` that wait for it and end it."""
+
+    def __init__(self, *words, stdout, stderr, cwd=".", env=None):
+        self.args, self.returncode = [str(word) for word in words], None
+        env = dict(os.environ if env is None else env)
+        request = json.dumps((self.args, str(Path(cwd).resolve()), env)).encode()
+        server = next(_servers(tuple(sorted(item for item in env.items() if item[0].startswith(READ_AT_START)))))
+        self._news, theirs = os.pipe()
+        try:
+            socket.send_fds(server, [request], [theirs, stdout.fileno(), stderr.fileno()])
+        finally:
+            os.close(theirs)
+        self.pid = self._next_number()
+
+    def _next_number(self):
+        number = os.read(self._news, 4)
+        assert number, "the server of forked commands has ended"
+        return int.from_bytes(number, signed=True)
+
+    def poll(self, timeout=0):
+        if self.returncode is None and select.select([self._news], [], [], timeout)[0]:
+            self.returncode = self._next_number()
+            os.close(self._news)
+        return self.returncode
+
+    def wait(self, timeout=None):
+        if self.poll(timeout) is None:
+            raise subprocess.TimeoutExpired(self.args, timeout)
+        return self.returncode
+
+    def send_signal(self, number):
+        if self.poll() is None:
+            with suppress(ProcessLookupError):
+                os.kill(self.pid, number)
+
+    def terminate(self):
+        self.send_signal(signal.SIGTERM)
+
+    def kill(self):
+        self.send_signal(signal.SIGKILL)
+
+
+def run_forked(*words, timeout=None, **how):
+    """As `subprocess.run` with captured text."""
+    with TemporaryFile("w+", encoding="utf-8") as out, TemporaryFile("w+", encoding="utf-8") as err:
+        process = Forked(*words, stdout=out, stderr=err, **how)
+        try:
+            process.wait(timeout)
+        finally:
+            process.kill()
+            process.wait()
+        out.seek(0)
+        err.seek(0)
+        return subprocess.CompletedProcess(process.args, process.returncode, out.read(), err.read())
+
+
+_until_exit = ExitStack()
+atexit.register(_until_exit.close)
+
+
+@cache
+def _servers(variables):
+    """Sockets of the servers for these variables, in turn. A server starts when its turn first comes."""
+    return cycle(_server(dict(variables)) for _ in range(2))
+
+
+def _server(variables):
+    others = {name: value for name, value in os.environ.items() if not name.startswith(READ_AT_START)}
+    ours, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
+    with theirs:
+        server = subprocess.Popen((sys.executable, "-P", __file__), stdin=theirs, env=others | variables)
+    _until_exit.enter_context(server)
+    return _until_exit.enter_context(ours)
+
+
+# ---- the server ------------------------------------------------------------------------------------------------------
+
+
+def _serve():
+    """Fork a watcher for each request until the socket closes. Returns only in a command's process, set up for it."""
+    with socket.socket(fileno=os.dup(0)) as requests:
+        while True:
+            request, descriptors, *_ = socket.recv_fds(requests, 1 << 20, 3)
+            with suppress(ChildProcessError):
+                while os.waitpid(-1, os.WNOHANG)[0]:
+                    pass
+            if not request:
+                os._exit(0)
+            if not os.fork():
+                break
+            for descriptor in descriptors:
+                os.close(descriptor)
+
+    news, out, err = descriptors
+    for old, new in ((os.open(os.devnull, os.O_RDONLY), 0), (out, 1), (err, 2)):
+        os.dup2(old, new)
+        os.close(old)
+    if pid := os.fork():
+        _watch(pid, news)
+    os.close(news)
+    sys.argv[1:], cwd, env = json.loads(request)
+    os.chdir(cwd)
+    os.environ.clear()
+    os.environ.update(env)
+    # The old streams believe what was true of the server's: whether they are terminals, and can seek.
+    sys.stdin = open(0, closefd=False)  # noqa: SIM115
+    for name, descriptor in (("stdout", 1), ("stderr", 2)):
+        old = getattr(sys, name)
+        setattr(sys, name, open(descriptor, "w", 1, old.encoding, old.errors, closefd=False))  # noqa: SIM115
+
+
+def _watch(pid, news):
+    """Tell the pid, then the exit code."""
+    try:
+        os.write(news, pid.to_bytes(4, signed=True))
+        os.write(news, os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]).to_bytes(4, signed=True))
+    finally:
+        os._exit(0)
+
+
+if __name__ == "__main__":
+    from ipchain.__main__ import main
+
+    gc.disable()
+    for name in PRELOADED:
+        import_module(f"ipchain.cli.{name}")
+    gc.freeze()
+    gc.enable()
+    _serve()
+    sys.exit(main())
