@@ -38,8 +38,9 @@ class Schedule:
             return ((5 + dice.below(10)) * MS,)
         if dice.happens(self.loss, 100):
             return ()
-        copies = 2 if dice.happens(self.repeated, 100) else 1
-        return tuple((5 + dice.below(self.spread)) * MS for _ in range(copies))
+        if dice.happens(self.repeated, 100):
+            return (5 + dice.below(self.spread)) * MS, (5 + dice.below(self.spread)) * MS
+        return ((5 + dice.below(self.spread)) * MS,)
 
     def plan_entries(self, cluster: TimedCluster, entry_of: Callable | None = None) -> None:
         """They are filed at drawn moments; `entry_of(number)` makes them."""

@@ -36,10 +36,9 @@ class LossyLinks:
     def fate(self, sender, receiver, message):
         if type(message) not in self.kinds:
             self.kinds.append(type(message))
-        kind = self.kinds.index(type(message))
+        kind, now = self.kinds.index(type(message)), self.cluster.now
         for lost, of, to, begins, ends in self.rules:
-            is_meant = lost in {kind, 15} and of in {None, sender} and to in {None, receiver}
-            if is_meant and begins <= self.cluster.now < ends:
+            if begins <= now < ends and lost in {kind, 15} and of in {None, sender} and to in {None, receiver}:
                 return ()
         return (self.delay_us * self.dice.between(80, 120) // 100,)
 

@@ -6,10 +6,9 @@ and a corrupt office can send each receiver anything.
 Not here: the timing of faults (`fault_schedule`), and each protocol's predicates (`*_network` in its folder).
 """
 
-import heapq
 from collections import Counter
 from collections.abc import Callable, Sequence
-from functools import partial
+from heapq import heappop, heappush
 
 from stepped_cluster import NETWORK, Cluster, OfficeState
 
@@ -56,15 +55,15 @@ class Safety:
             raise SafetyBroken(f"{predicate}: {facts}")
 
     def judge(self, place: OfficeState, effect: Effect) -> None:
-        match effect:
-            case Send() | Broadcast():
-                self.said(place, effect.message)
-            case Persist():
-                self.persisted(place, effect.record)
-            case Commit():
-                self.committed(place, effect)
-            case Observe():
-                self.observed(place, effect.event)
+        kind = type(effect)
+        if kind is Send or kind is Broadcast:
+            self.said(place, effect.message)
+        elif kind is Observe:
+            self.observed(place, effect.event)
+        elif kind is Persist:
+            self.persisted(place, effect.record)
+        elif kind is Commit:
+            self.committed(place, effect)
 
     def said(self, place: OfficeState, message: Message) -> None:
         """A message leaves."""
@@ -121,7 +120,6 @@ class TimedCluster(Cluster):
         self.records_left = {}
         """Of offices about to crash: how many records they still make durable."""
         self.sent = []
-        self.counts = Counter()
         self._due = []
         self._serial = 0
         self._wound = {}
@@ -137,11 +135,8 @@ class TimedCluster(Cluster):
                 self._follow(office, height, batch)
             super().start(office)
             if place.up:
-                self.receivers[office] = with_fast_path(place.core, partial(self._receive, place))
+                self.receivers[office] = with_fast_path(place.core, _receiver_of(place))
         return self
-
-    def _receive(self, place, *heard):
-        return place.core.receive(*heard)  # the core may rebind it
 
     def hear(self, place, sender, message):
         """Receive through the fast path, as an office does."""
@@ -188,9 +183,9 @@ class TimedCluster(Cluster):
     def change_members(self, *members):
         self.file(entry=self.seats_wanted(*members))
 
-    def at(self, moment: int, action: Callable) -> None:
+    def at(self, moment: int, action: Callable, arguments: tuple = ()) -> None:
         self._serial += 1
-        heapq.heappush(self._due, (moment, self._serial, action))
+        heappush(self._due, (moment, self._serial, action, arguments))
 
     def run(self, for_us: int | None = None, until: Callable | None = None) -> bool:
         """Until nothing is left, the time is over, or `until()` holds. Returns whether it held."""
@@ -200,11 +195,16 @@ class TimedCluster(Cluster):
                 return True
             if end is not None and self._due[0][0] > end:
                 break
-            self.now, _, action = heapq.heappop(self._due)
-            action()
+            self.now, _, action, arguments = heappop(self._due)
+            action(*arguments)
         if end is not None:
             self.now = max(self.now, end)
         return until() if until is not None else True
+
+    @property
+    def counts(self) -> Counter:
+        """The messages in `sent`, by the name of their kind."""
+        return Counter(type(message).__name__ for _, _, _, message in self.sent)
 
     # ---- effects --------------------------------------------------------------------------------
 
@@ -215,11 +215,14 @@ class TimedCluster(Cluster):
         for effect in effects[:until]:
             if safety:
                 safety.judge(place, effect)
-            self.apply(place, effect)
             kind = type(effect)
+            if kind is Send:  # the most frequent
+                self.post(office, effect.to, effect.message)
+                continue
+            self.apply(place, effect)
             if kind is SetTimer:
                 winding = self._wound[office, effect.timer] = self._serial + 1
-                self.at(self.now + effect.after_us, partial(self._over, office, effect.timer, winding))
+                self.at(self.now + effect.after_us, self._over, (office, effect.timer, winding))
             elif kind is Commit:
                 changed = self._follow(office, effect.height, effect.batch) or changed
             elif kind is Persist and office in self.records_left:
@@ -235,23 +238,23 @@ class TimedCluster(Cluster):
     def post(self, sender, receiver, message):
         rewrite = self.rewrites.get(sender)
         for told in rewrite(receiver, message) if rewrite else (message,):
-            self.counts[type(told).__name__] += 1
             self.sent.append((self.now, sender, receiver, told))
             for delay_us in self.fate(sender, receiver, told) if self.leaves(sender, receiver) else ():
-                self.at(self.now + delay_us, partial(self._arrive, receiver, sender, told))
+                self.at(self.now + delay_us, self._arrive, (receiver, sender, told))
 
     def leaves(self, sender, receiver) -> bool:
         """A message sent on a cut link is lost."""
         return self.connected(sender, receiver)
 
     def _arrive(self, receiver, sender, message):
-        if self.connected(sender, receiver):
-            self.give(receiver, sender, message)
+        place = self.places[receiver]
+        if place.core is not None and self.connected(sender, receiver):
+            self.carry_out(receiver, self.receivers[receiver](self.now, sender, message))
 
     def _over(self, office, timer, winding):
         """Fire a timer, unless it was cancelled or set again."""
         place = self.places[office]
-        if place.up and timer in place.timers and self._wound[office, timer] == winding:
+        if self._wound[office, timer] == winding and place.up and timer in place.timers:
             self.fire(office, timer)
 
     def _follow(self, office, height, batch) -> bool:
@@ -262,6 +265,10 @@ class TimedCluster(Cluster):
         if self.safety:
             self.safety.seated(height, self.seatings[office].roster)
         return True
+
+
+def _receiver_of(place: OfficeState) -> Callable:
+    return lambda now, sender, message: place.core.receive(now, sender, message)  # noqa: PLW0108 - a core may rebind it
 
 
 def named_members(_height: Height, batch: Batch) -> Sequence[OfficeId] | None:

@@ -99,11 +99,11 @@ class PbftSafety(Safety):
                 self.require(len(supporters) >= self.members_of(view)[1], "P-I4 CommitSupported", office, message)
                 durable = any(
                     isinstance(record, Prepared) and _names(record.certificate, view, sequence, digest)
-                    for record in place.records
+                    for record in reversed(place.records)
                 )
             else:
                 self.support.setdefault((view, sequence, digest), set()).add(office)
-                durable = any(_accepts(record, view, sequence, digest) for record in place.records)
+                durable = any(_accepts(record, view, sequence, digest) for record in reversed(place.records))
             self.require(durable, "P-I16 SpeakAfterDurable", office, message)
         elif kind is ViewChange:
             # It may repeat an earlier VIEW-CHANGE unchanged, because peers may still lack it.

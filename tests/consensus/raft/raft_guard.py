@@ -25,7 +25,7 @@ from ipchain.consensus.raft.messages import (
 from ipchain.names import OfficeId
 from ipchain.trace import CopyConfirmed, LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
 
-BOUND = (
+BOUND = {
     AppendAccepted,
     AppendEntries,
     AppendRefused,
@@ -34,7 +34,7 @@ BOUND = (
     RequestVote,
     RequestVoteReply,
     ClaimLead,
-)
+}
 """Messages that show the term of their sender as its own."""
 
 
@@ -87,20 +87,21 @@ class Guard(Safety):
         self._prefixes: dict[tuple[int, int, bytes], int] = {}
 
     def judge(self, place: OfficeState, effect: Effect) -> None:
-        me = place.office
-        if type(effect) is Send:
+        me, kind = place.office, type(effect)
+        if kind is Send:
             self._on_message(me, effect.message, effect.to)
-        elif type(effect) is SetTimer and effect.timer == "handover":
-            self.hands_over[me] = self.network.now + effect.after_us
-        elif type(effect) is Broadcast:
+        elif kind is SetTimer:
+            if effect.timer == "handover":
+                self.hands_over[me] = self.network.now + effect.after_us
+        elif kind is Broadcast:
             self._on_message(me, effect.message, None)
-        elif type(effect) is Observe:
+        elif kind is Observe:
             self._on_event(me, effect.event)
-        elif type(effect) is Persist and isinstance(effect.record, HardState):
+        elif kind is Persist and isinstance(effect.record, HardState):
             self._on_state(me, effect.record)
-        elif type(effect) is Persist and isinstance(effect.record, LogRecord):
+        elif kind is Persist and isinstance(effect.record, LogRecord):
             self._on_log(me, effect.record)
-        elif type(effect) is Commit:
+        elif kind is Commit:
             self._on_commit(me, effect.height, effect.batch.digest)
 
     def demand(self, holds: bool, rule: str, told: object) -> None:
@@ -146,11 +147,12 @@ class Guard(Safety):
                 self.demand(len(pending) <= 1, "R-I12", (me, pending))
 
     def _on_message(self, me: OfficeId, message: Message, to: OfficeId | None) -> None:
-        if isinstance(message, BOUND):
-            self.demand(message.term <= self.durable[me].term, "R-I3", (me, message, self.durable[me]))
+        kind = type(message)
+        if kind in BOUND and message.term > self.durable[me].term:
+            self.demand(False, "R-I3", (me, message, self.durable[me]))
+        if kind is Heartbeat or kind is HeartbeatReply:
+            return  # most of all messages
         match message:
-            case Heartbeat() | HeartbeatReply():
-                pass  # most of all messages
             case RequestVoteReply(term=term, granted=True):
                 assert to is not None
                 self._on_vote(me, term, to)

@@ -157,11 +157,13 @@ class Network(TimedCluster):
         return True
 
     def connected(self, one: OfficeId, other: OfficeId) -> bool:
-        return (one, other) not in self.cut
+        return not self.cut or (one, other) not in self.cut
 
     def carry_out(self, office: OfficeId, effects: Sequence[Effect], until: int | None = None) -> None:
-        place = self.places[office]
-        super().carry_out(office, effects, self.crash_point(place, effects) if effects else until)
+        if effects:
+            super().carry_out(office, effects, self.crash_point(self.places[office], effects))
+        elif until is not None:
+            self.crash(office)
 
     # ---- what a test does -----------------------------------------------------------------------
 

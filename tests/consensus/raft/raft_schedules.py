@@ -26,8 +26,9 @@ class WatchedNetwork(Network):
     guard: Guard
 
     def carry_out(self, office: OfficeId, effects: Sequence[Effect], until: int | None = None) -> None:
-        super().carry_out(office, effects, until)
-        self.guard.after(self.places[office])
+        Network.carry_out(self, office, effects, until)
+        if self.guard.counted:
+            self.guard.after(self.places[office])
 
     def crash(self, name: OfficeId) -> None:
         super().crash(name)

@@ -24,7 +24,7 @@ def settled(n: int, *, notice: bool) -> Network:
 @COSTS
 def test_one_decision_takes_2_or_3_messages_per_follower(n: int, notice, per_follower):
     network = settled(n, notice=notice)
-    network.counts.clear()
+    network.sent.clear()
     network.submit(transaction("x"))
     network.run(3 * SECOND)
     assert all(place.ledger.height == 2 for place in network.places.values())
@@ -59,7 +59,7 @@ def test_without_commit_notices_the_followers_commit_with_the_next_heartbeat(n: 
 @COSTS
 def test_a_pipeline_of_decisions_takes_the_same_messages_each(n: int, notice, per_follower):
     network = settled(n, notice=notice)
-    network.counts.clear()
+    network.sent.clear()
     for number in range(100):
         network.at(network.now + number * MILLISECOND, lambda number=number: network.submit(transaction(f"x{number}")))
     network.run(5 * SECOND)
@@ -73,7 +73,7 @@ def test_overtaking_messages_cost_no_further_messages(notice):
     network = settled(7, notice=notice)
     dice = RandomStream(1, "delays")
     network.fate = lambda *_: (dice.between(10_000, 90_000),)
-    network.counts.clear()
+    network.sent.clear()
     for number in range(200):
         network.at(network.now + number * 5_000, lambda number=number: network.submit(transaction(f"x{number}")))
     network.run(6 * SECOND)
