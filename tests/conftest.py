@@ -1,5 +1,6 @@
 """Options, Hypothesis settings and test order for the whole suite."""
 
+import gc
 from itertools import groupby, islice
 
 import pytest
@@ -8,6 +9,9 @@ from hypothesis import settings
 # How long an example takes depends on the computer, and no test judges that.
 settings.register_profile("ipchain", deadline=None)
 settings.load_profile("ipchain")
+
+# A worker holds a million objects. With Python's defaults it spends a tenth of its time scanning them.
+gc.set_threshold(5_000, 20, 100)
 
 collect_ignore_glob = ["*.ipchain.yaml"]
 """Scenarios below here are material, some of it damaged; as tests of their own they would cost minutes."""

@@ -337,7 +337,6 @@ def judged(target, topic, frame, now):
 @contextmanager
 def settled_heap():
     """Freeze the heap, so that garbage collection does not count as the wire's time."""
-    gc.collect()
     gc.freeze()
     try:
         yield

@@ -117,6 +117,7 @@ def traced_bytes():
 
 async def grown_bytes(folder):
     """By how many bytes an entry makes memory grow, on average."""
+    gc.freeze()  # what other tests have left is not traced, and takes long to scan
     tracemalloc.start()
     try:
         async with life(folder, is_new=True) as one:
@@ -126,6 +127,7 @@ async def grown_bytes(folder):
             return (traced_bytes() - before) / ENTRIES
     finally:
         tracemalloc.stop()
+        gc.unfreeze()
 
 
 def test_memory_grows_by_the_right_and_not_by_its_entry(tmp_path):
