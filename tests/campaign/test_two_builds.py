@@ -16,6 +16,8 @@ pytestmark = pytest.mark.slow
 
 SCHEDULES = [("schedule", model, seed) for seed in range(6) for model in MODELS]
 OTHERS = [("scenario", "cable-cut"), ("scenario", "two-registers"), ("exploration", "raft", 300), ("mistake",)]
+NO_SLOW_WARNING = "-Wno-misleading-indentation"
+"""To look for it takes gcc half of its time on so long a file."""
 ADVICE = "docs/decisions/0027 says what a compiled module must avoid; pyproject.toml lists them"
 
 
@@ -27,7 +29,7 @@ def differences(compiled, cases):
 
 
 def test_the_compiled_wheel_plays_as_the_pure_checkout_does(tmp_path):
-    wheel, unpacked = build_wheel(tmp_path, MYPYC_OPT_LEVEL="0"), tmp_path / "unpacked"
+    wheel, unpacked = build_wheel(tmp_path, MYPYC_OPT_LEVEL="0", CPPFLAGS=NO_SLOW_WARNING), tmp_path / "unpacked"
     with zipfile.ZipFile(wheel) as archive:
         archive.extractall(unpacked)
     assert not wheel.name.endswith("-any.whl")

@@ -13,13 +13,18 @@ from ipchain.metrics.statistics import quantile, scaled, summary
 from ipchain.random_streams import RandomStream
 
 np = pytest.importorskip("numpy")
-stats = pytest.importorskip("scipy.stats")
 
 SAMPLES = 20
 
 
 @pytest.fixture(scope="module")
-def words():
+def stats():
+    """Not imported above, where it would cost every worker a second."""
+    return pytest.importorskip("scipy.stats")
+
+
+@pytest.fixture(scope="module")
+def words(stats):
     return calls()
 
 
@@ -46,7 +51,7 @@ def test_estimates_are_numpys(number):
 
 
 @pytest.mark.parametrize("number", range(SAMPLES))
-def test_corrected_levels_are_scipys_for_the_same_resamples(number):
+def test_corrected_levels_are_scipys_for_the_same_resamples(number, stats):
     whole, _ = scaled(drawn(number))
     scores = resampled(whole, RandomStream(number, "draws"), MEAN, 500)
     sample, made = (np.array(whole, dtype=float),), np.array(scores, dtype=float)
@@ -57,7 +62,7 @@ def test_corrected_levels_are_scipys_for_the_same_resamples(number):
 
 
 @pytest.mark.parametrize(("runs", "word"), [*product((7, 30, 120), ("less", "greater", "two-sided"))])
-def test_exact_bounds_are_scipys(runs, word):
+def test_exact_bounds_are_scipys(runs, word, stats):
     ours = {"less": "at most", "greater": "at least", "two-sided": "both"}[word]
     for happened in (0, 1, runs // 3, runs - 1, runs):
         found = bounds(Count(happened, runs), ours)
@@ -67,7 +72,7 @@ def test_exact_bounds_are_scipys(runs, word):
 
 
 @pytest.mark.parametrize("number", range(SAMPLES))
-def test_sign_flips_are_scipys(number):
+def test_sign_flips_are_scipys(number, stats):
     values = drawn(number)[:10]
     found = stats.permutation_test((values,), np.sum, permutation_type="samples", n_resamples=np.inf)
 

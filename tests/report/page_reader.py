@@ -85,11 +85,15 @@ def html(name, language="en", reader="member"):
     return page(dossier(name), language, reader)
 
 
+BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+"""The first is the same engine without the windows around it, and opens a page in less than half the time."""
+
+
 def chromium():
     """Where the browser is. Build servers must have one; elsewhere its tests are left out, and say so."""
-    path = shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")
+    path = next(filter(None, map(shutil.which, BROWSERS)), None)
     if path is None:
-        missing = "no chromium on this computer: the page was not looked at (apt-get install chromium)"
+        missing = "no chromium on this computer: the page was not looked at (apt-get install chromium-headless-shell)"
         if os.environ.get("CI", "").lower() not in {"", "0", "false"}:
             pytest.fail(missing)
         pytest.skip(missing)
@@ -142,11 +146,24 @@ def without_scripts(content):
     return re.sub(rb"<script>.*?</script>", b"", content, flags=re.DOTALL)
 
 
+AUDIT = """async () => {
+  // Half of an audit would go into reading the same few colours again and again.
+  const Color = axe.commons.color.Color, parse = Color.prototype.parseString, known = new Map();
+  Color.prototype.parseString = function (text) {
+    if (!known.has(text)) known.set(text, parse.call(new Color(), text));
+    const {r, g, b, alpha} = known.get(text);
+    return Object.assign(this, {r, g, b, alpha});
+  };
+  return (await axe.run({resultTypes: ['violations']})).violations;
+}"""
+
+
 def serious_findings(page):
     """What axe finds against WCAG 2.2 AA and calls serious or critical."""
     from axe_playwright_python.sync_playwright import Axe
 
-    found = Axe().run(page).response["violations"]
+    page.evaluate(Axe().axe_script)
+    found = page.evaluate(AUDIT)
     return [
         (one["id"], len(one["nodes"]), one["nodes"][0]["html"][:200], one["nodes"][0]["failureSummary"][:300])
         for one in found

@@ -1,11 +1,8 @@
 """The page of a comparison in a browser: with scripts and without, sorted by the reader, audited, in two languages."""
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from comparison_story import html
-from page_reader import Reading, opened_browser
-
-SERIOUS = {"serious", "critical"}
+from page_reader import Reading, everything_open, opened_browser, serious_findings
 
 
 @pytest.fixture(scope="module")
@@ -22,10 +19,6 @@ def files(tmp_path_factory):
         made[language] = folder / f"report.{language}.html"
         made[language].write_bytes(html(language))
     return made
-
-
-def everything_open(page):
-    page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
@@ -70,9 +63,7 @@ def test_without_scripts_cells_stand_in_the_order_of_the_file(browser, files):
 def test_an_automatic_audit_finds_nothing_serious(browser, files, language, scheme):
     with Reading(browser, files[language], color_scheme=scheme) as reading:
         everything_open(reading.page)
-        found = Axe().run(reading.page).response["violations"]
-        told = [(one["id"], one["nodes"][0]["html"][:200]) for one in found if one["impact"] in SERIOUS]
-        assert told == []
+        assert serious_findings(reading.page) == []
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])

@@ -31,7 +31,7 @@ def test_short_names_are_unique():
     assert len(short) == len(set(short))
 
 
-FOR_PBFT = [name for name in NAMES if len(load(name).offices) >= 4 and load(name).compare is None]
+FOR_PBFT = [name for name in NAMES if len((one := load(name)).offices) >= 4 and one.compare is None]
 """A comparison says itself which models it is for."""
 
 
