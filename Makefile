@@ -3,8 +3,8 @@
 
 PYTHON ?= python3
 VENV   ?= .venv
-# One more than the two processors of a small computer: tests of live offices wait more than they compute.
-JOBS   ?= 3
+# For two processors: two workers compute while three wait for live offices (tests/conftest.py).
+JOBS   ?= 5
 SEEDS  ?= 1-100
 MODEL  ?= raft
 KILLS  ?= 500
@@ -18,7 +18,11 @@ COMPILED ?=
 PY    := $(VENV)/bin/python
 BARE  := $(VENV)/.bare
 READY := $(VENV)/.ready
+WARM  := $(VENV)/.warm
 PIP   := $(PY) -m pip -qq --disable-pip-version-check --no-input
+
+# Images for containers like to set this. The tests start hundreds of processes, and each would compile ipchain anew.
+unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
 .PHONY: help setup demo fmt lint test test-fast coverage bench throughput campaign kills failpoints replays soak canaries mutants compare validate docs wheel clean
@@ -43,6 +47,11 @@ $(READY): $(BARE)
 	@$(PIP) install --group dev --editable .
 	@touch $@
 
+# Each worker of pytest would compile all tests for itself. What is wrong with them, `make test` tells.
+$(WARM): $(READY)
+	@$(PY) -m pytest --collect-only -qq >/dev/null 2>&1 || true
+	@touch $@
+
 demo: $(BARE)  ## Run the scenario cable-cut: three offices, one cut cable, a verdict
 	@$(VENV)/bin/ipchain run cable-cut
 
@@ -56,10 +65,10 @@ lint: $(READY)  ## Check format, style, types and layers
 	@$(PY) -m mypy
 	@$(VENV)/bin/lint-imports
 
-test: $(READY)  ## Run every test (JOBS=3 at a time)
+test: $(WARM)  ## Run every test (JOBS=5 at a time)
 	@$(PY) -m pytest -n $(JOBS) --dist worksteal
 
-test-fast: $(READY)  ## Run every test but the slow ones
+test-fast: $(WARM)  ## Run every test but the slow ones
 	@$(PY) -m pytest -n $(JOBS) --dist worksteal -m 'not slow'
 
 coverage: $(READY)  ## Say which lines and branches no test reaches
