@@ -15,7 +15,7 @@ from functools import partial
 from pathlib import Path
 from typing import Literal
 
-from ipchain.checkers.judge import checkers_for, judged_in_time, overall, show_messages, watcher
+from ipchain.checkers.judge import checkers_for, judged_in_time, overall, show_events, show_messages, watcher
 from ipchain.checkers.several_ledgers import checkers_over_ledgers, joined_verdicts
 from ipchain.checkers.verdict import Checker, Finding, Verdict
 from ipchain.errors import UsageError
@@ -149,7 +149,7 @@ def run(
         check_plays_live(played, has_bytes=transport in BY_PROCESSES)
     if transport in BY_PROCESSES:
         signatures = "ed25519"  # ideal signatures need shared memory
-    counter = _Counter(played.duration_us, is_live=transport != "simulated")
+    counter = _Counter(played.duration_us, is_live=transport != "simulated", is_shown=progress is not None)
     most_us = budget_us(played, transport, speed) if wall_time_us is None else wall_time_us
 
     def play(world: PlayedWorld | PlayedEcosystem) -> LiveRun | None:
@@ -186,16 +186,18 @@ def _run_ledger(
     *,
     strict: bool,
 ) -> Result:
-    """Run a scenario with one ledger."""
+    """Run a scenario with one ledger, then judge its trace. The checks of plugins see events as they happen."""
     checkers: list[Checker] = []
 
     def watchers(verifier: Verifier) -> tuple[Listeners, ...]:
         checkers.extend(checkers_for(played, verifier))
-        return (watcher(tuple(checkers)), counter.listeners)
+        return (watcher(checkers if played.plugins else ()), counter.listeners)
 
     world = make(watchers=watchers)
     world.trace.store = SpillFile().store
     live = play(world)
+    with gc_paused():
+        (show_messages if played.plugins else show_events)(checkers, world.trace.compact)
     return _judged(played, world, checkers, signatures, live, strict=strict)
 
 
@@ -216,8 +218,7 @@ def _judged(
     *,
     strict: bool,
 ) -> Result:
-    """The result of one ledger whose run is over."""
-    show_messages(checkers, world.trace.compact)
+    """The result of one ledger whose checkers have seen its whole run."""
     ended_at_us, ended = _end_of(world.trace)
     verdicts = tuple(checker.verdict(ended_at_us) for checker in checkers)
     lateness = world.lateness
@@ -264,6 +265,8 @@ def _run_ledgers(
     for world in ecosystem.worlds.values():
         world.trace.store = SpillFile().store
     live = play(ecosystem)
+    for name, world in ecosystem.worlds.items():
+        show_messages(checkers[name], world.trace.compact)
     parts = {
         name: _judged(ecosystem.parts[name], world, checkers[name], signatures, live, strict=strict)
         for name, world in ecosystem.worlds.items()
@@ -341,9 +344,10 @@ def _end_of(trace: Trace) -> tuple[Micros, Ended]:
 class _Counter:
     """Counts what a progress line shows."""
 
-    __slots__ = ("_duration_us", "_faults", "_final", "_is_live")
+    __slots__ = ("_duration_us", "_faults", "_final", "_is_live", "_is_shown")
 
-    def __init__(self, duration_us: Micros, *, is_live: bool) -> None:
+    def __init__(self, duration_us: Micros, *, is_live: bool, is_shown: bool) -> None:
+        self._is_shown = is_shown
         self._duration_us = duration_us
         self._is_live = is_live
         self._final: dict[OfficeId, int] = {}
@@ -352,7 +356,7 @@ class _Counter:
     @property
     def listeners(self) -> Listeners:
         """The events that it observes."""
-        return {EntryExecuted: (self._observe,), FaultBegan: (self._observe,)}
+        return {EntryExecuted: (self._observe,), FaultBegan: (self._observe,)} if self._is_shown else {}
 
     def _observe(self, _now: Micros, event: Event) -> None:
         if type(event) is EntryExecuted and event.outcome == "final":

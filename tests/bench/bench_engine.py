@@ -54,6 +54,12 @@ except ImportError:  # the release
 
     from ipchain.simulation.world import World as SimulatedWorld
 
+try:  # each side judges as its `run` does: after the run, or while it goes on
+    from ipchain.checkers.judge import show_events
+    from ipchain.scenario_driver.gc_pause import gc_paused
+except ImportError:
+    show_events = None
+
 ROOT = Path(__file__).resolve().parents[2]
 RELEASE = "e59e4f6"
 
@@ -108,12 +114,15 @@ def simulate(scenario: Scenario) -> tuple[float, SimulatedWorld, bool]:
 
     def watch(verifier):
         checkers.extend(checkers_for(scenario, verifier))
-        return (watcher(checkers),)
+        return () if show_events else (watcher(checkers),)
 
     world = SimulatedWorld(scenario, watchers=watch, keep_messages=True)
     gc.collect()  # a round does not pay for the one before
     started = time.process_time()
     world.run()
+    if show_events:
+        with gc_paused():
+            show_events(checkers, world.trace.compact)
     world.trace.digest()
     seconds = time.process_time() - started
     verdicts = [checker.verdict(scenario.duration_us) for checker in checkers]
