@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
-from typing import Final
+from typing import Final, cast
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances
+from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, Routine
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.consensus.core import (
     NOTHING,
@@ -61,11 +61,12 @@ def audited(make_core: MakeCore, settings: Settings, liars: frozenset[OfficeId],
 class AuditedCore:
     """Implements `Core`. The audit ends with the first broken rule, because later ones may only follow from it."""
 
-    __slots__ = ("_auditor", "_core", "_is_over", "_was_passed_on")
+    __slots__ = ("_auditor", "_core", "_is_over", "_routine", "_was_passed_on")
 
     def __init__(self, core: Core, auditor: Auditor) -> None:
         self._core = core
         self._auditor = auditor
+        self._routine = cast("Routine", auditor) if hasattr(auditor, "passes_message") else None
         self._is_over = False
         self._was_passed_on = False
 
@@ -87,13 +88,19 @@ class AuditedCore:
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Audit the handling of a timer."""
+        effects = self._core.timeout(now, timer)
+        if self._routine is not None and self._routine.passes_timer(now, timer, effects, self._core.status):
+            return effects
         self._auditor.timer_us = self._auditor.timers.pop(timer, 0)
-        return self._audit(now, self._core.timeout(now, timer), None, timer)
+        return self._audit(now, effects, None, timer)
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Audit the handling of a message."""
+        effects = self._core.receive(now, sender, message)
+        if self._routine is not None and self._routine.passes_message(now, sender, message, effects, self._core.status):
+            return effects
         self._auditor.sender = sender
-        return self._audit(now, self._core.receive(now, sender, message), message)
+        return self._audit(now, effects, message)
 
     def fast_path(self, fallback: Receive) -> Receive:
         """The core's own fast path, so that it is audited too."""
@@ -120,19 +127,17 @@ class AuditedCore:
     ) -> Sequence[Effect]:
         if self._is_over:
             return effects
-        auditor, status = self._auditor, self._core.status
+        auditor = self._auditor
         if now < auditor.now:
             auditor.clock_went_back = True
         auditor.now, auditor.message = now, message
         auditor.timer, auditor.reference = timer, read
-        if auditor.has_routine and auditor.take_routine(effects, status):
-            return effects
         auditor.effects, auditor.outbox = effects, []
         try:
             auditor.begin()
             if effects:
                 self._follow(effects)
-            auditor.finish(status)
+            auditor.finish(self._core.status)
         except BrokenRule as broken:
             self._is_over = True
             cause = type(message).__name__ if message is not None else f"timer {timer}" if timer else "request"

@@ -7,6 +7,7 @@ statements themselves, so that they do not share the core's mistakes.
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Protocol
 
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Effect, Message, Observe, Record
 from ipchain.encoding import encode
@@ -47,6 +48,24 @@ def quorum(members: Membership) -> int:
     return (count + (count - 1) // 3 + 2) // 2
 
 
+class Routine(Protocol):
+    """Optional interface of an auditor whose core gets the same few inputs most of the time.
+
+    For such an input with the usual effects, a method does in one step what the full audit would, and returns True.
+    Otherwise it changes nothing.
+    """
+
+    def passes_message(
+        self, now: Micros, sender: OfficeId, message: Message, effects: Sequence[Effect], status: CoreStatus
+    ) -> bool:
+        """Audit the handling of a message."""
+        ...
+
+    def passes_timer(self, now: Micros, timer: str, effects: Sequence[Effect], status: CoreStatus) -> bool:
+        """Audit the handling of a timer."""
+        ...
+
+
 class Auditor:
     """One life of one core, from a start to the next crash.
 
@@ -58,7 +77,7 @@ class Auditor:
     """The domain of the protocol's signatures."""
 
     __slots__ = (
-        "clock_went_back", "context", "effects", "has_routine", "height", "is_start", "liars", "me", "message", "now",
+        "clock_went_back", "context", "effects", "height", "is_start", "liars", "me", "message", "now",
         "outbox", "reference", "sender", "timer", "timer_us", "timers",
     )  # fmt: skip
 
@@ -81,18 +100,9 @@ class Auditor:
         self.outbox: list[tuple[OfficeId | None, Message]] = []
         """The messages of this input so far; a broadcast has no receiver."""
         self.timers: dict[str, Micros] = {}
-        self.has_routine = False
-        """True if `take_routine` is implemented."""
 
     def restore(self, record: Record) -> None:
         """Apply a durable record."""
-        raise NotImplementedError
-
-    def take_routine(self, effects: Sequence[Effect], status: CoreStatus) -> bool:
-        """Audit a frequent input in one step, with the result of `begin` to `finish`, if it keeps all rules.
-
-        Otherwise return False and change nothing.
-        """
         raise NotImplementedError
 
     def begin(self) -> None:

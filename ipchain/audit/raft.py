@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, require
-from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Effect, Message, Record, Send, SetTimer
+from ipchain.consensus.core import Broadcast, Commit, CoreContext, CoreStatus, Effect, Message, Record, Send, SetTimer
 from ipchain.consensus.raft.election_timer import ELECTION
 from ipchain.consensus.raft.messages import (
     LARGEST_NUMBER,
@@ -66,7 +66,7 @@ class Term:
 
 
 class RaftAuditor(Auditor):
-    """`_since` is the last moment at which the election timer had to restart."""
+    """Implements `Routine`. `_since` is the last moment at which the election timer had to restart."""
 
     __slots__ = (
         "_campaigns", "_fits", "_grants", "_groups", "_heard_at", "_highest_us", "_known", "_leader", "_leads", "_log",
@@ -76,7 +76,6 @@ class RaftAuditor(Auditor):
 
     def __init__(self, context: CoreContext, circumstances: Circumstances, settings: RaftSettings) -> None:
         super().__init__(context, circumstances)
-        self.has_routine = True
         self._settings = settings
         self._lowest_us, self._highest_us = settings.election_timeout_us
         members = context.roster.at(0)
@@ -113,39 +112,54 @@ class RaftAuditor(Auditor):
                 if type(entry) is ChangeEntry:
                     self._groups.append((index, tuple(group for group in (entry.voters, entry.outgoing) if group)))
 
-    def take_routine(self, effects: Sequence[Effect], status: CoreStatus) -> bool:
-        """Two of three inputs: a heartbeat or reply without news, an election timer that runs on, ignored entries."""
-        if status.round != self._term or (status.role == "leader") != self._leads:
+    # ---- three of four inputs: heartbeats without news, and timers that run on --------------------
+
+    def passes_message(
+        self, now: Micros, sender: OfficeId, message: Message, effects: Sequence[Effect], status: CoreStatus
+    ) -> bool:
+        """A heartbeat that is only answered, or its reply."""
+        term, known = self._term, self._known
+        if now < self.now or status.round != term or (status.role == "leader") is not self._leads:
             return False
-        message, known = self.message, self._known
-        if type(message) is HeartbeatReply:
-            if effects or not self._leads or message.term != self._term or self._reads:
-                return False
-            sender = self.sender
-            if message.verified > known.matches.get(sender, 0):
+        if type(message) is HeartbeatReply and self._leads:
+            if effects or self._reads or message.term != term or message.verified > known.matches.get(sender, 0):
                 return False
             known.heard.add(sender)
             if message.beat > known.answered.get(sender, 0):
                 known.answered[sender] = message.beat
-            return True
-        if not effects:
-            return message is None and not (self.timer or self.reference or self.is_start)
-        if self._leads or len(effects) > 1:
-            return False
-        effect = effects[0]
-        if type(message) is Heartbeat and type(effect) is Send and type(reply := effect.message) is HeartbeatReply:
-            if message.term != self._term or reply.term != self._term or message.commit > known.told:
+        elif type(message) is Heartbeat and len(effects) == 1 and not self._leads:
+            reply = effect.message if type(effect := effects[0]) is Send else None
+            if type(reply) is not HeartbeatReply or reply.term != term or message.term != term:
                 return False
-            if message.commit <= reply.verified <= known.verified <= self.height:
-                self._since = self._heard_at = self.now
-                self._leader, self._pre_votes, self._campaigns = self.sender, None, False
-                return True
-        elif self.timer == ELECTION and type(effect) is SetTimer and effect.timer == ELECTION:
-            is_early = self.now - self._since < self._highest_us
-            if is_early:
-                self.timers[ELECTION] = effect.after_us
-            return is_early
-        return False
+            if message.commit > known.told or not message.commit <= reply.verified <= known.verified <= self.height:
+                return False
+            self._since = self._heard_at = now
+            self._leader, self._pre_votes, self._campaigns = sender, None, False
+        else:
+            return False
+        self.now = now
+        return True
+
+    def passes_timer(self, now: Micros, timer: str, effects: Sequence[Effect], status: CoreStatus) -> bool:
+        """An election timer that is only set again, or a broadcast heartbeat of a leader without work."""
+        if now < self.now or status.round != self._term or (status.role == "leader") is not self._leads:
+            return False
+        if not effects or type(again := effects[-1]) is not SetTimer or again.timer != timer:
+            return False
+        if timer == HEARTBEAT and len(effects) == 2 and self._leads and again.after_us <= self._settings.heartbeat_us:
+            beat, known = first.message if type(first := effects[0]) is Broadcast else None, self._known
+            if type(beat) is not Heartbeat or beat.term != self._term or beat.commit > self.height or not known.first:
+                return False
+            for peer in self._peers:
+                if beat.commit > known.matches.get(peer, 0):
+                    return False
+            if beat.beat <= known.beat or self.has_work:
+                return False
+            known.beat, known.idle_us = beat.beat, 0
+        elif timer != ELECTION or len(effects) > 1 or self._leads or now - self._since >= self._highest_us:
+            return False
+        self.now, self.timers[timer] = now, again.after_us
+        return True
 
     # ---- what the input allows and demands ---------------------------------------------------------
 

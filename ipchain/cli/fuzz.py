@@ -19,7 +19,6 @@ from cyclopts import Parameter
 from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_budget_us
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import PLAIN, Output, flag
-from ipchain.cli.shrink import REGRESSIONS, describe, save
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.fuzz.campaign import Breach, Campaign, Played, is_model, play, schedule_of, variant_of
@@ -30,7 +29,6 @@ from ipchain.experiment.fuzz.schedule import NEWEST, Draw
 from ipchain.experiment.plan import cells_where
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH
-from ipchain.experiment.shrinking.shrink import shrink
 from ipchain.experiment.workers import WorkerPool, each
 from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import PluginError, not_repeatable
@@ -127,7 +125,7 @@ def fuzz(
         raise UsageError(f"--time-budget {search.time_budget} leaves no time to search; write --time-budget 8min")
     _room_for_results(search)
     campaign, deadline, began_ns = Campaign(target), Deadline.after(budget_us), monotonic_ns()
-    played_by = commit()  # read now: the checkout may change during a long campaign
+    played_by = commit() if search.record or output.json else None  # the checkout may change during a long campaign
     told_ns = began_ns
     digests: list[str] = []
     findings: dict[tuple[str, tuple[str, ...]], Lineage] = {}
@@ -332,6 +330,9 @@ def _shrink(
     target: str, cells: tuple[Choice, ...], findings: Mapping[tuple[str, tuple[str, ...]], Lineage], search: Search
 ) -> None:
     """The smallest case of every kind of finding, from the first schedule that showed it."""
+    from ipchain.cli.shrink import REGRESSIONS, describe, save  # noqa: PLC0415 - few campaigns shrink
+    from ipchain.experiment.shrinking.shrink import shrink  # noqa: PLC0415 - the same
+
     for (check, _), lineage in findings.items():
         left = Deadline.after(_SHRUNK_WITHIN_US).left_us
         schedule = _schedule(target, cells, search, lineage)

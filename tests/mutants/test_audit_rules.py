@@ -20,14 +20,15 @@ from mutant import around, does_nothing, edited, put
 from ipchain import audit
 from ipchain.audit.audited_core import AUDITORS, AuditedCore
 from ipchain.audit.auditor import Auditor
-from ipchain.audit.raft import Term
+from ipchain.audit.raft import RaftAuditor, Term
 from ipchain.audit.tendermint import Heard
 from ipchain.consensus.authority.rotation import Committee
 from ipchain.consensus.core import Broadcast, Commit, Persist, Send, SetTimer
 from ipchain.consensus.pbft.view_change import carried_over
 from ipchain.consensus.raft import replication, rules
-from ipchain.consensus.raft.election_timer import ElectionTimer
-from ipchain.consensus.raft.state import HANDOVER
+from ipchain.consensus.raft.election_timer import ELECTION, ElectionTimer
+from ipchain.consensus.raft.messages import HardState
+from ipchain.consensus.raft.state import HANDOVER, HEARTBEAT
 from ipchain.consensus.safety_kernel import SafetyKernel, WouldEquivocate
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.experiment.fuzz.campaign import play
@@ -56,6 +57,12 @@ BY_MUTANTS = {
 
 FORGOTTEN = ("_lock", "_high")
 """What a HotStuff auditor remembers. If it is higher there, the core has forgotten it."""
+
+LASTING = (
+    *("now", "clock_went_back", "timers", "_known", "_leader", "_pre_votes", "_campaigns"),
+    *("_since", "_heard_at", "_read_indexes"),
+)
+"""What an input without records or decisions may change in Raft's auditor."""
 
 TRIES = 2
 
@@ -161,42 +168,46 @@ def test_every_rule_is_broken_by_a_wrong_step(model, monkeypatch):
 
 def test_a_routine_input_is_audited_with_the_same_result_as_any_other(monkeypatch):
     """Right and wrong steps go to two copies of the auditor, of which one takes no input as routine."""
-    honest, inputs, routine = AuditedCore._audit, count(), Counter()
+    inputs, routine, latest = count(), Counter(), defaultdict(dict)
 
-    def compare(core, now, status, effects, message, timer):
-        quick, full = copied(core._auditor), copied(core._auditor)
-        quick.now, quick.message, quick.timer, quick.reference, full.has_routine = now, message, timer, "", False
-        if quick.take_routine(effects, status):
-            routine[type(message)] += 1
-            assert honest(AuditedCore(SimpleNamespace(status=status), full), now, effects, message, timer) is effects
-            lasting = (
-                "_known",
-                "_leader",
-                "_pre_votes",
-                "_campaigns",
-                "_since",
-                "_heard_at",
-                "_read_indexes",
-                "timers",
-            )
-            assert [getattr(quick, name) for name in lasting] == [getattr(full, name) for name in lasting]
+    def compare(auditor, passes, way, *step):
+        *cause, effects, status = step
+        quick, full = copied(auditor), copied(auditor)
+        if passes(quick, *step):
+            routine[cause[-1] if way == "timeout" else type(cause[-1])] += 1
+            core = AuditedCore(SimpleNamespace(status=status, **{way: lambda *_: effects}), full)
+            core._routine = None
+            assert getattr(core, way)(*cause) is effects
+        assert [getattr(quick, name) for name in LASTING] == [getattr(full, name) for name in LASTING]
 
-    def audit_copies(self, now, effects, message=None, timer="", read=""):
-        if next(inputs) % 50 == 0 and not read and not self._auditor.is_start:
-            for status in (self.status, *changed(self.status)):
-                compare(self, now, status, effects, message, timer)
-            for wrong in wrong_effects(list(effects)) if len(effects) == 1 else ():
-                compare(self, now, self.status, wrong, message, timer)
-            for other in changed(message, 1):
-                compare(self, now, self.status, effects, other, timer)
-            compare(self, now + 10**9, self.status, effects, message, timer)
-        return honest(self, now, effects, message, timer, read)
+    def with_copies(passes, way):
+        def audit(auditor, *step):
+            now, *sender, cause, effects, status = step
+            latest[way][cause if way == "timeout" else type(cause)] = (cause, effects)
+            if next(inputs) % 60 == 0:
+                causes = (HEARTBEAT, ELECTION, HANDOVER) if way == "timeout" else changed(cause, 1)
+                for other in (
+                    step,
+                    *((then, *step[1:]) for then in (0, now + 10**9)),
+                    *((now, *sender, other, effects, status) for other in causes),
+                    *((now, *sender, cause, other, status) for other in wrong_effects(list(effects[:2]))),
+                    *((now, *sender, *other, status) for other in latest[way].values()),
+                    *((now, *sender, other, effects, status) for other, _ in latest[way].values()),
+                    (now, *sender, cause, [Persist(HardState(0, None)), *effects], status),
+                    (now, *sender, cause, [*effects[:1], Persist(HardState(0, None)), *effects[1:]], status),
+                    *((*step[:-1], other) for other in changed(status)),
+                ):
+                    compare(auditor, passes, way, *other)
+            return passes(auditor, *step)
 
-    monkeypatch.setattr(AuditedCore, "_audit", audit_copies)
+        return audit
+
+    monkeypatch.setattr(RaftAuditor, "passes_message", with_copies(RaftAuditor.passes_message, "receive"))
+    monkeypatch.setattr(RaftAuditor, "passes_timer", with_copies(RaftAuditor.passes_timer, "timeout"))
 
     assert [play(drawn("raft", seed)).broken for seed in range(4)] == [()] * 4
-    assert len(routine) == 3
-    assert min(routine.values()) > 30
+    assert len(routine) == 4
+    assert min(routine.values()) > 20
 
 
 @pytest.mark.parametrize("rule", BY_MUTANTS)

@@ -219,7 +219,8 @@ def _publish_to_all(r: Replica, leadership: Leadership, before: int, now: Micros
 def _publish_to_each(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
     """Send each follower the entries it lacks, and persist the new ones."""
     for follower in leadership.progress.values():
-        replicate(r, leadership, follower, effects)
+        if follower.replicating or not follower.waiting:
+            replicate(r, leadership, follower, effects)
     _persist_own_copy(r, leadership, before, now, effects)
 
 
