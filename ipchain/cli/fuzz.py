@@ -23,7 +23,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.fuzz.campaign import Breach, Campaign, Played, is_model, play, schedule_of, variant_of
 from ipchain.experiment.fuzz.guidance import Corpus, Lineage
-from ipchain.experiment.fuzz.hash_seeds import SAME_TRACE, Process, differing, started
+from ipchain.experiment.fuzz.hash_seeds import SAME_TRACE, Process, begin, differing, started
 from ipchain.experiment.fuzz.overlay import not_judged
 from ipchain.experiment.fuzz.schedule import NEWEST, Draw
 from ipchain.experiment.plan import cells_where
@@ -142,6 +142,8 @@ def fuzz(
                 campaign.add(played)
                 if campaign.last_new == len(campaign.seeds) and not played.breaches:
                     novel.append((lineage, played.digest))
+                    if other is not None and len(novel) == 1:
+                        begin(other, _schedule(target, cells, search, lineage))
                 digests.append(f"{played.seed} {played.digest}\n")
                 for breach in played.breaches:
                     findings.setdefault((breach.check, breach.kind), lineage)
@@ -234,12 +236,12 @@ def _played(
     """In the order of seeds, a few at a time, until the deadline is over."""
     pool = WorkerPool(search.jobs)
     is_shared = pool.processes > 1 and len(seeds) > _WITHOUT_WORKERS
-    size = 2 if target not in MODELS else 5 if is_shared else _WITHOUT_WORKERS
+    size = 2 if target not in MODELS else 4 if is_shared else _WITHOUT_WORKERS
     corpus, together = Corpus(), _GENERATION if search.guided else len(seeds)
     for first in range(0, len(seeds), together):
         some = seeds[first : first + together]
         plan = corpus.planned(some) if search.guided else [(seed,) for seed in some]
-        parts = [plan[begin : begin + size] for begin in range(0, len(plan), size)]
+        parts = [plan[start : start + size] for start in range(0, len(plan), size)]
         work = partial(_play, target, cells, search)
         # Workers inherit the modules, tables and laws that the very first part loads.
         here = int(first == 0 and target in MODELS)
@@ -289,7 +291,7 @@ def _repeat(
         return
     schedules = [_schedule(campaign.target, cells, search, lineage) for lineage, _ in chosen]
     campaign.tested[SAME_TRACE] = count
-    for place in differing(schedules, other, [digest for _, digest in chosen]):
+    for place in differing(schedules, other, [digest for _, digest in chosen], begun=1):
         seed, file = chosen[place][0][-1], search.found / f"{schedules[place].name}{SUFFIX}"
         campaign.broken[SAME_TRACE] += 1
         campaign.violating.append(seed)

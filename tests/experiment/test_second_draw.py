@@ -10,10 +10,11 @@ import pytest
 
 from ipchain.cli import fuzz as command
 from ipchain.cli.app import main
+from ipchain.errors import ComputerError
 from ipchain.experiment.fuzz.campaign import play, variant_of
 from ipchain.experiment.fuzz.coverage import never_refused, pairs_reached
 from ipchain.experiment.fuzz.guidance import Corpus
-from ipchain.experiment.fuzz.hash_seeds import differing, started
+from ipchain.experiment.fuzz.hash_seeds import begin, differing, started
 from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.office.mempool import Mempool
 from ipchain.scenario.loader import parse
@@ -128,6 +129,16 @@ def test_one_new_process_is_enough_where_it_agrees_with_this_one(monkeypatch):
 
     with started() as first:
         assert differing([schedule], first, [play(schedule).digest]) == []
+
+
+def test_a_repeating_process_that_has_failed_is_reported_at_the_end():
+    schedule = drawn("hub", 0)
+
+    with started("no number") as first:
+        first.wait()
+        begin(first, schedule)
+        with pytest.raises(ComputerError, match="another hash seed failed"):
+            differing([schedule], first, ["a digest"], begun=1)
 
 
 def test_a_decision_that_depends_on_the_order_of_a_set_is_found(tmp_path, monkeypatch, capsys):

@@ -10,7 +10,7 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from importlib import import_module
 from typing import Final
 
@@ -48,14 +48,23 @@ def started(hash_seed: str = "1") -> Iterator[Process]:
             process.kill()
 
 
-def differing(schedules: Sequence[Scenario], first: Process, known: Sequence[str]) -> list[int]:
+def begin(process: Process, schedule: Scenario) -> None:
+    """Let the process play its first schedule while the campaign still runs."""
+    assert process.stdin is not None
+    # If the process has failed, `differing` says why. Its own buffer must then be empty.
+    with suppress(BrokenPipeError), open(process.stdin.fileno(), "wb", closefd=False) as pipe:
+        pipe.write(_line(schedule).encode())
+
+
+def differing(schedules: Sequence[Scenario], first: Process, known: Sequence[str], *, begun: int = 0) -> list[int]:
     """The places of the schedules whose trace depends on the hash seed. Raises ComputerError if a process fails.
 
-    `first` is from `started()`. `known` are the digests of the schedules in this process. Where the two agree, two hash
-    seeds gave one trace. The rest is played under the hash seed 2, so that a finding can be reproduced. So is every
-    schedule with a user's code: few are repeated, and their verdict must not depend on this process's hash seed.
+    `first` is from `started()`, and has `begun` so many of the schedules. `known` are their digests in this process.
+    Where the two agree, two hash seeds gave one trace. The rest is played under the hash seed 2, so that a finding can
+    be reproduced. So is every schedule with a user's code: few are repeated, and their verdict must not depend on this
+    process's hash seed.
     """
-    digests = _digests(first, schedules)
+    digests = _digests(first, schedules[begun:])
     is_other_seed = os.environ.get("PYTHONHASHSEED") != "1"
     doubtful = [
         place
@@ -69,13 +78,14 @@ def differing(schedules: Sequence[Scenario], first: Process, known: Sequence[str
     return [place for place, digest in zip(doubtful, again, strict=True) if digest != digests[place]]
 
 
-def _code_of(scenario: Scenario) -> list[tuple[str, str]]:
-    return [(name, raw.hex()) for one in scenario.plugins if one.is_allowed for name, raw in one.files]
+def _line(schedule: Scenario) -> str:
+    code = [(name, raw.hex()) for one in schedule.plugins if one.is_allowed for name, raw in one.files]
+    return json.dumps((schedule.name, self_contained(schedule), code)) + "\n"
 
 
 def _digests(process: Process, schedules: Sequence[Scenario]) -> list[str]:
-    files = json.dumps([(one.name, self_contained(one), _code_of(one)) for one in schedules])
-    said, complaint = process.communicate(files + "\n")
+    # An empty line ends the input, because forked workers may hold the pipe open.
+    said, complaint = process.communicate("".join(map(_line, schedules)) + "\n")
     if process.returncode:
         why = complaint.strip().rpartition("\n")[2] or f"exit code {process.returncode}"
         raise ComputerError(f"the process that repeats schedules under another hash seed failed: {why}")
@@ -94,8 +104,7 @@ def _digest(name: str, text: str, code: list[tuple[str, str]]) -> str:
 def serve() -> None:
     """In the new process: read schedules, and print their digests."""
     import_module("ipchain.simulation.world")
-    # One line, because forked workers may hold the pipe open.
-    for one in json.loads(sys.stdin.readline()):
+    while line := sys.stdin.readline().strip():
         gc.freeze()
-        sys.stdout.write(f"\n{SAME_TRACE} {_digest(*one)}\n")
+        sys.stdout.write(f"\n{SAME_TRACE} {_digest(*json.loads(line))}\n")
     gc.freeze()  # spares the interpreter a last collection over all modules
