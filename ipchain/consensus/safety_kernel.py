@@ -158,7 +158,9 @@ class SafetyKernel(Generic[TermT]):
         """Enter a term. Keep statements already signed for it: the record that begins the term may contain one."""
         self._term = term
         self._closed = 0
-        self._statements = {key: statement for key, statement in self._statements.items() if key[0] >= term}
+        for key in [*self._statements]:
+            if key[0] < term:
+                del self._statements[key]
         self._durable.clear()
 
 

@@ -267,7 +267,7 @@ class Office:
         effects = self._core.receive(now, sender, message)
         for effect in effects:
             if type(effect) is Commit:
-                return self._execute_commits(now, effects)
+                return self._replace_commits(now, effects)
         return effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
@@ -339,9 +339,9 @@ class Office:
                 gained = True
             elif result != KNOWN:
                 refused.append(Observe(AdmissionRefused(self._me, entry.digest.hex(), result)))
-        if not gained:
-            return refused
-        return [*refused, *self._execute_commits(now, self._core.request(now))]
+        if gained and (effects := self._core.request(now)):
+            return [*refused, *self._execute_commits(now, effects)]
+        return refused
 
     def _relay(self, now: Micros, sending: Sequence[Effect]) -> list[Effect]:
         """Send own entries, start the timer of their reminders and notify the core."""
@@ -385,12 +385,14 @@ class Office:
         return [*self.submit(now, self._registers.today, reference, Close(motion)), look_again]
 
     def _execute_commits(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
-        """Replace each `Commit` among the core's effects with a block to persist and its trace events."""
+        """The core's effects for the host. Most have no `Commit`, and stay as they are."""
         for effect in effects:
             if type(effect) is Commit:
-                break
-        else:
-            return effects  # the common case
+                return self._replace_commits(now, effects)
+        return effects
+
+    def _replace_commits(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
+        """Replace each `Commit` with a block to persist and its trace events."""
         applied: list[Effect] = []
         epoch, keys = self._epochs.roster.newest, self._keys.history
         for effect in effects:
