@@ -14,10 +14,10 @@ Source: arXiv 1807.04938, Algorithm 1 and lemma 4.
 Only honest offices are judged. A liar may have proposed anything, and may have completed any quorum.
 """
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount
+from ipchain.checkers.verdict import CheckCount, Handlers
 from ipchain.checkers.voters import Voters
 from ipchain.consensus.tendermint.validators import quorum_power
 from ipchain.names import Height, Micros, OfficeId
@@ -38,15 +38,15 @@ class Ballots:
         self.answered: set[tuple[OfficeId, str, int]] = set()
         """The votes already counted, by office and round."""
         self.proposed: set[tuple[int, str]] = set()
-        self.prevotes: Counter[tuple[int, str]] = Counter()
-        self.voted: Counter[int] = Counter()
+        self.prevotes: defaultdict[tuple[int, str], int] = defaultdict(int)
+        self.voted: defaultdict[int, int] = defaultdict(int)
         """Power that prevoted at all, by round."""
 
 
 class TendermintRules:
     """Checks the precondition of each vote. `safety` checks for double votes."""
 
-    __slots__ = ("_heights", "_last", "_liars", "_locks", "_seats", "tally")
+    __slots__ = ("_heights", "_last", "_liars", "_locks", "_seats", "handlers", "tally")
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (VoteCast, DecisionEnacted)
 
@@ -59,39 +59,40 @@ class TendermintRules:
         """Height, round and step of each office's latest message."""
         self._locks: dict[OfficeId, tuple[Micros, VoteCast]] = {}
         """Each office's latest precommit for a value."""
+        self.handlers: Handlers = {VoteCast: self._voted, DecisionEnacted: lambda _now, event: seats.enact(event)}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Handle a vote or a membership change."""
-        if isinstance(event, DecisionEnacted):
-            self._seats.enact(event)
-            return
-        assert isinstance(event, VoteCast)
-        if event.office in self._liars:
-            return
-        self.tally.checks += 1
-        ballots = self._heights.get(event.sequence)
-        if ballots is None:
-            members = self._seats.at(event.sequence)
-            ballots = self._heights[event.sequence] = Ballots(
-                self._seats.power_of(members), self._seats.power_of(members & self._liars)
-            )
-        question = (event.office, event.phase, event.round)
-        if question in ballots.answered:
-            return  # resent after a crash
-        ballots.answered.add(question)
-        before, place = self._last[event.office], (event.sequence, event.round, STEPS.index(event.phase))
-        if place < before or (event.phase == "precommit" and before != (event.sequence, event.round, 1)):
-            self._violation(now, event, "tendermint.order")
-        self._last[event.office] = place
-        if event.phase == "proposal":
-            ballots.proposed.add((event.round, event.choice))
-        elif event.phase == "prevote":
-            self._prevote(now, event, ballots)
-        else:
-            self._precommit(now, event, ballots)
+        self.handlers[type(event)](now, event)
 
     def close(self, end: Micros) -> None:
         """No final check is needed."""
+
+    def _voted(self, now: Micros, event: VoteCast) -> None:
+        office, height, round_, phase = event.office, event.sequence, event.round, event.phase
+        if office in self._liars:
+            return
+        self.tally.checks += 1
+        ballots = self._heights.get(height)
+        if ballots is None:
+            members = self._seats.at(height)
+            ballots = self._heights[height] = Ballots(
+                self._seats.power_of(members), self._seats.power_of(members & self._liars)
+            )
+        question = (office, phase, round_)
+        if question in ballots.answered:
+            return  # resent after a crash
+        ballots.answered.add(question)
+        before, place = self._last[office], (height, round_, STEPS.index(phase))
+        if place < before or (phase == "precommit" and before != (height, round_, 1)):
+            self._violation(now, event, "tendermint.order")
+        self._last[office] = place
+        if phase == "prevote":
+            self._prevote(now, event, ballots)
+        elif phase == "precommit":
+            self._precommit(now, event, ballots)
+        else:
+            ballots.proposed.add((round_, event.choice))
 
     def _prevote(self, now: Micros, event: VoteCast, ballots: Ballots) -> None:
         power = self._seats.power_of((event.office,))

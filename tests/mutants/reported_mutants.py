@@ -154,7 +154,7 @@ REPORTED = tuple(_reported(number, *row) for number, row in enumerate((
      edited(Algorithm.upon_polka, "or round_.polka_used:",
             "or round_.polka_used or (round_.proposal is not None and round_.proposal.digest != polka.digest):")),
     ("tendermint", "autonity/autonity/issues/347", "only precommits of the current round decide",
-     edited(MessageLog._weigh, "CommitCertificate):", "CommitCertificate) and round_ == self._state.round:")),
+     edited(MessageLog._weigh, "CommitCertificate:", "CommitCertificate and round_ == self._state.round:")),
     ("tendermint", "autonity/autonity/issues/127", "no new round begins after a proposal was rejected",
      together(edited(Algorithm.upon_fresh_proposal, _NO_PROPOSAL, f"{_NO_PROPOSAL} or round_.fault"),
               edited(Algorithm.on_timeout_propose, "Step.PROPOSE:",

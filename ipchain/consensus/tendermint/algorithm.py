@@ -38,6 +38,7 @@ from ipchain.consensus.tendermint.records import Abstained, Locked, Prevoted, Pr
 from ipchain.consensus.tendermint.state import Lock, State, Step, Valid
 from ipchain.consensus.tendermint.statements import PRECOMMIT, PREVOTE, PROPOSAL, proposal_statement, vote_statement
 from ipchain.consensus.tendermint.votes import ROUNDS_KEPT
+from ipchain.encoding import hexadecimal
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId, Signature
 from ipchain.trace import TURN_OVER, LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
@@ -51,7 +52,7 @@ PHASES: Final[Mapping[type[Proposal | Vote], str]] = {Proposal: PROPOSAL, Prevot
 
 def cast(me: OfficeId, said: Proposal | Vote) -> Observe:
     """The trace event for a vote of this office."""
-    choice = NIL_NAME if said.digest == NIL else said.digest.hex()
+    choice = NIL_NAME if said.digest == NIL else hexadecimal(said.digest)
     return Observe(VoteCast(me, PHASES[type(said)], said.round, said.height, choice))
 
 
@@ -73,13 +74,12 @@ class Algorithm:
 
     def settle(self, now: Micros, out: list[Effect]) -> None:
         """Apply the rules until none fires."""
-        has_fired = True
-        while has_fired:
-            has_fired = False
+        while True:
             for rule in self._rules[self._state.step]:
                 if rule(now, out):
-                    has_fired = True
                     break
+            else:
+                return
 
     # ---- lines 11 to 21: a round begins ---------------------------------------------------------
 
@@ -119,11 +119,11 @@ class Algorithm:
     def trace_round(self, why: str, out: list[Effect]) -> None:
         """Record the round and its proposer in the trace. Only the proposer records round 0."""
         state = self._state
-        turn = state.rotation.turn(state.round)
-        if state.round > 0 or (why == TURN_OVER and state.proposer == state.me):
-            out.append(Observe(RoundEntered(state.me, turn, state.proposer, why)))
-        if state.proposer == state.me:
-            out.append(Observe(LeaderChosen(state.me, turn)))
+        proposes = state.proposer == state.me
+        if state.round > 0 or (proposes and why == TURN_OVER):
+            out.append(Observe(RoundEntered(state.me, state.rotation.turn(state.round), state.proposer, why)))
+        if proposes:
+            out.append(Observe(LeaderChosen(state.me, state.rotation.turn(state.round))))
 
     def _leave_turn(self, why: str, out: list[Effect]) -> None:
         state = self._state
@@ -222,8 +222,7 @@ class Algorithm:
         state = self._state
         state.kernel.persist(record, out)
         state.kernel.require_durable((vote.height, vote.round), phase, vote.height)
-        out.append(cast(state.me, vote))
-        out.append(Broadcast(vote))
+        out += (cast(state.me, vote), Broadcast(vote))
         self._message_log.count(state.current_round, state.validators.seat_of[state.me], vote, out)
 
     # ---- lines 34 to 46: precommit --------------------------------------------------------------
@@ -243,8 +242,9 @@ class Algorithm:
         state = self._state
         round_ = state.current_round
         polka = round_.prevotes.certificate
-        if not isinstance(polka, Polka) or round_.polka_used:
+        if polka is None or round_.polka_used:
             return False
+        assert type(polka) is Polka, "prevotes make a polka"
         batch = self._body_of(polka, out)
         if batch is None:
             return False
@@ -320,11 +320,8 @@ class Algorithm:
         batch = self._body_of(certificate, out)
         if batch is None:
             return False
-        out.append(
-            Observe(
-                QuorumReached(state.me, certificate.round, state.height, certificate.digest.hex(), certificate.signers)
-            )
-        )
+        name = hexadecimal(certificate.digest)
+        out.append(Observe(QuorumReached(state.me, certificate.round, state.height, name, certificate.signers)))
         self.decide(batch, certificate, out)
         return True
 

@@ -48,7 +48,6 @@ class CatchUpSession:
 
     __slots__ = (
         "_algorithm",
-        "_asked",
         "_asked_from",
         "_claims",
         "_early",
@@ -56,7 +55,8 @@ class CatchUpSession:
         "_message_log",
         "_repeats",
         "_state",
-        "_waiting",
+        "asked",
+        "waiting",
     )
 
     def __init__(self, state: State, message_log: MessageLog, algorithm: Algorithm) -> None:
@@ -66,8 +66,9 @@ class CatchUpSession:
         self._claims: dict[OfficeId, Height] = {}
         """The height each member is deciding, where that is above ours."""
         self._early: dict[OfficeId, list[OfHeight]] = {}
-        self._waiting: dict[Height, tuple[OfficeId, Decided]] = {}
-        self._asked: OfficeId | None = None
+        self.waiting: dict[Height, tuple[OfficeId, Decided]] = {}
+        """Fetched decisions that are not taken yet."""
+        self.asked: OfficeId | None = None
         self._asked_from: Height = 0
         self._mark: tuple[Height, int, Step] | None = None
         self._repeats = 0
@@ -94,7 +95,7 @@ class CatchUpSession:
             return
         self._repeats += 1
         self.ask(out)
-        if self._asked is None:
+        if self.asked is None:
             self._fetch_from_next(state.me, now, out)
 
     def ask(self, out: list[Effect]) -> None:
@@ -212,19 +213,19 @@ class CatchUpSession:
         """Record a member's height. A lead of one is normal, because the last votes may be in flight."""
         state = self._state
         self._claims[sender] = height
-        if self._asked is None and (height > state.height + 1 or self._repeats > 0 or state.is_idle):
+        if self.asked is None and (height > state.height + 1 or self._repeats > 0 or state.is_idle):
             self._fetch(sender, now, out)
 
     def _fetch(self, member: OfficeId, now: Micros, out: list[Effect]) -> None:
         state = self._state
-        self._asked = member
+        self.asked = member
         self._asked_from = state.height
         out.append(Send(member, CatchUp(state.height)))
         state.timeouts.schedule(timeouts.CATCH_UP, now, timeouts.catch_up_wait_us(state.settings), out)
 
     def on_catch_up_timer(self, now: Micros, out: list[Effect]) -> None:
         """Handle a request that timed out: discard that member's status and ask the next one."""
-        asked, self._asked = self._asked, None
+        asked, self.asked = self.asked, None
         assert asked is not None, "the timer runs as long as a question is open"
         self._claims.pop(asked, None)
         self._fetch_from_next(asked, now, out)
@@ -235,13 +236,11 @@ class CatchUpSession:
         if ahead:
             self._fetch(next((office for office in ahead if office > after), ahead[0]), now, out)
 
-    def on_progress(self, now: Micros, out: list[Effect]) -> None:
-        """After progress, request the next page from the same member, or finish."""
-        asked, height = self._asked, self._state.height
-        if asked is None:
-            return
+    def on_progress(self, now: Micros, asked: OfficeId, out: list[Effect]) -> None:
+        """After progress, request the next page from the member that was asked, or finish."""
+        height = self._state.height
         if self._claims.get(asked, 0) <= height:
-            self._asked = None
+            self.asked = None
             self._state.timeouts.forget(timeouts.CATCH_UP)
         elif height >= self._asked_from + PAGE:
             self._fetch(asked, now, out)
@@ -269,17 +268,16 @@ class CatchUpSession:
         elif height > state.height + PAGE:
             state.refuse(sender, message, refusals.NOT_WANTED, out)
         else:
-            self._waiting[height] = (sender, message)
+            self.waiting[height] = (sender, message)
 
     def take_decided(self, now: Micros, out: list[Effect]) -> None:
         """Take the decision of this height, if it is here and the office has executed the one before."""
         state = self._state
-        if self._waiting:
-            self._waiting = {height: given for height, given in self._waiting.items() if height >= state.height}
-        if state.height not in self._waiting:
+        self.waiting = {height: given for height, given in self.waiting.items() if height >= state.height}
+        if state.height not in self.waiting:
             return
         if state.knows_next_members:
-            self._take(*self._waiting.pop(state.height), out)
+            self._take(*self.waiting.pop(state.height), out)
         else:
             state.timeouts.schedule(timeouts.NEXT, now, 0, out)
 

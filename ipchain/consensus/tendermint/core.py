@@ -44,7 +44,7 @@ Handler = Callable[..., None]
 class TendermintCore:
     """One office's validator. It resumes from the recovered records and the ledger."""
 
-    __slots__ = ("_algorithm", "_catch_up", "_is_timed_early", "_message_log", "_of_height", "_others", "_state")
+    __slots__ = ("_algorithm", "_catch_up", "_handlers", "_is_timed_early", "_message_log", "_of_height", "_state")
 
     def __init__(self, seat: CoreContext, settings: TendermintSettings) -> None:
         state = State(seat, settings)
@@ -61,7 +61,9 @@ class TendermintCore:
             Precommit: self._message_log.on_vote,
             Polka: self._message_log.on_polka,
         }
-        self._others: dict[type, Handler] = {
+        self._handlers: dict[type, Handler] = {
+            **dict.fromkeys(self._of_height, self._hear),
+            # Observers also send their status and fetch decisions.
             Status: self._catch_up.on_status,
             CatchUp: self._catch_up.on_catch_up,
             Decided: self._catch_up.on_decided,
@@ -77,13 +79,11 @@ class TendermintCore:
         if state.halted or (type(message) is Status and not self._catch_up.is_news(sender, message)):
             return NOTHING
         out: list[Effect] = []
-        if isinstance(message, Prevote | Precommit | Proposal | Polka):
-            self._hear(now, sender, message, out)
-        elif type(message) in self._others:
-            # Observers also send their status and fetch decisions.
-            self._others[type(message)](now, sender, message, out)
-        else:
+        handler = self._handlers.get(type(message))
+        if handler is None:
             state.refuse(sender, message, refusals.UNKNOWN_KIND, out)
+        else:
+            handler(now, sender, message, out)
         return self._settled(now, out)
 
     def fast_path(self, fallback: Receive) -> Receive:
@@ -142,12 +142,13 @@ class TendermintCore:
 
     def _hear(self, now: Micros, sender: OfficeId, message: OfHeight, out: list[Effect]) -> None:
         """Handle a message of Algorithm 1, of any height."""
-        if message.height == self._state.height and sender not in self._state.validators.seat_of:
-            self._state.refuse(sender, message, refusals.STRANGER, out)
-        elif message.height == self._state.height:
+        state = self._state
+        if message.height != state.height:
+            self._catch_up.on_other_height(now, sender, message, out)
+        elif sender in state.validators.seat_of:
             self._of_height[type(message)](now, sender, message, out)
         else:
-            self._catch_up.on_other_height(now, sender, message, out)
+            state.refuse(sender, message, refusals.STRANGER, out)
 
     def _due(self, now: Micros, timer: str, out: list[Effect]) -> None:
         """Handle a due timeout. NEXT needs no action, because the rules run afterwards."""
@@ -166,19 +167,21 @@ class TendermintCore:
 
     def _settled(self, now: Micros, out: list[Effect]) -> Sequence[Effect]:
         """Do everything that the last input has made possible."""
-        state = self._state
+        state, catch_up = self._state, self._catch_up
         while not state.halted:
             height = state.height
-            self._catch_up.take_decided(now, out)
+            if catch_up.waiting:
+                catch_up.take_decided(now, out)
             self._algorithm.settle(now, out)
             if state.height == height:
                 break
-            for sender, message in self._catch_up.take_early():
+            for sender, message in catch_up.take_early():
                 self._hear(now, sender, message, out)
         if state.halted:
             return out
-        self._catch_up.on_progress(now, out)
-        self._catch_up.watch(now, out)
+        if catch_up.asked is not None:
+            catch_up.on_progress(now, catch_up.asked, out)
+        catch_up.watch(now, out)
         if state.step is Step.PROPOSE and not state.timeouts.is_set(timeouts.PROPOSE) and not state.is_idle:
             self._await_proposal(now, out)
         return out or NOTHING

@@ -10,6 +10,7 @@ Not here: the effects of a quorum (`algorithm`), and messages of other heights (
 
 from itertools import compress
 from operator import attrgetter
+from typing import Final
 
 from ipchain.consensus.core import Effect
 from ipchain.consensus.tendermint import refusals
@@ -25,9 +26,11 @@ from ipchain.consensus.tendermint.statements import (
     vote_statement,
 )
 from ipchain.consensus.tendermint.values import is_body_of, value_fault
-from ipchain.consensus.tendermint.votes import ROUNDS_KEPT, STRUCK, Round, VoteSet
+from ipchain.consensus.tendermint.votes import ROUNDS_KEPT, SETTLED, STRUCK, Round, VoteSet
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId, Signature
+
+_signature_of: Final = attrgetter("signature")
 
 
 class MessageLog:
@@ -74,19 +77,20 @@ class MessageLog:
     def _weigh(self, ballot: VoteSet, round_: int, out: list[Effect]) -> None:
         # A forged signature takes a vote away from its value, so they are weighed again.
         while (value := ballot.weigh(self._state.validators)) is not None:
-            self._certify(ballot, round_, value, out)
-        if isinstance(ballot.certificate, CommitCertificate):
+            if self._certify(ballot, round_, value, out):
+                break
+        if type(ballot.certificate) is CommitCertificate:
             self._state.decision = ballot.certificate
 
-    def _certify(self, ballot: VoteSet, round_: int, value: Digest, out: list[Effect]) -> None:
-        """Make the votes for this value a certificate, or strike out those whose signature is wrong."""
+    def _certify(self, ballot: VoteSet, round_: int, value: Digest, out: list[Effect]) -> bool:
+        """Make the votes for this value a certificate and return True, or strike out those with a wrong signature."""
         state = self._state
-        places = [vote is not None and vote.digest == value for vote in ballot.held]
-        votes = list(filter(None, compress(ballot.held, places)))
+        by_seat = ballot.votes_for(value)
+        votes = list(filter(None, by_seat))
         kind = type(votes[0])
         statement = vote_statement(PREVOTE if kind is Prevote else PRECOMMIT, state.height, round_, value)
-        signers = tuple(compress(state.validators.offices, places))
-        signatures = tuple(map(attrgetter("signature"), votes))
+        signers = tuple(compress(state.validators.offices, by_seat))
+        signatures = tuple(map(_signature_of, votes))
         forged = state.seat.verifier.about(state.height).forged(PURPOSE, statement, signers, signatures)
         for place in forged:
             office, vote = signers[place], votes[place]
@@ -95,6 +99,8 @@ class MessageLog:
         if not forged:
             certificate = Polka if kind is Prevote else CommitCertificate
             ballot.certificate = certificate(state.height, round_, value, signers, signatures)
+            ballot.left = SETTLED
+        return not forged
 
     def _check_equivocation(self, sender: OfficeId, first: Vote, second: Vote, out: list[Effect]) -> None:
         state = self._state
@@ -206,18 +212,18 @@ class MessageLog:
 
     def _round_of(self, sender: OfficeId, message: Vote | Polka | Proposal, out: list[Effect]) -> Round | None:
         """The round of a message; None if it is too late, too early or rejected."""
-        state = self._state
-        if not 0 <= message.round <= LARGEST or len(message.digest) != 32:
+        state, number = self._state, message.round
+        if not 0 <= number <= LARGEST or len(message.digest) != 32:
             state.refuse(sender, message, refusals.MALFORMED, out)
             return None
-        if type(message) is not Polka:
-            self.hear(sender, message.round)
-        if message.round > state.round + ROUNDS_KEPT:
+        if number > 0 and type(message) is not Polka:
+            self.hear(sender, number)
+        if number == state.round:
+            return state.current_round
+        if number > state.round + ROUNDS_KEPT:
             state.refuse(sender, message, refusals.ROUND_AHEAD, out)
             return None
-        if message.round < state.round - ROUNDS_KEPT:
-            return None
-        return state.ensure(message.round)
+        return None if number < state.round - ROUNDS_KEPT else state.ensure(number)
 
     def hear(self, sender: OfficeId, round_: int) -> None:
         """Record that this member has reached this round."""

@@ -12,6 +12,8 @@ Source: arXiv 1807.04938, which assumes that memory survives.
 Not here: deleting old records; `recovery` skips those of decided heights.
 """
 
+from functools import lru_cache
+
 from msgspec import Struct
 
 from ipchain.consensus.core import Record
@@ -19,6 +21,7 @@ from ipchain.consensus.safety_kernel import Promise, Statement
 from ipchain.consensus.tendermint.messages import Polka, Precommit, Prevote, Proposal
 from ipchain.consensus.tendermint.statements import PRECOMMIT, PREVOTE, PROPOSAL, proposal_statement, vote_statement
 from ipchain.ledger.block import Batch
+from ipchain.names import Digest, Height
 
 
 class Proposed(Struct, frozen=True, array_like=True, gc=False, tag=86):
@@ -57,15 +60,17 @@ Term = tuple[int, int]
 
 def promise_of(record: Record) -> Promise[Term] | None:
     """What a record binds its office to, for the safety kernel: one proposal, prevote and precommit in each round."""
-    match record:
-        case Proposed(said):
-            statement = proposal_statement(said.height, said.round, said.valid_round, said.digest)
-            return Promise((said.height, said.round), (Statement(PROPOSAL, said.height, statement),))
-        case Prevoted(vote):
-            phase = PREVOTE
-        case Abstained(vote) | Locked(vote):
-            phase = PRECOMMIT
-        case _:
-            return None
-    statement = vote_statement(phase, vote.height, vote.round, vote.digest)
-    return Promise((vote.height, vote.round), (Statement(phase, vote.height, statement),))
+    if type(record) is Prevoted:
+        return _promise_of_vote(PREVOTE, record.vote.height, record.vote.round, record.vote.digest)
+    if type(record) is Locked or type(record) is Abstained:
+        return _promise_of_vote(PRECOMMIT, record.vote.height, record.vote.round, record.vote.digest)
+    if type(record) is Proposed:
+        said = record.proposal
+        statement = proposal_statement(said.height, said.round, said.valid_round, said.digest)
+        return Promise((said.height, said.round), (Statement(PROPOSAL, said.height, statement),))
+    return None
+
+
+@lru_cache(maxsize=16)  # the same for all voters
+def _promise_of_vote(phase: str, height: Height, round_: int, choice: Digest) -> Promise[Term]:
+    return Promise((height, round_), (Statement(phase, height, vote_statement(phase, height, round_, choice)),))

@@ -7,8 +7,9 @@ Source: arXiv 1807.04938, Algorithm 1, with the names of lines 1 to 9.
 Not here: the rules (`algorithm`).
 """
 
-from dataclasses import dataclass
 from enum import StrEnum
+
+from msgspec import Struct
 
 from ipchain.consensus.core import CoreContext, Effect, Message, Observe
 from ipchain.consensus.safety_kernel import SafetyKernel
@@ -37,16 +38,14 @@ class Step(StrEnum):
     OBSERVE = "observe"
 
 
-@dataclass(frozen=True, slots=True)
-class Lock:
+class Lock(Struct, frozen=True, gc=False):
     """lockedValue and lockedRound: what this validator precommitted last."""
 
     round: int
     digest: Digest
 
 
-@dataclass(frozen=True, slots=True)
-class Valid:
+class Valid(Struct, frozen=True, gc=False):
     """validValue and validRound: what a quorum prevoted last, and the proof."""
 
     polka: Polka
@@ -71,6 +70,7 @@ class State:
         "accused",
         "asks",
         "bodies",
+        "current_round",
         "decision",
         "halted",
         "has_paused",
@@ -144,8 +144,10 @@ class State:
         self.round = round_
         self.step = Step.OBSERVE if self.my_seat is None else Step.PROPOSE
         self.proposer: OfficeId = self.rotation.proposer(round_)
-        self._drop_before(round_ - ROUNDS_KEPT)
-        self.present.open(self.height, self.ensure(round_), self.validators)
+        if round_ > ROUNDS_KEPT:
+            self._drop_before(round_ - ROUNDS_KEPT)
+        self.current_round: Round = self.ensure(round_)
+        self.present.open(self.height, self.current_round, self.validators)
 
     def _drop_before(self, oldest: int) -> None:
         """Drop old rounds, and the values that only they refer to."""
@@ -168,20 +170,16 @@ class State:
 
     def pause_us(self, now: Micros) -> Micros:
         """The rest of the block interval, assuming roughly synchronised clocks."""
-        if self.height == 1 or self.round > 0 or self.has_paused:
-            return 0
         interval_us = self.settings.block_interval_us
-        return min(interval_us, max(0, self.previous_time + interval_us - now))
-
-    @property
-    def current_round(self) -> Round:
-        """The state of the current round."""
-        return self.rounds[self.round]
+        left_us = self.previous_time + interval_us - now
+        if left_us <= 0 or self.height == 1 or self.round > 0 or self.has_paused:
+            return 0
+        return min(interval_us, left_us)
 
     @property
     def is_idle(self) -> bool:
         """True if this height has no messages and no entry waits."""
-        return self.round == 0 and self.rounds[0].is_untouched and self.seat.pending.oldest_since() is None
+        return self.round == 0 and self.seat.pending.oldest_since() is None and self.current_round.is_untouched
 
     @property
     def knows_next_members(self) -> bool:

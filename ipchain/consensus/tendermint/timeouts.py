@@ -77,6 +77,8 @@ def vote_wait_us(round_: int, settings: TendermintSettings) -> Micros:
 
 def repair_wait_us(repeats: int, settings: TendermintSettings) -> Micros:
     """The time without progress before asking for a retransmission. It doubles, to spare slow links."""
+    if not repeats:
+        return settings.vote_timeout_us
     longest = max(settings.vote_timeout_us, settings.status_interval_us)
     return min(settings.vote_timeout_us << min(repeats, 40), longest)
 

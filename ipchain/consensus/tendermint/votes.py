@@ -9,7 +9,8 @@ Bounded: one vote per member and kind in each of `ROUNDS_KEPT` rounds.
 Not here: signatures and certificates (`message_log`), and the effects of a quorum (`algorithm`).
 """
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from itertools import compress
 from typing import Final
 
@@ -32,10 +33,10 @@ class VoteSet:
     """Votes of one kind in one round.
 
     `has_quorum`: members with a quorum of the power voted, for whatever. `is_nil`: they all voted nil.
-    `certificate`: they all voted for one value, and signed it.
+    `certificate`: they all voted for one value, and signed it. `is_split`: the last count found different votes.
     """
 
-    __slots__ = ("certificate", "has_quorum", "held", "is_nil", "left")
+    __slots__ = ("certificate", "has_quorum", "held", "is_nil", "is_split", "left")
 
     def __init__(self, members: int) -> None:
         self.held: list[Vote | None] = [None] * members
@@ -43,31 +44,44 @@ class VoteSet:
         """The first vote is always looked at: it may end an idle time."""
         self.has_quorum = False
         self.is_nil = False
+        self.is_split = False
         self.certificate: Polka | CommitCertificate | None = None
 
     def weigh(self, validators: Validators) -> Digest | None:
-        """Bring the three facts up to date, and `left`. Returns a value that has a quorum but no certificate yet."""
-        digests = [vote.digest for vote in self.held if vote is not None]
-        powers = dict.fromkeys(digests, 0)
-        if len(powers) == 1:  # the usual case
-            powers[digests[0]] = sum(compress(validators.power, self.held))
-        else:
-            for digest, power in zip(digests, compress(validators.power, self.held), strict=True):
-                powers[digest] += power
-        quorum, voted = validators.quorum, sum(powers.values())
-        powers.pop(STRUCK, None)
+        """Bring the facts up to date, and `left`. Returns a value that has a quorum but no certificate yet."""
+        quorum, voted = validators.quorum, sum(compress(validators.power, self.held))
         self.has_quorum = voted >= quorum
-        most = max(powers, key=powers.__getitem__, default=NIL)
-        self.is_nil = most == NIL and powers.get(NIL, 0) >= quorum
         if not self.has_quorum:
             self.left = quorum - voted
-        elif self.certificate is not None or self.is_nil:
+            return None
+        digests = [vote.digest for vote in filter(None, self.held)]
+        most, power = digests[0], voted
+        self.is_split = most == STRUCK or digests.count(most) < len(digests)
+        if self.is_split:
+            most, power = _strongest(digests, compress(validators.power, self.held))
+        self.is_nil = most == NIL and power >= quorum
+        if self.certificate is not None or self.is_nil:
             self.left = SETTLED
-        elif powers.get(most, 0) < quorum:
-            self.left = quorum - powers.get(most, 0)
+        elif power < quorum:
+            self.left = quorum - power
         else:
             return most
         return None
+
+    def votes_for(self, value: Digest) -> list[Vote | None]:
+        """The votes for the value that `weigh` has just returned, by seat."""
+        if not self.is_split:
+            return self.held
+        return [vote if vote is not None and vote.digest == value else None for vote in self.held]
+
+
+def _strongest(digests: Iterable[Digest], powers: Iterable[int]) -> tuple[Digest, int]:
+    """The choice with the most power among these votes, and that power."""
+    behind = Counter({NIL: 0})
+    for digest, power in zip(digests, powers, strict=True):
+        if digest != STRUCK:
+            behind[digest] += power
+    return behind.most_common(1)[0]
 
 
 class Round:
