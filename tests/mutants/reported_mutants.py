@@ -44,10 +44,10 @@ def _counts(kinds, is_counted):
     """PBFT counts those votes of these kinds that pass `is_counted(vote, digest, is_signed)`."""
 
     def lenient(honest):
-        def tally(votes, digest, count, checked, statement, committee, verifier):
+        def tally(votes, digest, checked, statement, committee, verifier):
             held = [(committee.offices[seat], vote) for seat, vote in enumerate(votes) if vote is not None]
             if not held or not isinstance(held[0][1], kinds):
-                return honest(votes, digest, count, checked, statement, committee, verifier)
+                return honest(votes, digest, checked, statement, committee, verifier)
             phase = "prepare" if isinstance(held[0][1], Prepare) else "commit"
 
             def is_signed(office, vote):
