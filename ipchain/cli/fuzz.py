@@ -243,8 +243,8 @@ def _played(
         plan = corpus.planned(some) if search.guided else [(seed,) for seed in some]
         parts = [plan[start : start + size] for start in range(0, len(plan), size)]
         work = partial(_play, target, cells, search)
-        # Workers inherit the modules, tables and laws that the very first part loads.
-        here = int(first == 0 and target in MODELS)
+        # Workers inherit the modules, tables and laws that the first two parts load.
+        here = 2 if first == 0 and target in MODELS else 0
         for part in chain(map(work, parts[:here]), each(work, parts[here:], pool)):
             for lineage, played in part:
                 if search.guided:
