@@ -7,7 +7,7 @@ Source of the format: the MessagePack specification; why arrays and why strict: 
 """
 
 import hashlib
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any, TypeVar
 
@@ -26,10 +26,13 @@ def encode(value: Any) -> bytes:
     return _ENCODER.encode(value)
 
 
+_decoder: Callable[[Any], msgspec.msgpack.Decoder[Any]] = lru_cache(maxsize=256)(msgspec.msgpack.Decoder)
+
+
 def decode(raw: bytes, kind: type[Value]) -> Value:
     """Decode canonical bytes. Raises EncodingError for any other bytes."""
     try:
-        value = msgspec.msgpack.decode(raw, type=kind)
+        value: Value = _decoder(kind).decode(raw)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
         raise EncodingError(str(error)) from error
     if _ENCODER.encode(value) != raw:

@@ -158,9 +158,7 @@ class SafetyKernel(Generic[TermT]):
         """Enter a term. Keep statements already signed for it: the record that begins the term may contain one."""
         self._term = term
         self._closed = 0
-        for key in [*self._statements]:
-            if key[0] < term:
-                del self._statements[key]
+        self._statements = {key: statement for key, statement in self._statements.items() if key[0] >= term}
         self._durable.clear()
 
 

@@ -19,7 +19,7 @@ from ipchain.rights.ruling import Case, Entered, Refused, Ruling
 from ipchain.rights.title import sole_title
 
 _KINDS = {kind.value: kind for kind in Kind}
-_NICE_CLASSES = range(1, 46)
+_NICE_CLASSES = frozenset(range(1, 46))
 
 
 def register(act: Register, case: Case) -> Ruling:
@@ -108,9 +108,7 @@ def _filing_refusal(act: Register, kind: Kind, case: Case) -> str:
         return "name-missing"
     if case.ledger.right(act.right) is not None:
         return "right-exists"
-    if len(set(act.nice_classes)) < len(act.nice_classes) or any(
-        number not in _NICE_CLASSES for number in act.nice_classes
-    ):
+    if len(_NICE_CLASSES.intersection(act.nice_classes)) < len(act.nice_classes):  # unknown, or named twice
         return "class-unknown"
     if act.number and not case.ledger.number_is_free(case.office, kind, act.number):
         return "number-taken"

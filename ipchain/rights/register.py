@@ -499,6 +499,6 @@ class Registers:
                 receipt.outcome,
                 receipt.reason,
                 self._today.toordinal(),
-                tuple(plain(right) for right in written),
+                tuple(map(plain, written)),
             )
         )

@@ -15,7 +15,7 @@ from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence
 from ipchain.rights.parts import Part, as_of
-from ipchain.rights.title import Title
+from ipchain.rights.title import Title, Token
 from ipchain.rights.view import EntryAt, LicenceView, RightView, TitlePlace
 
 Plain = str | int | bytes | bool | tuple["Plain", ...]
@@ -141,19 +141,28 @@ def plain(right: Right) -> Plain:
         right.scope,
         right.priority_of,
         right.divided_from,
-        tuple(
-            (token.number, token.version, token.owner, token.fraction.numerator, token.fraction.denominator)
-            for token in right.title.tokens
-        ),
-        tuple(_plain_part(part) for part in right.parts),
-        tuple((asked.office, asked.asked_on.toordinal(), asked.inherits) for asked in right.awaiting),
-        tuple(_plain_licence(licence) for licence in right.licences),
-        tuple((noted.entry, noted.field, noted.value) for noted in right.corrections),
+        tuple(map(_plain_token, right.title.tokens)),
+        tuple(map(_plain_part, right.parts)),
+        tuple(map(_plain_designation, right.awaiting)) if right.awaiting else (),
+        tuple(map(_plain_licence, right.licences)) if right.licences else (),
+        tuple(map(_plain_correction, right.corrections)) if right.corrections else (),
         len(right.history),
         # Left out while there is none: ledgers without such a sale keep their digests.
         *((right.unrecorded_at,) if right.unrecorded_at else ()),
         *(() if right.abroad is None else (astuple(right.abroad),)),
     )
+
+
+def _plain_token(token: Token) -> Plain:
+    return (token.number, token.version, token.owner, *token.fraction.as_integer_ratio())
+
+
+def _plain_designation(asked: Designation) -> Plain:
+    return (asked.office, asked.asked_on.toordinal(), asked.inherits)
+
+
+def _plain_correction(noted: Correction) -> Plain:
+    return (noted.entry, noted.field, noted.value)
 
 
 def _plain_part(part: Part) -> Plain:
