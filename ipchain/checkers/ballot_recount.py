@@ -11,9 +11,10 @@ Not checked: ballot signatures (see `signatures`), and whether a refused motion 
 
 from bisect import bisect_right
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.checkers.title import POSITION_SHIFT, TAKES_EFFECT
 from ipchain.checkers.verdict import CheckCount, say
@@ -114,14 +115,13 @@ ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used", *KEY_FAULT
 """Reasons for refusal that do not depend on the entry's content."""
 
 
-@dataclass(slots=True)
-class Open:
+class Open(Struct):
     """A motion that is open for voting."""
 
     content: Content
     electorate: Electorate
     closes_at: Micros
-    cast: dict[OfficeId, str] = field(default_factory=dict)
+    cast: dict[OfficeId, str] = {}
     result: str = ""
 
 

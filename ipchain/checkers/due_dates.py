@@ -10,10 +10,10 @@ Not here: which states may follow each other (`lifecycle`).
 
 from calendar import monthrange
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Final, NamedTuple
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.checkers.title import POSITION_SHIFT, TAKES_EFFECT, asked_for
@@ -56,8 +56,7 @@ def later(day: int, term: Term | None) -> int:
     return min(moved.toordinal() + term.days, NEVER - 1)
 
 
-@dataclass(slots=True)
-class Dates:
+class Dates(Struct):
     """The periods of one right in one register. `stage` is a value of `_STAGES`, or empty if no date changes it."""
 
     law: KindLaw

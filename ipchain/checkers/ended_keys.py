@@ -8,8 +8,9 @@ Votes are checked against consensus keys in the same way: each office has one va
 Not here: signature checks (`signatures`), and who may change a key (`ipchain.identity.key_history`).
 """
 
-from dataclasses import dataclass, field
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.checkers.verdict import CheckCount, say
 from ipchain.errors import EncodingError
@@ -25,14 +26,13 @@ from ipchain.trace import EntryExecuted, Event, KeyChanged, VotesCounted
 _TOOK_EFFECT: Final = frozenset({"final", "pending"})
 
 
-@dataclass(slots=True)
-class _Copy:
+class _Copy(Struct):
     """The signing keys of all offices by height, according to one ledger. None is the initial key."""
 
-    keys: dict[OfficeId, list[tuple[Height, bytes | None]]] = field(default_factory=dict)
-    seats: dict[OfficeId, list[tuple[Height, str]]] = field(default_factory=dict)
+    keys: dict[OfficeId, list[tuple[Height, bytes | None]]] = {}
+    seats: dict[OfficeId, list[tuple[Height, str]]] = {}
     """The same for votes, in hexadecimal; empty where none counts."""
-    versions: dict[OfficeId, int] = field(default_factory=dict)
+    versions: dict[OfficeId, int] = {}
     """The newest word of the registry on each office's key."""
 
     def key_at(self, signer: OfficeId, height: Height) -> bytes | None:

@@ -7,14 +7,16 @@ Not here: the length of the copy (`ledgers`), and ownership (`title`).
 """
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.checkers.linearizability import InOrder, Operation, OutOfOrder, linearize
 from ipchain.checkers.title import TAKES_EFFECT, imported_by
 from ipchain.checkers.verdict import CheckCount, Record, say
 from ipchain.names import Micros
 from ipchain.rights.actions import IMPORT
+from ipchain.structs import replaceable
 from ipchain.trace import EntryExecuted, Event, Requested, RightRead
 
 NO_RIGHT: Final = ""
@@ -27,8 +29,7 @@ _SHOWS: Final[dict[str, Callable[[str], bool]]] = {
 """Refusals that tell the client whether the right was on the ledger."""
 
 
-@dataclass(slots=True)
-class _Write:
+class _Write(Struct):
     """One entry on the ledger. `answered` None: its own office has not executed it."""
 
     shown: Record
@@ -37,8 +38,8 @@ class _Write:
     imports: frozenset[str] = frozenset()
 
 
-@dataclass(frozen=True, slots=True)
-class _Reply:
+@replaceable
+class _Reply(Struct, frozen=True):
     """A reply to a client: a request took effect, was refused for this reason, or this entry is the newest."""
 
     record: Record

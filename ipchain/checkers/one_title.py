@@ -3,8 +3,9 @@
 It follows the packets in the trace of the ecosystem, and holds against them what the ledgers enter and show.
 """
 
-from dataclasses import dataclass, field
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.checkers.title import TAKES_EFFECT
 from ipchain.checkers.verdict import CheckCount, Record
@@ -15,18 +16,17 @@ from ipchain.trace import EntryExecuted, Event, OnLedger, PacketSent, PacketSett
 _DEALINGS: Final = frozenset({"assign", "license", "surrender", "extend"})
 
 
-@dataclass(slots=True)
-class _Title:
+class _Title(Struct):
     """Where one title is. Either `holder` is a ledger, or `packet` is on its way."""
 
     filed_on: str
     holder: str
     since: Record
     packet: str = ""
-    awaited: dict[str, str] = field(default_factory=dict)
+    awaited: dict[str, str] = {}
     """By ledger: the packet with which the title last left it, until that is settled or the title is back."""
-    sent: set[str] = field(default_factory=set)
-    heights: dict[str, Height] = field(default_factory=dict)
+    sent: set[str] = set()
+    heights: dict[str, Height] = {}
     """By ledger: the height at which the title last came or left."""
 
 

@@ -9,9 +9,12 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Any, Protocol
 
+from msgspec import Struct
+
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.expectations import Expectation
 from ipchain.sentences.sentence import OBSERVED, Sentence, sentence
+from ipchain.structs import replaceable
 from ipchain.trace import Event, Watcher
 
 Record = tuple[Micros, Event]
@@ -79,8 +82,8 @@ class Checker(Protocol):
         ...
 
 
-@dataclass(frozen=True, slots=True)
-class CheckResult:
+@replaceable
+class CheckResult(Struct, frozen=True):
     """What was found: see `Verdict` for the fields."""
 
     finding: Finding
@@ -115,8 +118,8 @@ def untested(observed: str) -> CheckResult:
     return CheckResult(Finding.NOT_TESTED, observed, checks=0)
 
 
-@dataclass(frozen=True, slots=True)
-class FirstBreak:
+@replaceable
+class FirstBreak(Struct, frozen=True):
     """The first time a statement did not hold: when, where, in one sentence, and the events that show it."""
 
     at: Micros

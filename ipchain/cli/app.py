@@ -11,10 +11,11 @@ import sys
 import traceback
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
 from difflib import get_close_matches
 from functools import partial
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.errors import ComputerError, InvariantViolation, NothingToRun, UsageError
@@ -22,10 +23,11 @@ from ipchain.report.build import version_line
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.yaml.problems import ScenarioError, has_errors, shortened
 from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class Verb:
+@replaceable
+class Verb(Struct, frozen=True):
     """One verb: its function, help group, help line and exit codes. `exits` is empty if it has subcommands."""
 
     name: str

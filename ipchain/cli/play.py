@@ -3,7 +3,7 @@
 import os
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import UTC, datetime
 from fractions import Fraction
 from pathlib import Path
@@ -26,12 +26,13 @@ from ipchain.report.terminal import Line, Shown
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
+from ipchain.structs import replaceable
 
 KeepTrace = Literal["all", "failures", "none"]
 
 
-@dataclass(frozen=True, slots=True)
-class RunSettings:
+@replaceable
+class RunSettings(Struct, frozen=True):
     """Settings for all runs of a command, as picklable values."""
 
     runs: Path

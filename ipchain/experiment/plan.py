@@ -6,7 +6,6 @@ nothing is run.
 
 import os
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
@@ -21,13 +20,14 @@ from ipchain.scenario.scalars import seeds
 from ipchain.scenario.yaml.problems import Problem, ScenarioError, has_errors
 from ipchain.scenario.yaml.suggestions import did_you_mean
 from ipchain.scenario.yaml.values import InvalidValue
+from ipchain.structs import replaceable
 
 MOST_SEEDS: Final = 10_000
 MOST_RUNS: Final = 10_000
 
 
-@dataclass(frozen=True, slots=True)
-class PlannedRun:
+@replaceable
+class PlannedRun(Struct, frozen=True):
     """One run: where its scenario is found, with which seed and overrides. `allow_large` lifts the caps on size."""
 
     scenario: str
@@ -47,8 +47,8 @@ class Selection(Struct, frozen=True):
     where: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class PlannedComparison:
+@replaceable
+class PlannedComparison(Struct, frozen=True):
     """One comparison: the file as it was named, the scenario of its baseline, the cells and seeds to be played."""
 
     named: str

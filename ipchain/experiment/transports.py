@@ -5,10 +5,12 @@ scenario is refused before it starts (E607).
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 from typing import TYPE_CHECKING, Final, Literal, Protocol, assert_never
+
+from msgspec import Struct
 
 from ipchain.errors import UsageError
 from ipchain.identity.keys import Verifier
@@ -19,6 +21,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.steps import NewStore
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source
 from ipchain.scenario_driver.office_setup import Signatures
+from ipchain.structs import replaceable
 from ipchain.trace import Listeners, Trace
 from ipchain.trace.lateness import Lateness
 
@@ -42,8 +45,8 @@ Watchers = Callable[[Verifier], tuple[Listeners, ...]]
 """Creates the listeners of a run once its keys are known."""
 
 
-@dataclass(frozen=True, slots=True)
-class LiveRun:
+@replaceable
+class LiveRun(Struct, frozen=True):
     """Transport, speed and lateness of a live run."""
 
     transport: Transport

@@ -11,15 +11,17 @@ Not here: ballots (`tally`), amendments (`amendment`), power (`power`).
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Final, Literal, assert_never
+
+from msgspec import Struct
 
 from ipchain.governance import voting_rules
 from ipchain.governance.electorate import Chamber, Electorate, Rule, Weights
 from ipchain.governance.errors import NamedTwice, NoMembers, NoSuchKind, NoTime, NotMembers
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.names import Micros, OfficeId
+from ipchain.structs import replaceable
 
 DecisionKind = Literal[
     "admit-office",
@@ -50,28 +52,28 @@ DEFAULT_RULE: Final = Rule()
 """Two thirds of all entitled votes, no veto, two minutes."""
 
 
-@dataclass(frozen=True, slots=True)
-class OneOfficeOneVote:
+@replaceable
+class OneOfficeOneVote(Struct, frozen=True):
     """Every member has one vote."""
 
 
-@dataclass(frozen=True, slots=True)
-class Weighted:
+@replaceable
+class Weighted(Struct, frozen=True):
     """The members have the stated votes; a member that is not named has none."""
 
     weights: Weights
 
 
-@dataclass(frozen=True, slots=True)
-class TwoChamber:
+@replaceable
+class TwoChamber(Struct, frozen=True):
     """Both chambers must agree, such as most of the offices and most of the weights. An office may sit in both."""
 
     first: Chamber
     second: Chamber
 
 
-@dataclass(frozen=True, slots=True)
-class LeadOffice:
+@replaceable
+class LeadOffice(Struct, frozen=True):
     """One office decides. With `alone` False all members vote, and nothing is adopted without the lead's yes.
 
     A lead that can only refuse is no model of its own: name it in the rule's `veto`.
@@ -81,8 +83,8 @@ class LeadOffice:
     alone: bool = True
 
 
-@dataclass(frozen=True, slots=True)
-class RotatingChair:
+@replaceable
+class RotatingChair(Struct, frozen=True):
     """The offices take turns in deciding: `order[0]` first, each for `turn_us` microseconds of ledger time.
 
     The chair at the time of the proposal decides a motion. Turns go by time, not by motion, so a member cannot reach a
@@ -119,8 +121,8 @@ MODEL_NAMES: Final[Mapping[type[Model], str]] = MappingProxyType(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Constitution:
+@replaceable
+class Constitution(Struct, frozen=True):
     """Members, model, the default rule, and rules for some kinds of decision.
 
     `observers` take part without a vote: they read the ledger, and can be admitted.

@@ -15,7 +15,7 @@ Not here: who signed an entry and whether it was executed before (the office), e
 from which block on new members take part in consensus (`ipchain.office.epochs`).
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final, Literal, assert_never
 
 from msgspec import Struct
@@ -38,6 +38,7 @@ from ipchain.governance.motions import (
 )
 from ipchain.governance.voting_record import Cast, Poll, Ruling, VotingRecord, cast, close, close_due, propose
 from ipchain.names import Digest, Height, Micros, OfficeId
+from ipchain.structs import replaceable
 
 ENACT_AFTER: Final = 1
 """Decided in block h, in force from block h + ENACT_AFTER on."""
@@ -66,8 +67,8 @@ class Decided(Struct, frozen=True):
     in_force_from: Height
 
 
-@dataclass(frozen=True, slots=True)
-class Enacted:
+@replaceable
+class Enacted(Struct, frozen=True):
     """A decision is in force from this height on. `obstacle` is the reason code for which it has no effect.
 
     `is_followed`: another ledger has decided it.
@@ -84,8 +85,8 @@ Happening = Opened | Taken | Decided | Enacted
 """An effect of an entry or of the end of a block."""
 
 
-@dataclass(frozen=True, slots=True)
-class Standing:
+@replaceable
+class Standing(Struct, frozen=True):
     """Everything about governance after some entries: one immutable value.
 
     `suspended` are the offices that may not write now, in the order of their codes. `adopted` waits to be enacted.

@@ -12,6 +12,8 @@ from fractions import Fraction
 from math import ceil, floor
 from typing import Final, Literal, get_args
 
+from msgspec import Struct
+
 from ipchain.governance.errors import (
     NamedTwice,
     NegativeWeight,
@@ -24,6 +26,7 @@ from ipchain.governance.errors import (
     QuotaUnreachable,
 )
 from ipchain.names import MINUTE, Micros, OfficeId
+from ipchain.structs import replaceable
 
 QuotaBase = Literal["all", "cast"]
 """Of what the quota is a share: of all entitled votes, or of the votes cast as yes or no."""
@@ -34,8 +37,8 @@ Weights = tuple[tuple[OfficeId, int], ...]
 """Votes of each office, in the order of their codes."""
 
 
-@dataclass(frozen=True, slots=True)
-class Rule:
+@replaceable
+class Rule(Struct, frozen=True):
     """How many votes are enough, who can refuse alone, and how long a vote is open.
 
     `quota`: above 0; adopted needs at least this share, or strictly more than it under `more_than`.
@@ -90,8 +93,8 @@ class Chamber:
         return sum(weight for _, weight in self.weights)
 
 
-@dataclass(frozen=True, slots=True)
-class Electorate:
+@replaceable
+class Electorate(Struct, frozen=True):
     """The members, the chambers that must all agree, and the rule in force. Validated on construction."""
 
     members: tuple[OfficeId, ...]

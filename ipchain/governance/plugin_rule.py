@@ -1,19 +1,22 @@
 """A user's governance rule: a function from the members and their weights to the chambers that must agree."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 from typing import cast
+
+from msgspec import Struct
 
 from ipchain.governance.electorate import Chamber, Weights, votes
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.mistakes import called, misbehaved
 from ipchain.plugins.plugin import Plugin, StoredChamber
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class PluginRule:
+@replaceable
+class PluginRule(Struct, frozen=True):
     """The chambers come from a plugin, which is asked once for each set of members and weights.
 
     `weights` are the offices' own. With `turn_us`, it is asked for as many turns as there are members; they repeat.

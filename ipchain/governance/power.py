@@ -29,20 +29,22 @@ Not here: minimal coalitions (`coalitions`).
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from fractions import Fraction
 from itertools import repeat
 from math import comb, factorial, prod
+
+from msgspec import Struct
 
 from ipchain.governance.coalitions import MOST_MEMBERS, Packing, Part, enumerate_coalitions, parted
 from ipchain.governance.constitution import Constitution, DecisionKind, electorates_over_turns
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import Game, game_of
 from ipchain.names import OfficeId
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class Counts:
+@replaceable
+class Counts(Struct, frozen=True):
     """`wins[s]`: winning coalitions of s players, s from 0 to n.
 
     `swings[i][s]`: coalitions of s other players (0 <= s < n) that player i makes win.
@@ -200,8 +202,8 @@ def _cell(point: tuple[int, ...], needed: tuple[int, ...]) -> int:
     return cell
 
 
-@dataclass(frozen=True, slots=True)
-class MemberPower:
+@replaceable
+class MemberPower(Struct, frozen=True):
     """One member's power. Fractions lie between 0 and 1; `swings` is a count."""
 
     office: OfficeId
@@ -218,8 +220,8 @@ class MemberPower:
         return self.swings == 0
 
 
-@dataclass(frozen=True, slots=True)
-class Power:
+@replaceable
+class Power(Struct, frozen=True):
     """The power of all members (in the order of the game), and of the body as a whole.
 
     `act` is the share of coalitions that win. `fewest_to_decide` is the size of the smallest winning coalition,

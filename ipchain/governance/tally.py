@@ -12,7 +12,6 @@ Not here: who may vote when (`voting_record`), and voting power (`power`).
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Final, Literal, get_args
 
 from msgspec import Struct
@@ -21,6 +20,7 @@ from ipchain.governance.constitution import Constitution, DecisionKind, electora
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.errors import BallotsOfOthers, NoSuchKind
 from ipchain.names import Micros, OfficeId
+from ipchain.structs import replaceable
 
 Choice = Literal["yes", "no", "abstain"]
 CHOICES: Final[tuple[Choice, ...]] = get_args(Choice)
@@ -32,8 +32,8 @@ Result = Literal["met", "missed", "undecided"]
 Ballots = Mapping[OfficeId, Choice]
 
 
-@dataclass(frozen=True, slots=True)
-class Count:
+@replaceable
+class Count(Struct, frozen=True):
     """Votes of one chamber. `yes + no + abstain + absent` are all its votes; `needed` are the yes votes required."""
 
     chamber: str
@@ -59,8 +59,8 @@ class OtherBallot(Struct, frozen=True):
     outcome: Outcome
 
 
-@dataclass(frozen=True, slots=True)
-class Tally:
+@replaceable
+class Tally(Struct, frozen=True):
     """The outcome, the count of each chamber, who used a veto, and each single ballot that would have changed it.
 
     `certain` says that no ballot still to come can change the outcome.

@@ -13,9 +13,11 @@ Not here: signatures and entries that carry these acts, and enacting what was ad
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from typing import Final, Literal, assert_never
+
+from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.governance.amendment import amended
@@ -38,6 +40,7 @@ from ipchain.governance.motions import (
 from ipchain.governance.reasons import REASONS
 from ipchain.governance.tally import CHOICES, Choice, Outcome, Tally, certain_outcome, count_of, outcome_of, tally_of
 from ipchain.names import MINUTE, Micros, OfficeId
+from ipchain.structs import replaceable
 
 LONGEST_US: Final = 100 * 365 * 24 * 60 * MINUTE
 """A hundred years: no vote is open for longer, so that a stated period cannot overflow the ledger's time."""
@@ -48,8 +51,8 @@ MOST_VOTES: Final = 10**12
 Status = Literal["open", "adopted", "rejected", "lapsed"]
 
 
-@dataclass(frozen=True, slots=True)
-class Cast:
+@replaceable
+class Cast(Struct, frozen=True):
     """One ballot on record, and when it was entered."""
 
     office: OfficeId
@@ -57,8 +60,8 @@ class Cast:
     at: Micros
 
 
-@dataclass(frozen=True, slots=True)
-class Poll:
+@replaceable
+class Poll(Struct, frozen=True):
     """One motion: who may vote on it under which rule, who did, and how it stands.
 
     `decided_at` is the moment its status became final: of the deciding ballot, else `closes_at`; None while open.
@@ -97,8 +100,8 @@ class Poll:
         return tally_of(self.electorate, self.choices)
 
 
-@dataclass(frozen=True, slots=True)
-class Ruling:
+@replaceable
+class Ruling(Struct, frozen=True):
     """Accepted when `reason` is empty; else it is a code of `reasons.REASONS`."""
 
     reason: str = ""
@@ -117,8 +120,8 @@ class Ruling:
         return REASONS[self.reason] if self.reason else ""
 
 
-@dataclass(frozen=True, slots=True)
-class VotingRecord:
+@replaceable
+class VotingRecord(Struct, frozen=True):
     """The constitution in force, all motions in the order they were proposed, and the moment of the newest act."""
 
     constitution: Constitution

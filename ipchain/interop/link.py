@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 from typing import Final, Literal
 
 from msgspec import Struct
@@ -12,12 +11,13 @@ from ipchain.governance.fit import Test
 from ipchain.identity.keys import Verifier
 from ipchain.interop.packets import Item, Signers
 from ipchain.names import Digest, Micros, OfficeId
+from ipchain.structs import replaceable
 
 LinkState = Literal["open", "asleep", "stopped"]
 
 
-@dataclass(frozen=True, slots=True)
-class Link:
+@replaceable
+class Link(Struct, frozen=True):
     """A link as the ledger `here` has it. All offices of that ledger have the same values.
 
     - `members`: who signs for `peer` at the ledger time `since_us`. `needed`: how many of so many must sign.

@@ -7,7 +7,7 @@ Not here: the loss of the rights of a run (`ipchain.metrics.interoperability`).
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from itertools import permutations
 
 from msgspec import Struct
@@ -20,6 +20,7 @@ from ipchain.names import OfficeId
 from ipchain.rights.law import TABLES
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.lifecycle import LifeCycle, State
+from ipchain.structs import replaceable
 
 
 class Agreed(Struct, frozen=True):
@@ -29,8 +30,8 @@ class Agreed(Struct, frozen=True):
     kappa: Kappa
 
 
-@dataclass(frozen=True, slots=True)
-class Pair:
+@replaceable
+class Pair(Struct, frozen=True):
     """From `sender` to `receiver`: how their codes fit on both bases, and what a record loses there and back."""
 
     sender: OfficeId

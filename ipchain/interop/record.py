@@ -7,7 +7,6 @@ Not here: what another office can hold of it (`record_form`), and the conversion
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from datetime import date
 
 from msgspec import Struct
@@ -18,6 +17,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence
 from ipchain.rights.lifecycle import State
 from ipchain.rights.right import Right
+from ipchain.structs import replaceable
 
 YES = "yes"
 NO = "no"
@@ -31,8 +31,8 @@ class Key(Struct, frozen=True, order=True):
     licence: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class Record:
+@replaceable
+class Record(Struct, frozen=True):
     """What one office has on record of one right."""
 
     office: OfficeId

@@ -11,7 +11,6 @@ Not here: values (`record`), and their conversion (`round_trip`).
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
 from enum import Enum
 from types import MappingProxyType
 from typing import Final
@@ -21,6 +20,7 @@ from msgspec import Struct
 from ipchain.names import OfficeId
 from ipchain.rights.law import PRIORITY_MONTHS
 from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMode
+from ipchain.structs import replaceable
 
 STATUS: Final = "status"
 """The one field whose values are translated from each office's codes into common words and back."""
@@ -29,8 +29,8 @@ LICENCE: Final = "licence_"
 """The prefix of the fields that a record has once per licence."""
 
 
-@dataclass(frozen=True, slots=True)
-class CommonField:
+@replaceable
+class CommonField(Struct, frozen=True):
     """One field. `meaning` is by language. References are None where none is known.
 
     `held_by` are offices of which a source says that their register holds, or does not hold, this field, where the
@@ -42,7 +42,7 @@ class CommonField:
     inid: Fact[str] | None = None
     st66: Fact[str] | None = None
     st96: Fact[str] | None = None
-    held_by: Mapping[OfficeId, Fact[bool]] = field(default_factory=dict)
+    held_by: Mapping[OfficeId, Fact[bool]] = {}
 
 
 CommonModel = Mapping[str, CommonField]
@@ -64,8 +64,8 @@ class Place(Struct, frozen=True):
     fact: Fact[object] | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class OfficeForm:
+@replaceable
+class OfficeForm(Struct, frozen=True):
     """One office's form for one kind of right. `places` is empty where the office keeps no such rights.
 
     `refuses_exclusive` is the sort of licence that the register takes no entry of; None: it takes both.

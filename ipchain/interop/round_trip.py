@@ -12,7 +12,6 @@ Not here: legal effect; a licence that survives as a field may still have none.
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 from enum import Enum
 from fractions import Fraction
 from typing import Final
@@ -22,6 +21,7 @@ from msgspec import Struct
 from ipchain.interop.record import EXCLUSIVE, NO, YES, Key, Record
 from ipchain.interop.record_form import STATUS, CommonModel, Held, OfficeForm
 from ipchain.interop.status import Codes, StatusTable, Word
+from ipchain.structs import replaceable
 
 
 class Unsaid(Enum):
@@ -36,8 +36,8 @@ Values = Mapping[Key, str | Unsaid]
 """A record during conversion; some values may be unknown."""
 
 
-@dataclass(frozen=True, slots=True)
-class Side:
+@replaceable
+class Side(Struct, frozen=True):
     """One office as a partner of an exchange: its form and its codes for one kind of right."""
 
     form: OfficeForm

@@ -10,7 +10,6 @@ Not here: reading the file (`ipchain.scenario.standards`).
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from enum import Enum
 from fractions import Fraction
 from typing import Final
@@ -20,6 +19,7 @@ from msgspec import Struct
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Fact, Kind
 from ipchain.rights.lifecycle import LifeCycle, State
+from ipchain.structs import replaceable
 
 
 class Word(Enum):
@@ -53,8 +53,8 @@ class Label(Struct, frozen=True):
     state: Fact[State] | None
 
 
-@dataclass(frozen=True, slots=True)
-class StatusTable:
+@replaceable
+class StatusTable(Struct, frozen=True):
     """All that is known of the status labels of trade marks.
 
     `complete` are the offices to be compared with one another. `st66` are the codes of WIPO ST.66 by number. `offices`
@@ -73,8 +73,8 @@ class StatusTable:
     states: Mapping[State, Fact[Word]]
 
 
-@dataclass(frozen=True, slots=True)
-class Codes:
+@replaceable
+class Codes(Struct, frozen=True):
     """The status codes of one office for one kind of right.
 
     `codes` are the states a right can stand in, in the order of the life cycle's table, then what the office's labels

@@ -7,12 +7,14 @@ Not here: reading records and carrying out the action (`node.storage.opening`, `
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from enum import Enum, StrEnum
 from typing import Final, Literal, NamedTuple
 
+from msgspec import Struct
+
 from ipchain.errors import ComputerError
 from ipchain.recovery.record_chain import ChainCheck, Fault
+from ipchain.structs import replaceable
 
 
 class StoreState(StrEnum):
@@ -59,8 +61,8 @@ STARTS: Final = (Action.START, Action.CUT, Action.MEND)
 WitnessState = Literal["valid", "damaged", "missing"]
 
 
-@dataclass(frozen=True, slots=True)
-class StoreFacts:
+@replaceable
+class StoreFacts(Struct, frozen=True):
     """The input of the recovery table.
 
     `obstacle` is a state that prevented opening. Record positions are 0 in an empty store. `bad_tail` is the first
@@ -316,8 +318,8 @@ RECOVERY: Final = (
 """The rows, in the order in which they are tried."""
 
 
-@dataclass(frozen=True, slots=True)
-class Diagnosis:
+@replaceable
+class Diagnosis(Struct, frozen=True):
     """The matching row and the facts that selected it."""
 
     row: RecoveryRule

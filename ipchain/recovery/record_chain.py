@@ -11,12 +11,14 @@ Not here: SQL (`node.storage.tables`), and what a finding means (`diagnosis`).
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field
 from hashlib import blake2b
 from typing import Final, Literal, NamedTuple
 
+from msgspec import Struct
+
 from ipchain.encoding import encode
 from ipchain.names import OfficeId
+from ipchain.structs import replaceable
 
 Kind = Literal["safety", "log"]
 """`safety`: a promise that only this node holds. `log`: data that peers hold too."""
@@ -27,8 +29,8 @@ SAFETY: Final = KIND_CODES["safety"]
 DIGEST_BYTES: Final = 16
 
 
-@dataclass(frozen=True, slots=True)
-class StoreIdentity:
+@replaceable
+class StoreIdentity(Struct, frozen=True):
     """Whose store this is. A node that is readmitted gets a new consensus key, and with it a new store."""
 
     network: str
@@ -108,18 +110,17 @@ STATION: Final = 256
 """The interval of chain values kept in memory, so that a read need not start at the first record."""
 
 
-@dataclass(slots=True)
-class ChainCheck:
+class ChainCheck(Struct):
     """The result of `check_chain`."""
 
     head: bytes
     """Chain value of the last place, for the next record to build on."""
     last: int
-    bodies: list[bytes | None] | None = field(default_factory=list)
+    bodies: list[bytes | None] | None = []
     """The proven record of each place in order, None where it is faulty; None at all when they are not wanted."""
-    faults: list[Fault] = field(default_factory=list)
-    mends: list[HashRepair] = field(default_factory=list)
-    stations: dict[int, bytes] = field(default_factory=dict)
+    faults: list[Fault] = []
+    mends: list[HashRepair] = []
+    stations: dict[int, bytes] = {}
     """Chain values by place, from the start of the walk on."""
     at_witness: bytes | None = None
     """Chain value at the place the witness names; None when the walk did not come there."""

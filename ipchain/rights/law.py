@@ -5,9 +5,10 @@ If the profile lacks the term or the opposition rule of a kind, filings of that 
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.names import OfficeId
 from ipchain.rights.design import DESIGN
@@ -24,6 +25,7 @@ from ipchain.rights.legal_profile import (
 from ipchain.rights.lifecycle import LifeCycle
 from ipchain.rights.patent import PATENT
 from ipchain.rights.trademark import TRADE_MARK
+from ipchain.structs import replaceable
 
 TABLES: Final[Mapping[Kind, Mapping[OppositionMode, LifeCycle]]] = MappingProxyType(
     {
@@ -49,8 +51,8 @@ PRIORITY_MONTHS: Final[Mapping[Kind, int]] = MappingProxyType(
 """Months from the first filing. Paris Convention Art. 4C(1); for plant varieties UPOV 1991 Art. 11(1)."""
 
 
-@dataclass(frozen=True, slots=True)
-class KindLaw:
+@replaceable
+class KindLaw(Struct, frozen=True):
     """One office's law for one kind of right. `window` None: no opposition, or one without a stated end."""
 
     kind: Kind
@@ -68,8 +70,8 @@ class KindLaw:
         return TABLES[self.kind][self.mode]
 
 
-@dataclass(frozen=True, slots=True)
-class OfficeLaw:
+@replaceable
+class OfficeLaw(Struct, frozen=True):
     """One office's law. `kept` are the kinds it keeps, `kinds` those whose law is stated."""
 
     office: OfficeId

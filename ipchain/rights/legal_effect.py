@@ -10,15 +10,17 @@ Not here: which acts concern an office (`recorded_dealings`), and whether an ent
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from datetime import date
 from enum import Enum
 from types import MappingProxyType
 from typing import Final, Literal
 
+from msgspec import Struct
+
 from ipchain.names import OfficeId
 from ipchain.rights.calendar import add_term
 from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind, LegalProfile, OptOut, Term
+from ipchain.structs import replaceable
 
 INTERNATIONAL_BUREAU: Final = OfficeId("IB")
 """The keeper of the international register (WIPO ST.3: IB). It has no territory of its own."""
@@ -37,8 +39,8 @@ class Route(Enum):
     ELSEWHERE = "elsewhere"
 
 
-@dataclass(frozen=True, slots=True)
-class Dealing:
+@replaceable
+class Dealing(Struct, frozen=True):
     """An assignment or a licence before one office's law.
 
     `entered_on` is the legal date of the entry on the route at hand; None when the office refused it, and then
@@ -52,8 +54,8 @@ class Dealing:
     refusal: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Ground:
+@replaceable
+class Ground(Struct, frozen=True):
     """A fact of the profile that an answer relies on. `leaf` is its path in the office file."""
 
     leaf: str
@@ -64,8 +66,8 @@ class Ground:
     note: str
 
 
-@dataclass(frozen=True, slots=True)
-class LegalEffect:
+@replaceable
+class LegalEffect(Struct, frozen=True):
     """What the act does at the office.
 
     `effect` is the class of the entry's effect, None where no class is stated or none is meant (an extension).

@@ -11,7 +11,10 @@ from datetime import date
 from enum import Enum
 from typing import Generic, TypeVar
 
+from msgspec import Struct
+
 from ipchain.names import OfficeId
+from ipchain.structs import replaceable
 
 Value_co = TypeVar("Value_co", covariant=True)
 
@@ -82,8 +85,8 @@ class OptOut(Enum):
     BY_DECLARATION = "by_declaration"
 
 
-@dataclass(frozen=True, slots=True)
-class Term:
+@replaceable
+class Term(Struct, frozen=True):
     """A legal length of time: calendar years, months and days, added in this order."""
 
     years: int = 0
@@ -91,24 +94,24 @@ class Term:
     days: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class Opposition:
+@replaceable
+class Opposition(Struct, frozen=True):
     """When and how long a kind of right can be opposed at an office; `window` counts from publication."""
 
     mode: Fact[OppositionMode]
     window: Fact[Term] | None
 
 
-@dataclass(frozen=True, slots=True)
-class UnrecordableLicence:
+@replaceable
+class UnrecordableLicence(Struct, frozen=True):
     """A sort of licence that a register does not take, such as Japan's non-exclusive patent licences."""
 
     kind: Kind
     exclusive: bool
 
 
-@dataclass(frozen=True, slots=True)
-class LicenceRules:
+@replaceable
+class LicenceRules(Struct, frozen=True):
     """How an office treats licences. `exclusivity_blocks`: an exclusive licence on record stops a conflicting one.
 
     `recordable` no: the register refuses every licence. `recordable` yes with effect `none`: the entry is taken
@@ -123,11 +126,11 @@ class LicenceRules:
     sublicence: Fact[bool] | None = None
     unrecordable: tuple[Fact[UnrecordableLicence], ...] = ()
     partial_goods: Fact[bool] | None = None
-    effect_by_kind: Mapping[Kind, Fact[Effect]] = field(default_factory=dict)
+    effect_by_kind: Mapping[Kind, Fact[Effect]] = {}
 
 
-@dataclass(frozen=True, slots=True)
-class TransferRules:
+@replaceable
+class TransferRules(Struct, frozen=True):
     """How an office treats a change of owner.
 
     `record_within`: under race-notice, how long after the contract an entry still protects it from its first day.
@@ -137,11 +140,11 @@ class TransferRules:
     effect: Fact[Effect]
     partial_goods: Fact[bool] | None = None
     record_within: Fact[Term] | None = None
-    effect_by_kind: Mapping[Kind, Fact[Effect]] = field(default_factory=dict)
+    effect_by_kind: Mapping[Kind, Fact[Effect]] = {}
 
 
-@dataclass(frozen=True, slots=True)
-class MadridRules:
+@replaceable
+class MadridRules(Struct, frozen=True):
     """How an office treats international registrations; None where unknown or not a member.
 
     `ib_licence_opt_out` says why a licence recorded at the International Bureau has no effect here, if it has none.
@@ -153,8 +156,8 @@ class MadridRules:
     ib_licence_opt_out: Fact[OptOut] | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Protection:
+@replaceable
+class Protection(Struct, frozen=True):
     """The term of a kind of right, from filing unless `term_from` says otherwise. `most` limits all renewals."""
 
     term: Fact[Term]

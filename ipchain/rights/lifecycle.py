@@ -15,7 +15,10 @@ from enum import Enum
 from types import MappingProxyType
 from typing import Final
 
+from msgspec import Struct
+
 from ipchain.errors import invariant
+from ipchain.structs import replaceable
 
 
 class State(Enum):
@@ -139,8 +142,8 @@ CATEGORIES: Final[Mapping[str, str]] = MappingProxyType(
 """The ST.27 category letters that our rows use."""
 
 
-@dataclass(frozen=True, slots=True)
-class Row:
+@replaceable
+class Row(Struct, frozen=True):
     """In `state`, `event` leads to `to`. `source` names a rule the row is modelled on, not every office's law."""
 
     state: State

@@ -8,9 +8,10 @@ Not here: the rules of effect (`legal_effect`), and when a status is settled (`s
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import Action, Answer, Assign, Extend, License, Record
@@ -21,13 +22,14 @@ from ipchain.rights.lifecycle import PHASE, Phase
 from ipchain.rights.parts import Part, as_of
 from ipchain.rights.right import Right
 from ipchain.rights.settling import LifeView, opposed_while, protected_on, settled_on
+from ipchain.structs import replaceable
 
 RECORDED: Final = (Assign, Record, License, Extend, Answer)
 """The actions that are kept: dealings, sales that further offices took over, and the answers to an extension."""
 
 
-@dataclass(frozen=True, slots=True)
-class Act:
+@replaceable
+class Act(Struct, frozen=True):
     """One executed entry. `asked_on` is the legal date at the office that handed it in, `executed_on` the ledger's.
 
     `refusal` is the reason code of an entry that was refused, else empty.
@@ -42,8 +44,8 @@ class Act:
     refusal: str
 
 
-@dataclass(frozen=True, slots=True)
-class EffectView:
+@replaceable
+class EffectView(Struct, frozen=True):
     """What one office says of one act on one legal date.
 
     `recorded_at` is the office whose entry counts here, or that was asked for one; `contract_on` the day of the

@@ -6,20 +6,22 @@ the end of the window or the decision on an opposition.
 Not here: a later expiry or surrender, which is a new status.
 """
 
-from dataclasses import dataclass
 from datetime import date
+
+from msgspec import Struct
 
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.legal_profile import Confidence, Kind, OppositionMode
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.parts import Part
+from ipchain.structs import replaceable
 
 _CHALLENGED = frozenset({State.CHALLENGED, State.POST_GRANT_CHALLENGE})
 _OPPOSED = frozenset({State.OPPOSED, State.PRE_GRANT_CHALLENGE}) | _CHALLENGED
 
 
-@dataclass(frozen=True, slots=True)
-class LifeView:
+@replaceable
+class LifeView(Struct, frozen=True):
     """One right in one office's register: its states with their days, and when its status was settled.
 
     `mode` and `window` are the office's law on opposition (window empty: none, or without a stated end), `source` and

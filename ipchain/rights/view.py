@@ -8,6 +8,7 @@ from msgspec import Struct
 
 from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
 from ipchain.rights.legal_profile import Effect, Kind
+from ipchain.structs import replaceable
 
 TitlePlace = Literal["here", "moving", "elsewhere"]
 """Where the title to a right is: on this ledger, on its way from it, or on another."""
@@ -22,8 +23,8 @@ class EntryAt(Struct, frozen=True, array_like=True, gc=False):
     office: OfficeId
 
 
-@dataclass(frozen=True, slots=True)
-class LicenceView:
+@replaceable
+class LicenceView(Struct, frozen=True):
     """A licence on record. `effect` is what the law of the register it stands in makes of the entry.
 
     `until` None: as long as the right. `conflicts` are the numbers of earlier licences it collides with.

@@ -11,7 +11,7 @@ Not here: the rows (`top_level` and the topics it imports), and checking a tree 
 
 import dataclasses
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from enum import Enum
 from operator import attrgetter
 from typing import Any, Final, NamedTuple, Protocol
@@ -24,6 +24,7 @@ from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Row, Val
 from ipchain.scenario.scalars import SCALARS, ScalarName
 from ipchain.scenario.yaml.problems import has_errors
 from ipchain.scenario.yaml.writing import flow, in_braces
+from ipchain.structs import replaceable
 
 MOST_LISTED: Final = 12
 """Words of a closed list that a sentence names; a longer list is a page of its own, under its noun."""
@@ -68,8 +69,8 @@ class Keyed(Struct, frozen=True):
     value: "Shape"
 
 
-@dataclass(frozen=True, slots=True)
-class ByForm:
+@replaceable
+class ByForm(Struct, frozen=True):
     """Different shapes, told apart by how they are written: a single value, a list, or a group of keys."""
 
     single: "Scalar | OneOf | None" = None
@@ -97,14 +98,14 @@ class KnownStep(Protocol):
         """The deal it belongs to."""
 
 
-@dataclass(frozen=True, slots=True)
-class Context:
+@replaceable
+class Context(Struct, frozen=True):
     """The report, and the parts of the scenario that are already read. `offices` is empty if one is invalid."""
 
     report: ProblemReport
     offices: tuple[OfficeId, ...] = ()
     constitution: Constitution | None = None
-    steps: Mapping[str, KnownStep] = field(default_factory=dict)
+    steps: Mapping[str, KnownStep] = {}
 
 
 Fields = dict[str, Any]
@@ -122,8 +123,8 @@ class Above(NamedTuple):
     note: str
 
 
-@dataclass(frozen=True, slots=True)
-class Key:
+@replaceable
+class Key(Struct, frozen=True):
     """One key of the format."""
 
     key: str
@@ -156,8 +157,8 @@ class Key:
         return (self.attribute or (f"{self.key}_us" if is_duration else self.key),)
 
 
-@dataclass(frozen=True, slots=True)
-class Group:
+@replaceable
+class Group(Struct, frozen=True):
     """Keys from a closed list. The keys in each tuple of `exclusive` exclude each other.
 
     `value` is the class that `build` makes of them.
@@ -174,8 +175,8 @@ class Group:
         return next((one for one in self.fields if one.key == key), None)
 
 
-@dataclass(frozen=True, slots=True)
-class Choice:
+@replaceable
+class Choice(Struct, frozen=True):
     """Common keys, and exactly one word that says what it is: a step's verb, a fault, a check.
 
     `noun` is what the word is called (action, fault, check); `hint` is a sentence with examples.
@@ -186,7 +187,7 @@ class Choice:
     hint: str
     common: tuple[Key, ...]
     words: tuple[Key, ...]
-    exclusive: tuple[tuple[str, ...], ...] = field(default=())
+    exclusive: tuple[tuple[str, ...], ...] = ()
 
     def field(self, key: str) -> Key | None:
         """The field of this key or word, or None."""

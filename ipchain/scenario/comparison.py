@@ -7,11 +7,12 @@ Not here: checking the names of variants (`references`), and running the cells (
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from fractions import Fraction
 from itertools import product
 from math import prod
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.names import Micros
 from ipchain.scenario.binding import ByForm, Group, Items, Key, Keyed, Scalar
@@ -23,21 +24,22 @@ from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.writing import Line, flow
+from ipchain.structs import replaceable
 
 Choice = tuple[tuple[str, str], ...]
 """One variant for each axis, in the order of the axes."""
 
 
-@dataclass(frozen=True, slots=True)
-class Axis:
+@replaceable
+class Axis(Struct, frozen=True):
     """What varies: a key of the scenario, and the names of the variants that are compared."""
 
     key: str
     variants: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Cell:
+@replaceable
+class Cell(Struct, frozen=True):
     """One combination of variants."""
 
     choice: Choice
@@ -48,8 +50,8 @@ class Cell:
         return "+".join(variant for _, variant in self.choice)
 
 
-@dataclass(frozen=True, slots=True)
-class Compared:
+@replaceable
+class Compared(Struct, frozen=True):
     """One figure of every run that is compared: a metric and a statistic of it."""
 
     metric: str
@@ -61,8 +63,8 @@ class Compared:
         return f"{self.metric}.{self.stat}"
 
 
-@dataclass(frozen=True, slots=True)
-class ComparisonPlan:
+@replaceable
+class ComparisonPlan(Struct, frozen=True):
     """A comparison as its file states it.
 
     `warm_up_us` None: found in every run by itself (MSER-5). `wall_time_us` is real time for the whole, None without

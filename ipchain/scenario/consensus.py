@@ -6,8 +6,10 @@ Not here: the protocols (`ipchain.consensus`).
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Final
+
+from msgspec import Struct
 
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.catalogue import MODELS, Settings
@@ -41,12 +43,13 @@ from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Value
 from ipchain.scenario.yaml.problems import OPTION, Position
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.writing import Line, flow
+from ipchain.structs import replaceable
 
 RELAY_WINDOW_US: Final[Micros] = 50 * MILLISECOND
 
 
-@dataclass(frozen=True, slots=True)
-class Consensus:
+@replaceable
+class Consensus(Struct, frozen=True):
     """The protocol and its settings. `members` order the ledger; the others only read, until they are admitted.
 
     `relay_window_us` is a setting of the offices, under every protocol (`ipchain.office.relay`).

@@ -7,8 +7,10 @@ Not here: spending them (`ipchain.simulation.processor`, `ipchain.scenario_drive
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from typing import Final, cast
+
+from msgspec import Struct
 
 from ipchain.consensus.plugin_core import wire_types
 from ipchain.names import Micros, OfficeId
@@ -22,6 +24,7 @@ from ipchain.scenario.yaml.problems import has_errors, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 from ipchain.scenario.yaml.tree import tree_and_problems
 from ipchain.scenario.yaml.writing import Line, in_braces, yes_no
+from ipchain.structs import replaceable
 
 Picos = int
 Prices = Mapping[str, Picos]
@@ -54,13 +57,13 @@ MOST_REQUEST_BYTES: Final = 30_000
 """An entry with such a request still fits the mempool's limit."""
 
 
-@dataclass(frozen=True, slots=True)
-class Costs:
+@replaceable
+class Costs(Struct, frozen=True):
     """What the work of an office costs. With `multicast`, a broadcast costs its sender as much as one copy."""
 
-    general: Prices = field(default_factory=dict)
-    messages: Mapping[str, Prices] = field(default_factory=dict)
-    offices: Mapping[str, Prices] = field(default_factory=dict)
+    general: Prices = {}
+    messages: Mapping[str, Prices] = {}
+    offices: Mapping[str, Prices] = {}
     multicast: bool = False
 
     def of(self, office: OfficeId, kind: str = "") -> Prices:
@@ -69,8 +72,8 @@ class Costs:
         return {**free, **self.general, **self.offices.get(office, {}), **self.messages.get(kind, {})}
 
 
-@dataclass(frozen=True, slots=True)
-class ClientLine:
+@replaceable
+class ClientLine(Struct, frozen=True):
     """The line between an office and the clients of its load. A request is never smaller than its act."""
 
     delay_us: Micros = 0

@@ -1,17 +1,19 @@
 """The display names of a scenario's offices and parties."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+
+from msgspec import Struct
 
 from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class Names:
+@replaceable
+class Names(Struct, frozen=True):
     """Names by office code and party id, and the language of the sentences that use them."""
 
-    offices: Mapping[str, str] = field(default_factory=dict)
-    parties: Mapping[str, str] = field(default_factory=dict)
+    offices: Mapping[str, str] = {}
+    parties: Mapping[str, str] = {}
     language: Language = ENGLISH
 
     def office(self, code: str) -> str:

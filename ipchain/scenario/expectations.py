@@ -7,11 +7,13 @@ Not here: checks on the law (`law_expectations`), and judging a run (`ipchain.ch
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from math import ceil
 from types import MappingProxyType
 from typing import Final, Literal, assert_never, cast
+
+from msgspec import Struct
 
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.reasons import REASONS as VOTING_REASONS
@@ -53,19 +55,20 @@ from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.values import InvalidValue
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces, quoted
 from ipchain.sentences.amounts import Unit
+from ipchain.structs import replaceable
 
 AGREE_AFTER_FAULTS: Final = "registers-agree-after-faults"
 
 
-@dataclass(frozen=True, slots=True)
-class Always:
+@replaceable
+class Always(Struct, frozen=True):
     """A named guarantee holds at every moment at every honest office. `never` and `violates` name one too."""
 
     guarantee: str
 
 
-@dataclass(frozen=True, slots=True)
-class Outcome:
+@replaceable
+class Outcome(Struct, frozen=True):
     """A step ends as: `final`, `refused` (with a reason code), `pending`, `accepted`, `valid`, ..."""
 
     step: str
@@ -73,8 +76,8 @@ class Outcome:
     because: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Eventually:
+@replaceable
+class Eventually(Struct, frozen=True):
     """A condition that must become true: `same_ledger`, a `leader`, a final `entry` (step id), or `evidence`.
 
     Evidence is a proof of `offence` `against` an office, held by at least `least` offices. Any offence counts as
@@ -89,8 +92,8 @@ class Eventually:
     least: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class AtEnd:
+@replaceable
+class AtEnd(Struct, frozen=True):
     """At the end, at these offices: what the copy of the ledger says of a right, or the state of an office."""
 
     at_offices: tuple[OfficeId, ...]
@@ -102,8 +105,8 @@ class AtEnd:
     state: str | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Limit:
+@replaceable
+class Limit(Struct, frozen=True):
     """A statistic of a metric lies within bounds (metric's own unit: us, entries, share as exact fraction).
 
     `of` limits it to one verb, `at_office` to one office. Bounds are inclusive where `low_included` or
@@ -121,16 +124,16 @@ class Limit:
     of_before: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Decision:
+@replaceable
+class Decision(Struct, frozen=True):
     """The motion of the step `proposal` ends as adopted, rejected or lapsed."""
 
     proposal: str
     outcome: Result
 
 
-@dataclass(frozen=True, slots=True)
-class Power:
+@replaceable
+class Power(Struct, frozen=True):
     """Bounds on voting power under the constitution in force at the end of the run.
 
     `veto_players` lists exactly the offices that can block alone. `max_share` bounds each Shapley-Shubik index.
@@ -151,8 +154,8 @@ CheckKind = Literal[
 ]  # fmt: skip
 
 
-@dataclass(frozen=True, slots=True)
-class Runs:
+@replaceable
+class Runs(Struct, frozen=True):
     """In how many of the runs of a comparison a check must hold: at least `least`, or at least this `share`."""
 
     least: int | None = None
@@ -176,8 +179,8 @@ def is_needed(severity: str, *, strict: bool = False) -> bool:
     return strict or severity == "must"
 
 
-@dataclass(frozen=True, slots=True)
-class Expectation:
+@replaceable
+class Expectation(Struct, frozen=True):
     """One check with its modifiers.
 
     `within_us` counts from the step, or from `after`. `after` and `during` name a fault or step; `after_edge`

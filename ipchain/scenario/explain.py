@@ -54,8 +54,8 @@ def describe_votes(scenario: Scenario) -> tuple[str, ...]:
     # The size was checked when the file was loaded.
     cells = load_cells(text_of(scenario, allow_large=True), chosen.values())
     told: list[str] = []
-    for decisive, cell in zip(chosen, cells, strict=True):
-        sentences = _told(cell)
+    for decisive, one in zip(chosen, cells, strict=True):
+        sentences = _told(one)
         if decisive and sentences:
             told.append(f"With {', '.join(f'{key} {variant}' for key, variant in decisive)}:")
         told += sentences

@@ -6,9 +6,11 @@ Not here: injecting faults (`ipchain.scenario_driver`).
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from typing import Final, Literal, cast
+
+from msgspec import Struct
 
 from ipchain.adversary.catalogue import DECEITS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
@@ -40,10 +42,11 @@ from ipchain.scenario.scalars import Random, Slowing
 from ipchain.scenario.steps import KEY_ROLE, ON_LEDGER, REACHES, Reaches, with_ids
 from ipchain.scenario.yaml.suggestions import listed
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class TargetRole:
+@replaceable
+class TargetRole(Struct, frozen=True):
     """Offices meant by role, resolved when the fault begins: `leader`, `minority`, `all`, or `random` with a count."""
 
     role: Literal["leader", "minority", "all", "random"]
@@ -53,8 +56,8 @@ class TargetRole:
 Target = tuple[OfficeId, ...] | TargetRole
 
 
-@dataclass(frozen=True, slots=True)
-class Partition:
+@replaceable
+class Partition(Struct, frozen=True):
     """Messages between groups are lost, including those in flight. Exactly one field defines the groups.
 
     `groups` lists them. `isolate` separates the target from all others. `unheard` drops only the target's outgoing
@@ -75,8 +78,8 @@ Boundary = Literal["before-persist", "after-persist", "half-sent", "before-apply
 """A crash point; `FAULT` documents each."""
 
 
-@dataclass(frozen=True, slots=True)
-class Crash:
+@replaceable
+class Crash(Struct, frozen=True):
     """The process stops, memory and unsynced records are lost, the disk is kept; it restarts at the end.
 
     With `at`, it stops it crashes when it next reaches this point.
@@ -86,23 +89,23 @@ class Crash:
     at: Boundary | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Busy:
+@replaceable
+class Busy(Struct, frozen=True):
     """The target needs `each_us` to process each message; later messages queue."""
 
     target: Target
     each_us: Micros
 
 
-@dataclass(frozen=True, slots=True)
-class Pause:
+@replaceable
+class Pause(Struct, frozen=True):
     """The process is suspended and resumes with its memory; inputs queue meanwhile."""
 
     target: Target
 
 
-@dataclass(frozen=True, slots=True)
-class Slow:
+@replaceable
+class Slow(Struct, frozen=True):
     """Messages from and to the target, or over one link, take delay x `times` + `plus_us`.
 
     With `is_uneven`, `plus_us` is the mean of a long-tailed distribution that reaches a hundred times as much.
@@ -115,8 +118,8 @@ class Slow:
     is_uneven: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class MessageFault:
+@replaceable
+class MessageFault(Struct, frozen=True):
     """A share of the messages of one office, one link or the network is lost, duplicated, reordered or garbled.
 
     `spread_us` is the longest extra delay of a reordered or duplicated message. With `burst_us`, losses come in bursts
@@ -130,8 +133,8 @@ class MessageFault:
     burst_us: Micros = 0
 
 
-@dataclass(frozen=True, slots=True)
-class Clog:
+@replaceable
+class Clog(Struct, frozen=True):
     """Messages from and to the target, or over one link, are held back and delivered together at the end.
 
     With `in_turns` (swizzle-clog), the offices are clogged one by one and released in another order.
@@ -142,8 +145,8 @@ class Clog:
     in_turns: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Insist:
+@replaceable
+class Insist(Struct, frozen=True):
     """Clients of the target resubmit their requests every `every_us`; with `elsewhere`, to all other offices too.
 
     An entry can then appear twice on the ledger, but takes effect once.
@@ -154,15 +157,15 @@ class Insist:
     elsewhere: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Broker:
+@replaceable
+class Broker(Struct, frozen=True):
     """The broker fails. `down` loses all messages, including those in flight; `slow` delays each by a second."""
 
     state: Literal["down", "slow"]
 
 
-@dataclass(frozen=True, slots=True)
-class FullDisk:
+@replaceable
+class FullDisk(Struct, frozen=True):
     """Nothing more can be written: an office stops at its next record, and starts again when there is room."""
 
     target: Target
@@ -180,16 +183,16 @@ DiskTrouble = Literal[
 """Disk faults other than a full disk; `FAULT` documents each."""
 
 
-@dataclass(frozen=True, slots=True)
-class DiskFault:
+@replaceable
+class DiskFault(Struct, frozen=True):
     """The target's disk loses, damages or delays data."""
 
     target: Target
     how: DiskTrouble
 
 
-@dataclass(frozen=True, slots=True)
-class Skew:
+@replaceable
+class Skew(Struct, frozen=True):
     """The target's clock is `by_us` ahead and runs `drift_ppm` too fast; both can be negative.
 
     `is_frozen` stops the clock, and `coarse_us` sets its resolution. Legal dates follow the calendar, not this clock.
@@ -205,8 +208,8 @@ class Skew:
 KeyEvent = Literal["stolen", "lost", "revoked"]
 
 
-@dataclass(frozen=True, slots=True)
-class KeyFault:
+@replaceable
+class KeyFault(Struct, frozen=True):
     """A key of an office is stolen, lost or revoked. When the fault ends, the recovery key installs a new one."""
 
     office: OfficeId
@@ -214,8 +217,8 @@ class KeyFault:
     role: KeyRole = KeyRole.EVENT
 
 
-@dataclass(frozen=True, slots=True)
-class Byzantine:
+@replaceable
+class Byzantine(Struct, frozen=True):
     """An invented office lies in these ways, all of them at once (`ipchain.adversary.catalogue`)."""
 
     office: OfficeId
@@ -225,8 +228,8 @@ class Byzantine:
 RelayTrouble = Literal["silent", "slow", "repeating", "forging", "lying"]
 
 
-@dataclass(frozen=True, slots=True)
-class RelayFault:
+@replaceable
+class RelayFault(Struct, frozen=True):
     """The first `relayers` of a link between ledgers misbehave; None means all. A slow one adds `delay_us`.
 
     A lying one has its false list signed by the offices `signers`, and with every event key that is stolen.
@@ -263,8 +266,8 @@ _OfLines = Partition | Slow | MessageFault | Clog | Broker
 Mishap = _OfOffices | _OfLines | Insist | RelayFault
 
 
-@dataclass(frozen=True, slots=True)
-class Fault:
+@replaceable
+class Fault(Struct, frozen=True):
     """A fault that lasts `for_us`. It begins at `from_us`, or when the step `after` has reached `reaches`."""
 
     id: str
@@ -302,8 +305,8 @@ class Fault:
         return any(isinstance(one, TargetRole) and one.role == "minority" for one in meant)
 
 
-@dataclass(frozen=True, slots=True)
-class Chaos:
+@replaceable
+class Chaos(Struct, frozen=True):
     """Random faults: `count` faults of these kinds in a time range, drawn from the seed before the run."""
 
     id: str

@@ -11,16 +11,19 @@ both, and zipped wheels too.
 import os
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from importlib.resources import files
 from importlib.resources.abc import Traversable
 from pathlib import Path
 from typing import Final, Literal
 
+from msgspec import Struct
+
 from ipchain.errors import ComputerError, UsageError
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import listed, nearest
+from ipchain.structs import replaceable
 
 SUFFIX = ".ipchain.yaml"
 """The suffix of scenario files. The part before it is the scenario's name."""
@@ -67,8 +70,8 @@ ALLOW_CODE: Final = "IPCHAIN_ALLOW_CODE"
 """The environment variable of `--allow-code`. Worker processes inherit it."""
 
 
-@dataclass(frozen=True, slots=True)
-class CodeAccess:
+@replaceable
+class CodeAccess(Struct, frozen=True):
     """Which Python files of a scenario may run: all, or those that Python `handed` over. None if it `is_stored`.
 
     Nothing in a scenario or a run folder can set it.
@@ -87,8 +90,8 @@ class CodeAccess:
 NO_CODE: Final = CodeAccess()
 
 
-@dataclass(frozen=True, slots=True)
-class Found:
+@replaceable
+class Found(Struct, frozen=True):
     """A scenario file: its short name, display path and bytes, and a reader for the files it refers to.
 
     `folder` gives the names of the data files in a folder beside it; none if the name is not that of a folder.
@@ -172,8 +175,8 @@ def recording(neighbour: Neighbour, read: dict[str, bytes]) -> Neighbour:
     return note
 
 
-@dataclass(frozen=True, slots=True)
-class ScenarioText:
+@replaceable
+class ScenarioText(Struct, frozen=True):
     """All inputs of a scenario as plain values, so that another process can load it without the folder."""
 
     name: str

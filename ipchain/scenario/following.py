@@ -4,9 +4,10 @@ Not here: computing a fit (`ipchain.governance.fit`), and saying it beforehand (
 """
 
 from collections.abc import Collection
-from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final, cast
+
+from msgspec import Struct
 
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import TESTS, Test
@@ -16,12 +17,13 @@ from ipchain.scenario.parsed import ParsedMapping, ProblemReport, leaves
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 from ipchain.scenario.yaml.writing import flow, in_braces, quoted
+from ipchain.structs import replaceable
 
 DEFAULT_TEST: Final[Test] = "own-quota"
 
 
-@dataclass(frozen=True, slots=True)
-class Follows:
+@replaceable
+class Follows(Struct, frozen=True):
     """This ledger follows these kinds of decision of the link's other end, if they pass the test."""
 
     ledger: str
@@ -29,8 +31,8 @@ class Follows:
     test: Test = DEFAULT_TEST
 
 
-@dataclass(frozen=True, slots=True)
-class Fits:
+@replaceable
+class Fits(Struct, frozen=True):
     """Bounds on the fit of two constitutions at the end of the run. No `decision` means all that are followed."""
 
     decisions_of: str

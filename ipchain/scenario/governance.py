@@ -7,9 +7,11 @@ Not here: what a constitution means (`ipchain.governance`).
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from typing import Final, assert_never, cast
+
+from msgspec import Struct
 
 from ipchain.governance.constitution import (
     KINDS,
@@ -57,10 +59,11 @@ from ipchain.scenario.offices import OfficeProfile
 from ipchain.scenario.parsed import Leaf, ParsedMapping, ProblemReport, Value, leaves
 from ipchain.scenario.yaml.problems import Position
 from ipchain.scenario.yaml.writing import Line, flow, in_braces, quoted, yes_no
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class Governance:
+@replaceable
+class Governance(Struct, frozen=True):
     """How the offices decide about themselves: the name of the model, and the constitution at the start."""
 
     model: str

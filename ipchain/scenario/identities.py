@@ -4,18 +4,20 @@ Not here: what the registry does (`ipchain.identity.holders`, `ipchain.interop.r
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.identity import holders
 from ipchain.identity.holder_names import Spelling, in_latin
 from ipchain.names import OfficeId, PartyId
 from ipchain.scenario.binding import Context, Fields, Items, Key, OneOf, Scalar, dataclass_key
 from ipchain.scenario.parsed import ParsedMapping, ProblemReport, leaves
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class Enrol:
+@replaceable
+class Enrol(Struct, frozen=True):
     """An office tells the registry how it spells a holder. The registry matches by the spelling, never by `party`."""
 
     party: PartyId
@@ -25,8 +27,8 @@ class Enrol:
     address: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Correction:
+@replaceable
+class Correction(Struct, frozen=True):
     """merge, split: an office asks for a correction of these enrolments."""
 
     enrolments: tuple[str, ...]

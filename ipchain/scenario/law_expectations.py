@@ -3,9 +3,10 @@
 See docs/legal-effect.md. Not here: judging them (`ipchain.checkers`).
 """
 
-from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final, Literal, get_args
+
+from msgspec import Struct
 
 from ipchain.names import OfficeId, RightId
 from ipchain.scenario.binding import (
@@ -21,10 +22,11 @@ from ipchain.scenario.binding import (
 from ipchain.scenario.parsed import ParsedMapping
 from ipchain.scenario.yaml.problems import shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class LegalEffect:
+@replaceable
+class LegalEffect(Struct, frozen=True):
     """The effect of a step (assign, license or extend) against third parties, office by office.
 
     It has effect at `has` and none at `has_not`; at `unknown` the office's file does not say. Other offices are not
@@ -44,16 +46,16 @@ DealEnding = Literal["completed", "failed", "half-done"]
 DEAL_ENDINGS: Final[tuple[DealEnding, ...]] = get_args(DealEnding)
 
 
-@dataclass(frozen=True, slots=True)
-class DealEnds:
+@replaceable
+class DealEnds(Struct, frozen=True):
     """A deal of several steps ends as: all of them final, none of them, or some."""
 
     deal: str
     ending: DealEnding
 
 
-@dataclass(frozen=True, slots=True)
-class Settles:
+@replaceable
+class Settles(Struct, frozen=True):
     """The status of a right is settled at each office so many days after it came to that office.
 
     `open_at` are offices where it is open still at the end of the run.
@@ -64,8 +66,8 @@ class Settles:
     open_at: tuple[OfficeId, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class ReadBy:
+@replaceable
+class ReadBy(Struct, frozen=True):
     """These offices, and no others, can read the confidential text that came with the entry of a step."""
 
     step: str

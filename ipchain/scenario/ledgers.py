@@ -4,8 +4,10 @@ Not here: which ledger a step, fault or check belongs to (`placement`), and the 
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final, Literal
+
+from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.constitution import DecisionKind
@@ -35,6 +37,7 @@ from ipchain.scenario.steps import with_ids
 from ipchain.scenario.yaml.problems import has_errors, shortened
 from ipchain.scenario.yaml.suggestions import did_you_mean, listed
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, quoted
+from ipchain.structs import replaceable
 
 MOST_LEDGERS: Final = 32
 MOST_RELAYERS: Final = 16
@@ -42,8 +45,8 @@ LEAST_HEARD_WITHIN_US: Final[Micros] = 15 * SECOND
 """Beside the blocks: the first elections, and the relayers' looks."""
 
 
-@dataclass(frozen=True, slots=True)
-class Ledger:
+@replaceable
+class Ledger(Struct, frozen=True):
     """One consortium among several. `offices` are in the order of the scenario's `offices`."""
 
     name: str
@@ -58,8 +61,8 @@ class Ledger:
         return MODELS[self.consensus.model].quorum(len(self.consensus.members))
 
 
-@dataclass(frozen=True, slots=True)
-class LedgerLink:
+@replaceable
+class LedgerLink(Struct, frozen=True):
     """Two ledgers that take each other's packets. `signatures` is None for the default of `needed`.
 
     `notaries` are those of both ledgers; each signs for the ledgers that it sits on.

@@ -1,10 +1,12 @@
 """An index of all words of the format and all reason codes, for `ipchain explain` and `ipchain list reasons`."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache
 from types import MappingProxyType
 from typing import Final, assert_never
+
+from msgspec import Struct
 
 from ipchain.governance.reasons import REASONS as OF_VOTES
 from ipchain.rights.legal_effect import EFFECT_REASONS
@@ -27,10 +29,11 @@ from ipchain.scenario.consensus import MODEL_WORDS
 from ipchain.scenario.expectations import GUARANTEES
 from ipchain.scenario.scalars import SCALARS
 from ipchain.scenario.top_level import TOP
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class Entry:
+@replaceable
+class Entry(Struct, frozen=True):
     """One place of one word. `parts` are the keys or words that may stand below it, with their meaning."""
 
     place: str

@@ -1,10 +1,11 @@
 """The keys that shape a load: its mix of acts, changes of its rate, its clients, and a file to replay."""
 
 import re
-from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
 from typing import Final, NamedTuple
+
+from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.binding import (
@@ -20,12 +21,13 @@ from ipchain.scenario.binding import (
     with_defaults,
 )
 from ipchain.scenario.parsed import ParsedMapping
+from ipchain.structs import replaceable
 
 MOST_CLIENTS: Final = 10_000
 
 
-@dataclass(frozen=True, slots=True)
-class RateChange:
+@replaceable
+class RateChange(Struct, frozen=True):
     """The rate from `at_us` on. With `ramp`, the rate before moves to it evenly."""
 
     at_us: Micros

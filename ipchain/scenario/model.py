@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
 
+from msgspec import Struct
+
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
 from ipchain.scenario.comparison import Choice, ComparisonPlan
@@ -31,12 +33,13 @@ from ipchain.scenario.steps import (
     Load,
     Step,
 )
+from ipchain.structs import replaceable
 
 DEFAULT_CALENDAR: Final = date(2026, 1, 1)
 
 
-@dataclass(frozen=True, slots=True)
-class Budget:
+@replaceable
+class Budget(Struct, frozen=True):
     """Limits on the wall time and the simulated events of a run. None means no limit."""
 
     wall_time_us: Micros | None = 600_000_000

@@ -39,10 +39,11 @@ from ipchain.scenario.yaml.problems import Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.scenario.yaml.values import InvalidValue, duration, free_text, share, speed
 from ipchain.scenario.yaml.writing import Line, in_braces
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class Jitter:
+@replaceable
+class Jitter(Struct, frozen=True):
     """The spread of a delay, as a share of it or in microseconds.
 
     Shape `normal` uses it as standard deviation and never goes below a tenth of the delay. `uniform` draws from delay
@@ -56,8 +57,8 @@ class Jitter:
 Shape = Literal["normal", "uniform", "exponential", "measured"]
 
 
-@dataclass(frozen=True, slots=True)
-class Link:
+@replaceable
+class Link(Struct, frozen=True):
     """One pair of offices that differs from the profile. One way only when `one_way`: from first to second."""
 
     first: OfficeId

@@ -11,11 +11,13 @@ Not here: the legal groups (`office_law`), and how far apart the offices are (`d
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache
 from importlib.resources.abc import Traversable
 from string import ascii_uppercase, digits
 from typing import Final, NamedTuple
+
+from msgspec import Struct
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId, PartyId
@@ -32,10 +34,11 @@ from ipchain.scenario.yaml.suggestions import listed as joined
 from ipchain.scenario.yaml.suggestions import nearest
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree, tree_and_problems
 from ipchain.scenario.yaml.values import InvalidValue, free_text
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class OfficeProfile:
+@replaceable
+class OfficeProfile(Struct, frozen=True):
     """One office: who it is (`nodes/offices/XX.yaml`), or an invented one near a real city.
 
     Latitude and longitude are in millionths of a degree: whole numbers, so that delays are exact everywhere.
@@ -57,8 +60,8 @@ class OfficeProfile:
     """For a court: the office whose register its orders bind."""
 
 
-@dataclass(frozen=True, slots=True)
-class Party:
+@replaceable
+class Party(Struct, frozen=True):
     """An invented applicant, owner or licensee."""
 
     id: PartyId

@@ -1,7 +1,7 @@
 """Typed values with their positions, as `reader` returns them, and the report that collects problems."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import TypeVar, assert_never
 
 from msgspec import Struct
@@ -10,12 +10,13 @@ from ipchain.plugins.plugin import Plugin
 from ipchain.scenario.yaml.problems import Position, Problem
 from ipchain.scenario.yaml.tree import ScalarNode
 from ipchain.scenario.yaml.values import InvalidValue
+from ipchain.structs import replaceable
 
 Wanted = TypeVar("Wanted")
 
 
-@dataclass(frozen=True, slots=True)
-class Leaf:
+@replaceable
+class Leaf(Struct, frozen=True):
     """One value with its place. `kind` is the scalar kind, or `word` for a word of a closed list."""
 
     spot: Position
@@ -40,8 +41,8 @@ class Row(Struct, frozen=True):
     unread: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class ParsedMapping:
+@replaceable
+class ParsedMapping(Struct, frozen=True):
     """A group of keys.
 
     `key_positions` has the position of every written key, and `fields` the valid values. `word` is the verb of a step,
@@ -49,8 +50,8 @@ class ParsedMapping:
     """
 
     spot: Position
-    key_positions: Mapping[str, Position] = field(default_factory=dict)
-    fields: Mapping[str, "Value"] = field(default_factory=dict)
+    key_positions: Mapping[str, Position] = {}
+    fields: Mapping[str, "Value"] = {}
     word: str = ""
 
     def get(self, key: str, kind: type[Wanted]) -> Wanted | None:
@@ -108,11 +109,10 @@ def leaves(value: Value) -> Iterator[Leaf]:
             assert_never(value)
 
 
-@dataclass(slots=True)
-class ProblemReport:
+class ProblemReport(Struct):
     """The problems found so far."""
 
-    problems: list[Problem] = field(default_factory=list)
+    problems: list[Problem] = []
 
     def add(self, code: str, spot: Position, message: str, note: str = "", *advice: str) -> None:
         """Note one problem; words (E1 and E2) are shown with the lines around them."""

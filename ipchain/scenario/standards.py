@@ -6,9 +6,10 @@ Not here: the measures based on them (`ipchain.interop`).
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from functools import cache
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.interop.record_form import RULES, CommonField, CommonModel
 from ipchain.interop.status import Label, Rows, StatusTable, Word
@@ -20,6 +21,7 @@ from ipchain.scenario.yaml.forms import FACT_KEYS, Form, form, one_of
 from ipchain.scenario.yaml.problems import Problem, ScenarioError, shortened
 from ipchain.scenario.yaml.tree import MapNode, read_tree
 from ipchain.scenario.yaml.values import InvalidValue, calendar_date, free_text, whole, yes_no
+from ipchain.structs import replaceable
 
 LANGUAGES: Final = ("en", "zh")
 """The languages in which a field says what it is."""
@@ -30,8 +32,8 @@ _CODE: Final = "code-"
 _STATES: Final = {state.value: state for state in State if state is not State.NONE}
 
 
-@dataclass(frozen=True, slots=True)
-class Standards:
+@replaceable
+class Standards(Struct, frozen=True):
     """Both files together."""
 
     model: CommonModel

@@ -10,6 +10,8 @@ from fractions import Fraction
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Final, Literal, NamedTuple, cast
 
+from msgspec import Struct
+
 from ipchain.governance.constitution import Constitution, DecisionKind
 from ipchain.governance.motions import (
     AdmitOffice,
@@ -56,13 +58,14 @@ from ipchain.scenario.link_motions import ABOUT_A_LINK, draft
 from ipchain.scenario.load_shape import SHAPE_EXCLUSIVE, SHAPE_KEYS, DatedAct, RateChange, check_shape
 from ipchain.scenario.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
+from ipchain.structs import replaceable
 
 if TYPE_CHECKING:
     from ipchain.office.state import Request
 
 
-@dataclass(frozen=True, slots=True)
-class Register:
+@replaceable
+class Register(Struct, frozen=True):
     """A right is filed at an office."""
 
     right: RightId
@@ -77,8 +80,8 @@ class Register:
     priority_of: RightId | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Extend:
+@replaceable
+class Extend(Struct, frozen=True):
     """A right is extended to further offices, each of which answers for its own register."""
 
     right: RightId
@@ -86,8 +89,8 @@ class Extend:
     to: tuple[OfficeId, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Recognise:
+@replaceable
+class Recognise(Struct, frozen=True):
     """An office is shown the entry of a step on another ledger, and enters or refuses it by its own law.
 
     It is shown a licence (`entry_of`) or a decision (`decision_of`).
@@ -103,8 +106,8 @@ class Recognise:
         return self.entry_of or self.decision_of
 
 
-@dataclass(frozen=True, slots=True)
-class Move:
+@replaceable
+class Move(Struct, frozen=True):
     """The record of title to a right goes to an office of another ledger."""
 
     right: RightId
@@ -116,8 +119,8 @@ RECOGNISABLE: Final = ("license",)
 """The verbs whose entries another ledger can recognise."""
 
 
-@dataclass(frozen=True, slots=True)
-class Assign:
+@replaceable
+class Assign(Struct, frozen=True):
     """The owner hands over the right, a share of it, or some of its goods (Nice classes).
 
     `signed` is the day of the contract (None: the day on which it is handed in); `deal` names what it is a part of.
@@ -134,8 +137,8 @@ class Assign:
     deal: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class License:
+@replaceable
+class License(Struct, frozen=True):
     """The owner, or a licensee by sub-licence, allows use in a territory for a term (None: as long as the right).
 
     `part_of` are the goods (Nice classes, empty: all); `signed` and `deal` are as in `Assign`.
@@ -154,8 +157,8 @@ class License:
     deal: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Decide:
+@replaceable
+class Decide(Struct, frozen=True):
     """An office decides an opposition or application. `upheld` ends the right there; else it goes on or is granted."""
 
     right: RightId
@@ -164,8 +167,8 @@ class Decide:
     grounds: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Simple:
+@replaceable
+class Simple(Struct, frozen=True):
     """record, renew, surrender, correct, oppose, freeze: an act on a right, with its grounds and who asks for it."""
 
     right: RightId
@@ -174,24 +177,24 @@ class Simple:
     by: PartyId | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Certify:
+@replaceable
+class Certify(Struct, frozen=True):
     """An office issues a certificate of the newest entry on a right, from its own copy of the ledger."""
 
     right: RightId
     at_office: OfficeId
 
 
-@dataclass(frozen=True, slots=True)
-class Verify:
+@replaceable
+class Verify(Struct, frozen=True):
     """An office checks a certificate by itself, without asking the office that issued it."""
 
     certificate_of: str
     at_office: OfficeId
 
 
-@dataclass(frozen=True, slots=True)
-class Disclose:
+@replaceable
+class Disclose(Struct, frozen=True):
     """An office shows the confidential text of an earlier step to others, who check it against their ledger."""
 
     contents_of: str
@@ -199,8 +202,8 @@ class Disclose:
     to: tuple[OfficeId, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Query:
+@replaceable
+class Query(Struct, frozen=True):
     """Read a right from an office's ledger. `latest` makes the read linearizable."""
 
     right: RightId
@@ -208,15 +211,15 @@ class Query:
     latest: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Jump:
+@replaceable
+class Jump(Struct, frozen=True):
     """The legal calendar moves on while the network is idle."""
 
     by: Term
 
 
-@dataclass(frozen=True, slots=True)
-class Propose:
+@replaceable
+class Propose(Struct, frozen=True):
     """An office puts a motion to the consortium; on the ledger the motion is called like the step.
 
     `open_for_us` is how long votes can be cast; 0: as the rule for this kind of decision says.
@@ -227,24 +230,24 @@ class Propose:
     open_for_us: Micros = 0
 
 
-@dataclass(frozen=True, slots=True)
-class Vote:
+@replaceable
+class Vote(Struct, frozen=True):
     """Offices cast their ballots on the motion of the step `proposal`, each at its own office, in this order."""
 
     proposal: str
     ballots: tuple[tuple[OfficeId, BallotChoice], ...]
 
 
-@dataclass(frozen=True, slots=True)
-class RotateKey:
+@replaceable
+class RotateKey(Struct, frozen=True):
     """An office gets a new key, authorised by the old one."""
 
     at_office: OfficeId
     role: KeyRole = KeyRole.EVENT
 
 
-@dataclass(frozen=True, slots=True)
-class NewStore:
+@replaceable
+class NewStore(Struct, frozen=True):
     """An office that lost its store or its votes gets a new consensus key and an empty store."""
 
     at_office: OfficeId
@@ -287,8 +290,8 @@ class Confidential:
     text: str = field(repr=False)
 
 
-@dataclass(frozen=True, slots=True)
-class Step:
+@replaceable
+class Step(Struct, frozen=True):
     """One action. It is due at `at_us`, or when the step `after` has reached the state `reaches`.
 
     If the file gives neither, `after` is the previous step, and the first step is due at once. With `by_thief`, the
@@ -319,8 +322,8 @@ class Step:
         return self.act.deal if isinstance(self.act, Assign | License) else ""
 
 
-@dataclass(frozen=True, slots=True)
-class Load:
+@replaceable
+class Load(Struct, frozen=True):
     """Background traffic on rights of one kind. `model` says when requests arrive; it may name a plugin.
 
     `rate` is in requests per second, exact: per office, or over all offices together when `shared`.

@@ -6,9 +6,10 @@ executes its entry; an extension when that office has executed the answers of al
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.governance.motions import Ballot
@@ -73,8 +74,7 @@ StepResult = tuple[str, str, tuple[tuple[OfficeId, str], ...]]
 """How a step ended: the result word, the reason code of a refusal, and what became of each ballot."""
 
 
-@dataclass(slots=True)
-class VoteStep:
+class VoteStep(Struct):
     """A `vote` step in progress. `outcomes` has, by office, `taken` or the reason for the refusal.
 
     The step ends when a voting office knows the motion's result and each ballot was executed at its own office. After
@@ -83,8 +83,8 @@ class VoteStep:
 
     step: Step
     act: Vote
-    outcomes: dict[OfficeId, str] = field(default_factory=dict)
-    accepted: set[OfficeId] = field(default_factory=set)
+    outcomes: dict[OfficeId, str] = {}
+    accepted: set[OfficeId] = set()
     has_deadline_check: bool = False
     """True once a check is scheduled for the voting deadline."""
 
@@ -117,12 +117,11 @@ class VoteStep:
         return tuple((office, self.outcomes.get(office, WAITING)) for office in self.voters)
 
 
-@dataclass(slots=True)
-class MotionStatus:
+class MotionStatus(Struct):
     """The voting deadline of a motion, and its result at each office that knows it."""
 
     closes_at: Micros = 0
-    known: dict[OfficeId, str] = field(default_factory=dict)
+    known: dict[OfficeId, str] = {}
 
     def observe(self, event: MotionOpened | MotionDecided) -> None:
         """Note that an office opened or decided the motion."""
@@ -132,13 +131,12 @@ class MotionStatus:
             self.known[event.office] = event.outcome
 
 
-@dataclass(slots=True)
-class Extension:
+class Extension(Struct):
     """An extension on the ledger, and what the designated offices have answered so far."""
 
     step: Step
     act: Extend
-    answers: dict[OfficeId, str] = field(default_factory=dict)
+    answers: dict[OfficeId, str] = {}
 
 
 class Clients:

@@ -13,8 +13,9 @@ import gc
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 NEW_BLOCKS_AT_MOST: Final = 500_000
 """Growth in allocated blocks that triggers a collection before a run. Counting blocks is cheap."""
@@ -23,8 +24,7 @@ YOUNG_THRESHOLD: Final = 10_000
 """Net allocations between two collections of the youngest generation. Python's default is 700."""
 
 
-@dataclass(slots=True)
-class LastCollection:
+class LastCollection(Struct):
     """`left` is the number of allocated blocks after the last full collection."""
 
     left: int = 0

@@ -6,10 +6,10 @@ rights are entered, the further offices of their territories enter their parts.
 
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
 from functools import partial
 from typing import Final
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.encoding import size_bytes
@@ -28,17 +28,15 @@ WINDOW_BYTES: Final = 128 * 1024
 _ENVELOPE_BYTES: Final = 160
 
 
-@dataclass(slots=True)
-class _Queue:
+class _Queue(Struct):
     """The entries of one office for one register, each with its reference and size."""
 
     office: OfficeId
     waiting: deque[tuple[str, Import, int]]
-    in_progress: dict[str, int] = field(default_factory=dict)
+    in_progress: dict[str, int] = {}
 
 
-@dataclass(slots=True)
-class _Register:
+class _Register(Struct):
     """One office's holdings. `queues` are those that are not finished, the office's own first."""
 
     holdings: Holdings

@@ -7,10 +7,11 @@ The thief is an outsider with nothing but the key, and sends a forged entry to e
 office that has no consensus key, so another office submits the changes of that key.
 """
 
-from dataclasses import dataclass
 from datetime import date
 from itertools import count
 from typing import Final, Protocol
+
+from msgspec import Struct
 
 from ipchain.identity.key_changes import (
     KeyAct,
@@ -95,8 +96,7 @@ class KeyAdministrator(Protocol):
         ...
 
 
-@dataclass(slots=True)
-class Forgery:
+class Forgery(Struct):
     """A thief's entry: its step, and the number of offices that have not refused it yet."""
 
     step: Step

@@ -6,10 +6,11 @@ a second to load, so it is imported only for routes.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from fractions import Fraction
 from itertools import pairwise
 from typing import TYPE_CHECKING
+
+from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream
@@ -17,6 +18,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import Jitter, Link, Network, delays_between
 from ipchain.scenario_driver import network as model
 from ipchain.scenario_driver.network import DirectedLink, out_of_whole
+from ipchain.structs import replaceable
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -25,8 +27,8 @@ Pair = tuple[OfficeId, OfficeId]
 Groups = tuple[tuple[OfficeId, ...], ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Topology:
+@replaceable
+class Topology(Struct, frozen=True):
     """The links of one scenario. `offices` is sorted by code.
 
     A scenario with listed links has a `graph`. In a mesh, `direct` has one link for every ordered pair.

@@ -5,20 +5,22 @@ show the same digits.
 """
 
 import re
-from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final, Literal
 
+from msgspec import Struct
+
 from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.sentences.catalogue import Language, section
+from ipchain.structs import replaceable
 
 Unit = Literal["time", "entries", "count", "share", "per second", "bytes"]
 
 _QUANTITY: Final = re.compile(r"(?P<count>[\d.]+)\s(?P<unit>%|(?:/ )?[A-Za-z]+)(?P<more> (?=\d))?")
 
 
-@dataclass(frozen=True, slots=True)
-class Amount:
+@replaceable
+class Amount(Struct, frozen=True):
     """A measured value in the unit of its metric: times in microseconds, shares as fractions of 1."""
 
     value: Fraction

@@ -1,4 +1,4 @@
-from dataclasses import FrozenInstanceError, replace
+from dataclasses import replace
 from fractions import Fraction
 
 import pytest
@@ -293,7 +293,7 @@ def test_a_record_is_never_changed_in_place():
     voted(record, BALLOTS)
 
     assert record.polls[0].ballots == ()
-    with pytest.raises(FrozenInstanceError):
+    with pytest.raises(AttributeError, match="immutable"):
         record.polls[0].status = "adopted"
 
 

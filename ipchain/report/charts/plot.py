@@ -5,7 +5,6 @@ facts to readers who cannot see the drawing.
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
 from typing import Final
 
 from markupsafe import Markup
@@ -16,6 +15,7 @@ from ipchain.report.charts.marks import SHAPES, class_of
 from ipchain.report.charts.scale import Linear, Scale, moment, time_step, time_ticks
 from ipchain.report.charts.svg import EMPTY, dots, element, fitted, group, line, rect, shapes, text, width_of
 from ipchain.report.data.series import Band
+from ipchain.structs import replaceable
 
 
 class Table(Struct, frozen=True):
@@ -25,8 +25,8 @@ class Table(Struct, frozen=True):
     rows: tuple[tuple[str, ...], ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Figure:
+@replaceable
+class Figure(Struct, frozen=True):
     """A chart. `id` is unique on the page; `finding` is a whole sentence made from the data; `note` may be empty."""
 
     id: str
@@ -34,7 +34,7 @@ class Figure:
     finding: str
     svg: Markup
     table: Table
-    note: str = field(default="")
+    note: str = ""
 
 
 WIDTH: Final = 640

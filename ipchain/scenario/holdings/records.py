@@ -1,6 +1,6 @@
 """The values that pass between the readers of a register, and their limits."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
 from typing import Final
 
@@ -80,8 +80,7 @@ class Row(Struct, gc=False):
     fault: InvalidField | None = None
 
 
-@dataclass(slots=True)
-class Sheet:
+class Sheet(Struct):
     """The rows of one table, or the records of one XML file. `columns` has the field of each used column."""
 
     name: str
@@ -91,7 +90,7 @@ class Sheet:
     is_xml: bool = False
     date_order: str = ""
     """The order of day and month that the header states."""
-    notes: list[str] = field(default_factory=list)
+    notes: list[str] = []
 
 
 class Licence(Struct, frozen=True, gc=False):

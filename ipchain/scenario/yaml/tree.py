@@ -30,6 +30,7 @@ from ipchain.scenario.yaml.guard import (
 )
 from ipchain.scenario.yaml.parser import Event, NeedsFullParser, NotYaml, fast_events, full_events
 from ipchain.scenario.yaml.problems import Position, Problem, ScenarioError, Source, has_errors, in_order, shortened
+from ipchain.structs import replaceable
 
 # (part of the parser's message, our message, suggestion)
 _PLAIN_WORDS: Final = (
@@ -166,8 +167,8 @@ class ScalarNode:
     quoted: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class ListNode:
+@replaceable
+class ListNode(Struct, frozen=True):
     """Values in a row, in block (`- a`) or flow (`[a]`) style."""
 
     spot: Position
@@ -181,8 +182,8 @@ class Entry(Struct, frozen=True):
     value: "Node"
 
 
-@dataclass(frozen=True, slots=True)
-class MapNode:
+@replaceable
+class MapNode(Struct, frozen=True):
     """Keys with values, in the order of the file; no key stands twice."""
 
     spot: Position

@@ -7,7 +7,7 @@ Times are whole microseconds, and shares are fractions. Grammar: docs/writing-sc
 import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from difflib import get_close_matches
@@ -15,15 +15,18 @@ from fractions import Fraction
 from types import MappingProxyType
 from typing import Final
 
+from msgspec import Struct
+
 from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.yaml.guard import DAMAGE, damage_in, name_of
 from ipchain.scenario.yaml.number_words import in_digits
 from ipchain.scenario.yaml.problems import shortened
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class InvalidValue:
+@replaceable
+class InvalidValue(Struct, frozen=True):
     """What is wrong with a value: a code, a sentence, what to write beside the marker, and further sentences.
 
     `start` and `length` narrow the marker to a part of the value; length 0 marks the whole of it.

@@ -3,14 +3,17 @@
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
+
+from ipchain.structs import replaceable
 
 _PLAIN: Final = re.compile(r"[A-Za-z0-9](?:[\w .()/%+-]*[\w.()/%+-])?", re.ASCII)
 
 
-@dataclass(frozen=True, slots=True)
-class Line:
+@replaceable
+class Line(Struct, frozen=True):
     """One line, and the path of its key for looking up where it came from, or a remark of its own."""
 
     text: str

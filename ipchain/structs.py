@@ -1,0 +1,32 @@
+"""Structs that `dataclasses.replace`, `fields` and `asdict` accept.
+
+Python compiles six methods for each frozen dataclass, at every start. For the values of a scenario that took a quarter
+of `ipchain check`. A struct has these methods already.
+"""
+
+import dataclasses
+from typing import Any, TypeVar
+
+from msgspec import NODEFAULT, Struct
+
+Kind = TypeVar("Kind", bound=type[Struct])
+
+
+def replaceable(kind: Kind) -> Kind:
+    """Give a struct the field descriptions of the dataclass with the same fields. It must inherit no field."""
+    names, defaults = kind.__struct_fields__, kind.__struct_defaults__
+    default_of = dict(zip(reversed(names), reversed(defaults), strict=False))
+    fields = [(name, kind.__annotations__[name], _field(default_of.get(name, NODEFAULT))) for name in names]
+    # Without methods and with a docstring, nothing is compiled or inspected.
+    twin = dataclasses.make_dataclass(
+        kind.__name__, fields, namespace={"__doc__": kind.__name__}, init=False, repr=False, eq=False
+    )
+    for name in ("__dataclass_fields__", "__dataclass_params__"):
+        setattr(kind, name, getattr(twin, name))
+    return kind
+
+
+def _field(default: Any) -> Any:
+    if hasattr(default, "factory"):  # msgspec's form of a mutable default
+        return dataclasses.field(default_factory=default.factory)
+    return dataclasses.field() if default is NODEFAULT else dataclasses.field(default=default)

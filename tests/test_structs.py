@@ -1,0 +1,59 @@
+"""A replaceable struct serves the functions of `dataclasses` as the dataclass with its fields does."""
+
+import dataclasses
+import pprint
+
+import pytest
+from msgspec import Struct
+
+from ipchain.scenario.loader import load
+from ipchain.structs import replaceable
+
+
+@replaceable
+class AsStruct(Struct, frozen=True):
+    name: str
+    count: int = 1
+    notes: dict = {}
+
+    def __post_init__(self):
+        if self.count < 0:
+            raise ValueError(self.count)
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class AsDataclass:
+    name: str
+    count: int = 1
+    notes: dict = dataclasses.field(default_factory=dict)
+
+
+def test_it_has_the_fields_and_defaults_of_the_dataclass():
+    def described(kind):
+        return [(one.name, one.type, one.default, one.default_factory) for one in dataclasses.fields(kind)]
+
+    assert described(AsStruct) == described(AsDataclass)
+    assert dataclasses.asdict(AsStruct("a")) == dataclasses.asdict(AsDataclass("a"))
+    assert "count=1" in pprint.pformat(AsStruct("a" * 100))
+
+
+def test_a_replaced_value_is_checked_like_a_new_one():
+    assert dataclasses.replace(AsStruct("a"), count=2) == AsStruct("a", 2)
+    with pytest.raises(ValueError, match="-1"):
+        dataclasses.replace(AsStruct("a"), count=-1)
+
+
+def test_a_required_keyword_may_follow_a_default():
+    @replaceable
+    class Named(Struct, frozen=True, kw_only=True):
+        count: int = 1
+        name: str
+
+    assert [one.default for one in dataclasses.fields(Named)] == [1, dataclasses.MISSING]
+
+
+def test_the_parts_of_a_scenario_can_be_replaced():
+    scenario = load("cable-cut")
+    step, fault = scenario.steps[0], scenario.faults[0]
+    for part in (step, step.act, fault, fault.what, scenario.load[0], scenario.expect[0], scenario.offices[0].legal):
+        assert dataclasses.replace(part) == part
