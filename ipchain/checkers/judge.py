@@ -78,6 +78,7 @@ from ipchain.scenario.requirements import requirement
 from ipchain.scenario.steps import Propose, Query, Verify
 from ipchain.scenario.times import latest_start
 from ipchain.trace import Event, Listeners, QuorumReached, Sent, Watcher
+from ipchain.trace.journal import show_in_turn
 from ipchain.trace.lateness import Lateness
 from ipchain.trace.packed_messages import PackedMessages
 
@@ -246,15 +247,9 @@ def overall(verdicts: Iterable[Verdict], *, strict: bool = False) -> Finding:
 
 
 def show_events(checkers: Sequence[Checker], records: Iterable[Record]) -> None:
-    """Show a finished run to checkers that did not watch it, messages included.
-
-    This takes half the time of watching: the checkers' code stays in the processor's caches.
-    """
-    wanted = dict(watcher(checkers))
-    wanted[PackedMessages] = wanted.get(Sent, ())
-    for now, event in records:
-        for observe in wanted.get(type(event), ()):
-            observe(now, event)
+    """Show a finished run to checkers that did not watch it, messages included. It takes half the time of watching."""
+    readers = [{kind: handler_of(checker, kind) for kind in checker.watches} for checker in checkers]
+    show_in_turn(records, [{**one, PackedMessages: one[Sent]} if Sent in one else one for one in readers])
 
 
 def show_messages(checkers: Sequence[Checker], records: Iterable[Record]) -> None:

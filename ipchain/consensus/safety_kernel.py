@@ -19,7 +19,6 @@ Not here: what an office should sign (each protocol's rules), and offices that l
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from operator import itemgetter
 from typing import Final, Generic, TypeVar
 
 from msgspec import Struct
@@ -55,8 +54,6 @@ TermT = TypeVar("TermT", int, tuple[int, int])
 
 WHOLE_TERM: Final = 0
 """The height of a statement about the whole term, such as a view change."""
-
-_height_of: Final = itemgetter(2)
 
 
 class Statement(Struct, frozen=True, gc=False):
@@ -145,7 +142,7 @@ class SafetyKernel(Generic[TermT]):
         settled = [key for key in self._statements if WHOLE_TERM < key[2] <= height]
         for key in settled:
             del self._statements[key]
-        self._closed = max([self._closed, *map(_height_of, settled)])
+            self._closed = max(self._closed, key[2])
         self._durable.difference_update(settled)
 
     def __len__(self) -> int:

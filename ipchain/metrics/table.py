@@ -52,6 +52,7 @@ from ipchain.plugins.plugin import Plugin, catalogue
 from ipchain.scenario.metric_words import METRICS
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, FaultBegan, FaultEnded, RunEnded, RunStarted
+from ipchain.trace.journal import show_in_turn
 
 
 class Nothing:
@@ -225,14 +226,7 @@ class Folds:
 
     def show(self, records: Iterable[tuple[Micros, Event]], *more: Fold) -> None:
         """Pass every event to the folds, and to `more`, that watch its type."""
-        wanted: dict[type[Event], list[Callable[[Micros, Event], None]]] = {}
-        for fold in (*self._by_kind.values(), *more):
-            for kind in fold.watches:
-                wanted.setdefault(kind, []).append(fold.observe)
-        none: list[Callable[[Micros, Event], None]] = []
-        for now, event in records:
-            for observe in wanted.get(type(event), none):
-                observe(now, event)
+        show_in_turn(records, [dict.fromkeys(fold.watches, fold.observe) for fold in (*self._by_kind.values(), *more)])
 
 
 def _by(kind: type[Folded], rule: Callable[[Folded, str, Cut], Figure]) -> MakeMetric:

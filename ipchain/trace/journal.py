@@ -7,9 +7,9 @@ on every machine.
 import hashlib
 from array import array
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
-from itertools import chain
+from itertools import chain, islice
 from typing import Final
 
 from msgspec import msgpack
@@ -28,6 +28,8 @@ _HASH_CHUNK: Final = 64
 """A message has the pending records hashed if there are so many: they are then still in the processor's cache."""
 
 _LINES_PER_CHUNK: Final = 256
+
+_SHOWN_TOGETHER: Final = 2_048
 
 NEVER_PACKED: Final = 40_000
 """The first messages stay as they are, so that short runs do not pay for packing."""
@@ -240,3 +242,24 @@ class Trace:
             chunk = pending[start : start + _LINES_PER_CHUNK]
             self._digest.update(memoryview(self._encode(chunk))[1 if len(chunk) < 16 else 3 :])
         pending.clear()
+
+
+def show_in_turn(records: Iterable[tuple[Micros, Event]], readers: Sequence[Mapping[type[Event], Watcher]]) -> None:
+    """Pass each reader the records of the kinds that it names, in order. Readers must not depend on each other.
+
+    A reader gets many records in a row, so that its code and the records stay in the processor's caches.
+    """
+    queues: list[list[tuple[Micros, Event]]] = [[] for _ in readers]
+    wanted: dict[type[Event], list[list[tuple[Micros, Event]]]] = {}
+    for reader, queue in zip(readers, queues, strict=True):
+        for kind in reader:
+            wanted.setdefault(kind, []).append(queue)
+    remaining = iter(records)
+    while part := list(islice(remaining, _SHOWN_TOGETHER)):
+        for record in part:
+            for queue in wanted.get(type(record[1])) or ():
+                queue.append(record)
+        for reader, queue in zip(readers, queues, strict=True):
+            for now, event in queue:
+                reader[type(event)](now, event)
+            queue.clear()

@@ -7,7 +7,7 @@ from tempfile import TemporaryDirectory
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.judge import GUARANTEES, checkers_for, overall, show_messages, watcher
+from ipchain.checkers.judge import GUARANTEES, checkers_for, overall, show_events, show_messages, watcher
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.identity.keys import IdealSignatures
 from ipchain.scenario.guarantees import built_in_guarantees
@@ -19,6 +19,7 @@ from ipchain.trace import (
     EntryExecuted,
     LeaderChosen,
     LedgerShown,
+    Lost,
     MotionDecided,
     NodeProposed,
     OfficeStarted,
@@ -95,12 +96,16 @@ def played(model):
 
 
 def judged(scenario, verifier, records):
-    checkers = checkers_for(scenario, verifier)
+    """The verdicts by id. Checkers that watch the run and those that read it afterwards must agree."""
+    checkers, afterwards = checkers_for(scenario, verifier), checkers_for(scenario, verifier)
     shown = Trace((watcher(checkers),))
     for now, event in records:
-        shown.record(now, event)
+        (shown.record_message if type(event) in {Sent, Lost} else shown.record)(now, event)
     show_messages(checkers, records)
-    return {verdict.id: verdict for verdict in (checker.verdict(records[-1][0]) for checker in checkers)}
+    show_events(afterwards, records)
+    verdicts = [checker.verdict(records[-1][0]) for checker in checkers]
+    assert verdicts == [checker.verdict(records[-1][0]) for checker in afterwards]
+    return {verdict.id: verdict for verdict in verdicts}
 
 
 def broken(verdicts):

@@ -27,6 +27,7 @@ from ipchain.trace import (
     Sent,
     Trace,
 )
+from ipchain.trace.journal import show_in_turn
 
 EM, RU = OfficeId("EM"), OfficeId("RU")
 STARTED = RunStarted("healthy", 42, "raft", (EM, RU))
@@ -210,3 +211,28 @@ def test_only_gives_the_events_of_some_kinds_in_order_also_after_more_were_recor
     trace.record(*records[3])
     assert trace.only(OfficePaused, FaultEnded) == [records[0], *records[2:]]
     assert trace.only() == []
+
+
+def test_readers_get_their_kinds_in_order_across_parts():
+    records = [(now, RunEnded("completed") if now % 3 else FaultEnded("cut")) for now in range(5_000)]
+    both, faults = [], []
+    readers = [
+        dict.fromkeys((RunEnded, FaultEnded), lambda *record: both.append(record)),
+        {FaultEnded: lambda *record: faults.append(record)},
+        {},
+    ]
+
+    show_in_turn(iter(records), readers)
+
+    assert both == records
+    assert faults == records[::3]
+
+
+def test_a_run_without_messages_has_the_digest_of_one_that_is_hashed_event_by_event():
+    late, prompt = Trace(), Trace()
+    for now in range(1_030):
+        late.record(now, FaultEnded("cut"))
+        prompt.record(now, FaultEnded("cut"))
+        prompt.digest()
+
+    assert late.digest() == prompt.digest()
