@@ -172,7 +172,8 @@ class AuthorityCore:
         if replica.halted:
             drop_effects_after_halt(out, TIMERS)
             return out
-        self._finalizer.follow(now, replica.me, out)
+        if replica.chain.strays:
+            self._finalizer.follow(now, replica.me, out)
         if self._finalizer.commit_ready(now, out):
             self._laps.review(now, out)
             while self._signing.sign(now, out) and self._finalizer.commit_ready(now, out):

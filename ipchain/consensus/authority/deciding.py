@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.consensus.authority import refusals
 from ipchain.consensus.authority import settings as timing
-from ipchain.consensus.authority.finality import builders_of, is_header, made_final_by, may_follow
+from ipchain.consensus.authority.finality import builders_of, made_final_by, may_follow
 from ipchain.consensus.authority.messages import LARGEST, Built, Header, Signed
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, lap_of, last_of
@@ -41,7 +41,7 @@ class Finalizer:
         """Handle a block from its signer or another peer."""
         replica, chain = self._replica, self._replica.chain
         header = message.header
-        if not is_header(header):
+        if not header.is_well_formed:
             replica.refuse(sender, message, refusals.MALFORMED, out)
             return
         if header.epoch != replica.committee.epoch:

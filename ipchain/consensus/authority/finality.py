@@ -51,16 +51,16 @@ def made_final_by(headers: Sequence[Header], needed: int) -> int | None:
 def builders_of(proof: Built) -> tuple[OfficeId, ...]:
     """The offices whose signatures make a decision final: those of the last lap, in the order of their codes."""
     headers = proof.headers
-    turns = turns_of(lap_of(headers[-1].turn))
-    if headers[0].turn not in turns:
-        headers = tuple(header for header in headers if header.turn in turns)
+    lap = lap_of(headers[-1].turn)
+    if lap_of(headers[0].turn) != lap:
+        headers = tuple(header for header in headers if lap_of(header.turn) == lap)
     return tuple(sorted(set(map(_signer, headers))))
 
 
 def built_holds(proof: Built, height: Height, batch: Digest, membership: Membership, verifier: Verifier) -> bool:
     """True when these members made exactly this batch final at this height. Whatever the proof contains, no error."""
     headers = proof.headers
-    if not headers or not all(map(is_header, headers)):
+    if not headers or not all(header.is_well_formed for header in headers):
         return False
     name, keys = committee_name(membership), verifier.about(height)
     return (
@@ -88,16 +88,6 @@ def follows(parent: Header, child: Header) -> bool:
 def may_follow(turn: int, parent: int) -> bool:
     """True if this turn may follow the parent's: it is the next one, or the first of a later lap."""
     return turn == parent + 1 or (turn > parent and turn == first_of(lap_of(turn)))
-
-
-def is_header(header: Header) -> bool:
-    """True if all numbers and digests can be encoded, so that the header can be hashed."""
-    return (
-        0 <= header.epoch <= LARGEST
-        and 1 <= header.height <= LARGEST
-        and 1 <= header.turn <= LARGEST
-        and len(header.parent) == len(header.batch) == 32
-    )
 
 
 def is_number(number: int) -> bool:

@@ -21,10 +21,10 @@ class ForkChoice:
     """The branch this office follows, `blocks`, and strays.
 
     The root is the last decided block. `loaded` counts the blocks with entries on the branch. `head` and `turn` are the
-    digest and the turn of its last block, or of the root.
+    digest and the turn of its last block, or of the root. `strays` counts the blocks that are not on it.
     """
 
-    __slots__ = ("_by_name", "_by_turn", "blocks", "head", "height", "loaded", "root", "root_turn", "turn")
+    __slots__ = ("_by_name", "_by_turn", "blocks", "head", "height", "loaded", "root", "root_turn", "strays", "turn")
 
     def __init__(self, root: Digest, height: Height, turn: int) -> None:
         self.begin(root, height, turn)
@@ -35,6 +35,7 @@ class ForkChoice:
         self.head, self.turn = root, turn
         self.blocks: list[Signed] = []
         self.loaded = 0
+        self.strays = 0
         self._by_name: dict[Digest, Signed] = {}
         self._by_turn: dict[int, Signed] = {}
 
@@ -59,7 +60,8 @@ class ForkChoice:
         """Keep a block; `follow` looks whether it belongs to the branch."""
         self._by_name[block.header.name] = block
         self._by_turn[block.header.turn] = block
-        if len(self._by_name) - len(self.blocks) > MOST_STRAY:
+        self.strays = len(self._by_name) - len(self.blocks)
+        if self.strays > MOST_STRAY:
             followed = {one.header.name for one in self.blocks}
             stray = min(
                 (one for name, one in self._by_name.items() if name not in followed), key=lambda one: one.header.turn
@@ -70,15 +72,15 @@ class ForkChoice:
         """Forget a stray block."""
         del self._by_name[block.header.name]
         self._by_turn.pop(block.header.turn, None)
+        self.strays = len(self._by_name) - len(self.blocks)
 
     def better(self) -> Sequence[Signed] | None:
         """The branch of the latest turn that reaches down to the root, if it is later than the one followed."""
-        strays = len(self._by_name) - len(self.blocks)
-        if not strays:
-            return None  # no strays, as most of the time
+        if not self.strays:
+            return None
         turn, head = self.turn, self.head
         newest = next(reversed(self._by_name.values()))
-        if strays == 1 and newest.header.parent == head and newest.header.turn > turn:
+        if self.strays == 1 and newest.header.parent == head and newest.header.turn > turn:
             return (*self.blocks, newest)  # the usual new block needs no search
         later = [block for block in self._by_name.values() if block.header.turn > turn]
         unrooted: set[Digest] = set()
@@ -101,8 +103,12 @@ class ForkChoice:
         self._find_head()
 
     def _find_head(self) -> None:
-        last = self.blocks[-1].header if self.blocks else None
-        self.head, self.turn = (self.root, self.root_turn) if last is None else (last.name, last.turn)
+        self.strays = len(self._by_name) - len(self.blocks)
+        if self.blocks:
+            last = self.blocks[-1].header
+            self.head, self.turn = last.name, last.turn
+        else:
+            self.head, self.turn = self.root, self.root_turn
 
     def shared_with(self, branch: Sequence[Signed]) -> int:
         """The length of the common prefix of this branch and the followed one."""
@@ -139,7 +145,7 @@ class ForkChoice:
             self.drop(decided)
         self.root, self.height, self.root_turn = name, self.height + 1, turn
         self._find_head()
-        if len(self._by_name) > len(self.blocks):
+        if self.strays:
             for block in [one for one in self._by_name.values() if one.header.height <= self.height]:
                 self.drop(block)
         return abandoned

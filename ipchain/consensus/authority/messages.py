@@ -42,6 +42,16 @@ class Header(Struct, frozen=True, array_like=True, dict=True, tag=112):
         """The digest of the header. It covers every ancestor."""
         return digest_of(self)
 
+    @cached_field
+    def is_well_formed(self) -> bool:
+        """True if all numbers and digests can be encoded, so that the header has a name."""
+        return (
+            0 <= self.epoch <= LARGEST
+            and 1 <= self.height <= LARGEST
+            and 1 <= self.turn <= LARGEST
+            and len(self.parent) == len(self.batch) == 32
+        )
+
 
 class Signed(Struct, frozen=True, array_like=True, tag=113):
     """A signed block with its entries. Any peer may forward it."""

@@ -85,6 +85,8 @@ class BlockSigner:
                 office for office in (before.away if before else ()) if replica.ready.get(office, -1) < replica.lap
             ]
         gone = {*missing, *self._laps.gone()} - {replica.me}
+        if not replica.penalties:
+            return tuple(sorted(gone))
         # Of those who are there, enough must be left to sign in a row and to make blocks final.
         spare = (
             len(replica.committee.offices)
