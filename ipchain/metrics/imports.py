@@ -77,7 +77,7 @@ def _count(one: OfficeImport, event: EntryExecuted) -> None:
 def catch_up_time(imports: Imports, stat: str, cut: Cut) -> Figure:
     """One sample for each office; no figure while one of them is incomplete."""
     times = [one.catch_up_us for one in _chosen(imports, cut)]
-    return (None, 0) if None in times else of_samples(stat, [(time or 0, 1) for time in times])
+    return (None, 0) if None in times else of_samples(stat, [time or 0 for time in times])
 
 
 def refused_records(imports: Imports, _stat: str, cut: Cut) -> Figure:

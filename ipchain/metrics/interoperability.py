@@ -135,6 +135,8 @@ def interoperability(
     calendar = legal_calendar(scenario.calendar, records)
     handed = crossings(scenario, records, standards)
     rates = pass_rates([crossing.handed for crossing in handed])
+    # Before the replay, whose registers stay in memory.
+    apart, ages = divergence(records, tuple(profiles)), staleness(records, tuple(profiles))
     run = replay(records, profiles, latest_start(scenario))
     claims = claims_of(run, records, scenario.steps, calendar, profiles)
     end = records[-1][0] if records else 0
@@ -153,8 +155,8 @@ def interoperability(
         conflicts=conflicts(standards.table, profiles),
         records=sum(on_record.values()),
         losses=losses(on_record, profiles, standards),
-        divergence=divergence(records, tuple(profiles)),
-        staleness=staleness(records, tuple(profiles)),
+        divergence=apart,
+        staleness=ages,
         claims=claims,
     )
 

@@ -8,7 +8,7 @@ conflict is wrong when no licence on record truly conflicts with the request.
 Not here: which of two conflicting licences prevails in law; and sub-licences, which live off the licence above them.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
 from fractions import Fraction
 from typing import Final
@@ -18,7 +18,7 @@ from msgspec import Struct
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.legal_calendar import EntryDates
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.rights.actions import Holding, Import, License
+from ipchain.rights.actions import IMPORT, Holding, Import, License
 from ipchain.rights.calendar import add_term, spans_overlap
 from ipchain.rights.entry_reader import read
 from ipchain.rights.legal_profile import Term
@@ -27,6 +27,7 @@ from ipchain.rights.recorded_dealings import held_licence_name
 from ipchain.trace import EffectShown, EntryExecuted, Event
 
 _CONFLICT: Final = "exclusive-conflict"
+_BRINGS: Final = frozenset({"license", IMPORT})
 
 
 class Asked(Struct, frozen=True):
@@ -62,7 +63,7 @@ class LicenceConflicts(Struct, frozen=True):
         return Fraction(len(self.noticed), len(self.true)) if self.true else None
 
 
-def licence_conflicts(records: Iterable[tuple[Micros, Event]], start: date | None = None) -> LicenceConflicts:
+def licence_conflicts(records: Sequence[tuple[Micros, Event]], start: date | None = None) -> LicenceConflicts:
     """The licence conflicts of a finished run. `start` is `OfficeConfig.start`."""
     dates = EntryDates(start)
     asked: dict[tuple[Height, int], Asked] = {}
@@ -70,11 +71,13 @@ def licence_conflicts(records: Iterable[tuple[Micros, Event]], start: date | Non
     today: dict[OfficeId, date] = {}
     held: dict[str, tuple[OfficeId, Holding]] = {}
     parsed: dict[bytes, tuple[int, License | Import | None]] = {}
-    for _, event in records:
+    # Entries after the last one that can bring a licence are not decoded.
+    last = max((now for now, event in records if type(event) is EntryExecuted and event.verb in _BRINGS), default=-1)
+    for now, event in records:
         dates.observe(event)
         if type(event) is EffectShown and event.verb == "license":
             flagged[event.act] = flagged.get(event.act, frozenset()) | frozenset(event.conflicts)
-        elif type(event) is EntryExecuted and event.outcome != "repeated":
+        elif now <= last and type(event) is EntryExecuted and event.outcome != "repeated":
             if event.body not in parsed:
                 parsed[event.body] = _parsed(event)
             legal_date, action = parsed[event.body]

@@ -112,17 +112,22 @@ def statistic(stat: str, values: Sequence[Weighted]) -> Fraction | None:
     return Fraction(in_order[bisect_left(list(accumulate(map(_WEIGHT, in_order))), wanted)][0])
 
 
-def of_samples(stat: str, values: Sequence[Weighted]) -> Figure:
-    """The statistic and how many samples there are; a 99th percentile of fewer than 1,000 is left out."""
-    if stat == "p99" and len(values) < P99_NEEDS:
-        return None, len(values)
-    return statistic(stat, values), len(values)
+def of_samples(stat: str, values: Sequence[int]) -> Figure:
+    """`statistic` of values of equal weight, and their number. A 99th percentile of fewer than 1,000 is left out."""
+    count = len(values)
+    if not count or (stat == "p99" and count < P99_NEEDS):
+        return None, count
+    if stat in {"mean", "total"}:
+        return Fraction(sum(values), count if stat == "mean" else 1), count
+    if stat in {"min", "max"}:
+        return Fraction((min if stat == "min" else max)(values)), count
+    return Fraction(sorted(values)[-(-PERCENTILES[stat] * count // 100) - 1]), count
 
 
-def chosen(samples: Sequence[Sample], cut: Cut) -> list[Weighted]:
-    """The samples that began inside the windows and fit the rest of the cut, each with the weight 1."""
+def chosen(samples: Sequence[Sample], cut: Cut) -> list[int]:
+    """The values of the samples that began inside the windows and fit the rest of the cut."""
     return [
-        (sample.value, 1)
+        sample.value
         for first, last in cut.windows  # windows are disjoint, so no sample counts twice
         for sample in samples
         if first <= sample.since < last

@@ -11,7 +11,7 @@ from numbers import Rational, Real
 from operator import itemgetter
 from typing import Any, cast
 
-from ipchain.metrics.metric import Cut, Figure, MetricFold, Weighted, of_samples
+from ipchain.metrics.metric import Cut, Figure, MetricFold, of_samples
 from ipchain.names import Micros
 from ipchain.plugins.mistakes import called, misbehaved
 from ipchain.plugins.plugin import Plugin
@@ -56,11 +56,11 @@ def metric_from(plugin: Plugin, recorded: Recorded | None = None) -> MetricFold:
         if not found:
             found.append(_samples(plugin, fold.events()))
         inside = [
-            (value, 1)
+            value
             for at, value in found[0]
             if plugin.description.is_whole_run or any(first <= at < last for first, last in cut.windows)
         ]
-        return of_samples(stat, cast("list[Weighted]", inside))
+        return of_samples(stat, cast("list[int]", inside))
 
     return MetricFold(fold, rule)
 

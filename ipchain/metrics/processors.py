@@ -33,5 +33,5 @@ def busy_share(work: Work, stat: str, cut: Cut) -> Figure:
         if cut.office in {None, office} and (whole_us := sum(inside_us for inside_us, _, _ in parts)):
             busy_us = sum(Fraction(one.busy_us * inside_us, until - one.since) for inside_us, until, one in parts)
             shares.append(Fraction(busy_us, whole_us))
-    value, samples = of_samples(stat, [(round(share * _MILLION), 1) for share in shares])
+    value, samples = of_samples(stat, [round(share * _MILLION) for share in shares])
     return None if value is None else value / _MILLION, samples

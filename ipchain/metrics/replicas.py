@@ -15,6 +15,7 @@ from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
+from operator import itemgetter
 from typing import Final
 
 from msgspec import Struct, field
@@ -88,17 +89,13 @@ def percentile_of(ramps: Sequence[Ramp], per_cent: int) -> Fraction | None:
     whole = sum(high - low for low, high in ramps)
     if not whole:
         return None
-    wanted = Fraction(per_cent * whole, 100)
-    turns = Counter[Micros]()
-    for low, high in ramps:
-        turns[low] += 1
-        turns[high] -= 1
+    begin, end = Counter(map(itemgetter(0), ramps)), Counter(map(itemgetter(1), ramps))
     gone, growing, age = 0, 0, 0
-    for turn in sorted(turns):
+    for turn in sorted(begin.keys() | end.keys()):
         reached = gone + growing * (turn - age)
-        if growing and reached >= wanted:
-            return age + (wanted - gone) / growing
-        gone, growing, age = reached, growing + turns[turn], turn
+        if growing and 100 * reached >= per_cent * whole:
+            return age + (Fraction(per_cent * whole, 100) - gone) / growing
+        gone, growing, age = reached, growing + begin.get(turn, 0) - end.get(turn, 0), turn
     raise AssertionError((whole, per_cent))
 
 
@@ -149,7 +146,7 @@ class _Copies:
 
     def _changed(self, now: Micros, event: EntryExecuted) -> None:
         place = (event.right, event.register)
-        status = self.statuses.setdefault(place, _Status())
+        status = self.statuses.get(place) or self.statuses.setdefault(place, _Status())
         position = (event.height, event.index)
         status.held[event.office] = event.status_after
         if not status.positions or position > status.positions[-1]:

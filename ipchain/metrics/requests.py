@@ -8,10 +8,10 @@ is left out.
 """
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from typing import Final
 
-from msgspec import Struct, field
+from msgspec import Struct
 
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.metrics.metric import Cut, Figure, Sample, chosen, of_samples
@@ -27,7 +27,10 @@ TAKES_EFFECT: Final = frozenset(("final", "pending"))
 
 
 class Request(Struct, gc=False):
-    """One request. `held` says when each office had it; `outcome` is the result at its own office."""
+    """One request. `outcome` is the result at its own office.
+
+    `holders` has a bit for each office that holds it. `everywhere` is when the last office of the run got it.
+    """
 
     office: OfficeId
     verb: str
@@ -36,17 +39,20 @@ class Request(Struct, gc=False):
     decided: Micros | None = None
     replied: Micros | None = None
     is_step: bool = False
-    held: dict[OfficeId, Micros] = field(default_factory=dict)
+    holders: int = 0
+    everywhere: Micros | None = None
 
 
 class Requests:
     """Collects the requests of a run."""
 
-    __slots__ = ("_by_reference", "_executed", "_heights", "has_replies", "offices", "taken")
+    __slots__ = ("_all", "_bits", "_by_reference", "_executed", "_heights", "has_replies", "offices", "taken")
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted, OfficeStarted, Replied, Requested, RunStarted)
 
     def __init__(self) -> None:
         self.offices: tuple[OfficeId, ...] = ()
+        self._bits: dict[OfficeId, int] = {}
+        self._all = 0
         self.has_replies = False
         self._by_reference: dict[tuple[OfficeId, str], Request] = {}
         self._executed: list[Request] = []
@@ -81,6 +87,7 @@ class Requests:
                 self._from_disk(now, event)
         elif type(event) is RunStarted:
             self.offices = event.offices
+            self._all = sum(map(self._bit, set(event.offices)))
 
     def __iter__(self) -> Iterator[Request]:
         return iter(self._by_reference.values())
@@ -88,7 +95,7 @@ class Requests:
     def _from_disk(self, now: Micros, event: OfficeStarted) -> None:
         """At a restart, count the blocks that the office had stored but not reported."""
         height = event.height
-        while any(event.office not in request.held for request in self._executed_at(height)):
+        while any(not request.holders & self._bit(event.office) for request in self._executed_at(height)):
             for request in self._executed_at(height):
                 self._hold(request, event.office, now)
             height -= 1
@@ -96,8 +103,15 @@ class Requests:
     def _executed_at(self, height: int) -> list[Request]:
         return self._executed[bisect_left(self._heights, height) : bisect_right(self._heights, height)]
 
+    def _bit(self, office: OfficeId) -> int:
+        return self._bits.setdefault(office, 1 << len(self._bits))
+
     def _hold(self, request: Request, office: OfficeId, now: Micros) -> None:
-        request.held.setdefault(office, now)
+        bit = self._bits.get(office) or self._bit(office)
+        if not request.holders & bit:
+            request.holders |= bit
+            if request.holders & self._all == self._all:
+                request.everywhere = now
         if office == request.office and request.decided is None:
             request.decided = now
 
@@ -113,8 +127,8 @@ def requests_of(trace: Trace) -> Requests:
 Taken = tuple[int, Micros]
 """A request as a sample: its value, and the moment at which it was over."""
 
-Rule = Callable[[Request, Sequence[OfficeId], Micros], Taken | None]
-"""From a request, the offices of the run and the run's end to a sample; None when the request is none."""
+Rule = Callable[[Request, Micros], Taken | None]
+"""From a request and the run's end to a sample; None when the request is none."""
 
 
 def samples_of(rule: Rule, requests: Requests, end: Micros) -> list[Sample]:
@@ -124,7 +138,7 @@ def samples_of(rule: Rule, requests: Requests, end: Micros) -> list[Sample]:
         return known
     found: list[Sample] = []
     for request in requests:
-        taken = rule(request, requests.offices, end)
+        taken = rule(request, end)
         if taken is not None:
             value, until = taken
             found.append(Sample(request.due, until, value, request.verb, request.office))
@@ -137,21 +151,20 @@ def of_requests(rule: Rule) -> Callable[[Requests, str, Cut], Figure]:
     return lambda requests, stat, cut: of_samples(stat, chosen(samples_of(rule, requests, cut.end), cut))
 
 
-def time_to_final(request: Request, _offices: Sequence[OfficeId], end: Micros) -> Taken | None:
+def time_to_final(request: Request, end: Micros) -> Taken | None:
     """From due until its own office holds it as final; a refused request never is, and gives no sample."""
     if request.decided is None:
         return _waited(request, end)
     return (request.decided - request.due, request.decided) if request.outcome in TAKES_EFFECT else None
 
 
-def time_to_everywhere(request: Request, offices: Sequence[OfficeId], end: Micros) -> Taken | None:
+def time_to_everywhere(request: Request, end: Micros) -> Taken | None:
     """From due until the last of all offices holds it as final."""
     if request.outcome and request.outcome not in TAKES_EFFECT:
         return None
-    if not request.held or any(office not in request.held for office in offices):
+    if request.everywhere is None:
         return _waited(request, end)
-    last = max(request.held.values())
-    return last - request.due, last
+    return request.everywhere - request.due, request.everywhere
 
 
 def time_to_reply(requests: Requests, stat: str, cut: Cut) -> Figure:
@@ -159,20 +172,20 @@ def time_to_reply(requests: Requests, stat: str, cut: Cut) -> Figure:
     return of_requests(_until_reply)(requests, stat, cut) if requests.has_replies else (None, 0)
 
 
-def _until_reply(request: Request, _offices: Sequence[OfficeId], end: Micros) -> Taken | None:
+def _until_reply(request: Request, end: Micros) -> Taken | None:
     if request.replied is None:
         return None if request.is_step else _waited(request, end)
     return request.replied - request.due, request.replied
 
 
-def availability(request: Request, _offices: Sequence[OfficeId], end: Micros) -> Taken | None:
+def availability(request: Request, end: Micros) -> Taken | None:
     """1 when it was decided, one way or the other, at its own office within 10 s; else 0."""
     if request.decided is None:
         return None if end - request.due < IN_TIME_US else (0, end)
     return int(request.decided - request.due <= IN_TIME_US), request.decided
 
 
-def refused_share(request: Request, _offices: Sequence[OfficeId], _end: Micros) -> Taken | None:
+def refused_share(request: Request, _end: Micros) -> Taken | None:
     """Of the decided requests: 1 when it was refused, else 0."""
     return None if request.decided is None else (int(request.outcome == "refused"), request.decided)
 

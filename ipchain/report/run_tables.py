@@ -230,9 +230,7 @@ def requests_table(records: Records) -> Table:
         request = by_key.get(key)
         outcome, reason = decided.get(key, ("", ""))
         final_us = None if request is None else request.decided
-        everywhere: Micros | None = None
-        if request is not None and requests.offices and all(office in request.held for office in requests.offices):
-            everywhere = max(request.held.values())
+        everywhere = request.everywhere if request is not None and requests.offices else None
         if request is None and event.request in of_steps:
             final_us, answer = of_steps[event.request]
             outcome, reason = answer.outcome, answer.reason

@@ -6,7 +6,9 @@
     python tests/bench/bench_commands.py --parts long --long-rounds 1 --against none
 
 Every command is a process of its own, with its bytecode and templates compiled before. The sides take turns, so that
-other work on the computer meets both. Figures are medians; processor time includes the workers.
+other work on the computer meets both. Figures are medians; processor time includes the workers. A MB is a
+million bytes. Only the whole comparison gives its ratio: with few seeds, the release's slow start of workers counts
+for too much.
 """
 
 import argparse
@@ -83,8 +85,8 @@ class Side(NamedTuple):
                 said.seek(0)
                 sys.exit(f"{said.read()}\nipchain {' '.join(words)} in {self.tree}: exit {process.returncode}")
             spent = json.loads(Path(folder, "phases.json").read_text()) if phases else ()
-        kilobytes = used.ru_maxrss / (1024 if sys.platform == "darwin" else 1)
-        return Cost(used.ru_utime + used.ru_stime, wall_s, kilobytes / 1024, *spent)
+        peak_bytes = used.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
+        return Cost(used.ru_utime + used.ru_stime, wall_s, peak_bytes / 1_000_000, *spent)
 
 
 def medians(sides: Sequence[Side], words: Sequence[str], rounds: int, *, phases: bool = False) -> list[Cost]:

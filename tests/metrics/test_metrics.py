@@ -93,9 +93,15 @@ class TestStatistics:
             assert statistic(stat, [(5, 0)]) is None
 
     def test_a_99th_percentile_needs_a_thousand_samples(self):
-        assert of_samples("p99", [(1, 1)] * 999) == (None, 999)
-        assert of_samples("p99", [(1, 1)] * 1000) == (1, 1000)
-        assert of_samples("p95", [(1, 1)]) == (1, 1)
+        assert of_samples("p99", [1] * 999) == (None, 999)
+        assert of_samples("p99", [1] * 1000) == (1, 1000)
+        assert of_samples("p95", [1]) == (1, 1)
+
+    @pytest.mark.parametrize("stat", ["mean", "total", "min", "max", "median", "p90", "p95"])
+    def test_samples_give_the_statistic_of_values_that_all_weigh_one(self, stat):
+        for count in range(42):
+            values = [place * 37 % 23 for place in range(count)]
+            assert of_samples(stat, values) == (statistic(stat, [(value, 1) for value in values]), count)
 
     @given(st.lists(st.integers(0, 50), min_size=1), st.sampled_from(["p50", "p90", "p95"]))
     def test_a_percentile_has_enough_values_at_or_below_it_and_is_the_smallest_such(self, values, stat):
@@ -120,14 +126,14 @@ class TestSamples:
     SAMPLES = (Sample(5, 8, 3, "register", "EM"), Sample(9, 15, 6, "assign", "AU"))
 
     def test_a_sample_belongs_where_it_began_and_whole_ones_where_they_lie(self):
-        assert chosen(self.SAMPLES, Cut([(0, 10)], 99)) == [(3, 1), (6, 1)]
-        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, whole=True)) == [(3, 1)]
+        assert chosen(self.SAMPLES, Cut([(0, 10)], 99)) == [3, 6]
+        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, whole=True)) == [3]
         assert chosen(self.SAMPLES, Cut([(0, 5)], 99)) == []
-        assert chosen(self.SAMPLES, Cut([(5, 6)], 99)) == [(3, 1)]
+        assert chosen(self.SAMPLES, Cut([(5, 6)], 99)) == [3]
 
     def test_verb_and_office_narrow(self):
-        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, verb="assign")) == [(6, 1)]
-        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, office="EM")) == [(3, 1)]
+        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, verb="assign")) == [6]
+        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, office="EM")) == [3]
 
     def test_lengths(self):
         assert length([(0, 5), (7, 8)]) == 6

@@ -10,7 +10,7 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.experiment.runner import Result
-from ipchain.metrics.metric import P99_NEEDS, Cut, Sample, Weighted, chosen
+from ipchain.metrics.metric import P99_NEEDS, Cut, Sample, chosen
 from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, requests_of, time_to_final
 from ipchain.names import Micros
 from ipchain.report.data.series import Band, bands_of, spread_out, windows_during, windows_outside
@@ -92,7 +92,7 @@ def _spreads(requests: Requests, bands: Sequence[Band], since: Micros, end: Micr
     samples: list[Sample] = []
     unfinished: list[Sample] = []
     for request in requests:
-        taken = time_to_final(request, requests.offices, end)
+        taken = time_to_final(request, end)
         if taken is not None:
             sample = Sample(request.due, taken[1], taken[0], request.verb, request.office)
             samples.append(sample)
@@ -109,8 +109,8 @@ def _spreads(requests: Requests, bands: Sequence[Band], since: Micros, end: Micr
     return tuple(_spread(group, name, chosen(samples, cut), len(chosen(unfinished, cut))) for group, name, cut in cuts)
 
 
-def _spread(group: Group, name: str, weighed: Sequence[Weighted], unfinished: int) -> Spread:
-    values = sorted(value for value, _ in weighed)
+def _spread(group: Group, name: str, latencies: Sequence[Micros], unfinished: int) -> Spread:
+    values = sorted(latencies)
     places = spread_out(len(values), CURVE)
 
     def percentile(per_cent: int) -> Micros | None:

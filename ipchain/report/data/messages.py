@@ -15,7 +15,7 @@ from msgspec import Struct
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import invariant
 from ipchain.experiment.runner import Result
-from ipchain.metrics.metric import statistic
+from ipchain.metrics.metric import of_samples
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.series import Band, bands_of
 from ipchain.simulation import service_queue
@@ -219,7 +219,7 @@ def _first(
     place = bisect_left(moments, begin)
     after = place + STATIC - lead
     last = max(moments[after], begin + 1) if after < len(moments) else until
-    usual = statistic("p90", [(value, 1) for value in took if value])
+    usual, _ = of_samples("p90", list(filter(None, took)))
     if usual is not None:
         last = min(last, begin + SLANT * int(usual))
     if last <= begin:
