@@ -91,7 +91,7 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
         transport=task.transport,
         speed=task.speed,
     )
-    collect_if_grown()  # offices and checkers hold half the memory of a long run, and are done
+    collect_if_grown()  # the checkers, and the offices of several ledgers, are done
     finished = kept(result, task)
     result.trace.compact.clear()  # the offices still refer to it, so the collector would scan every event
     return finished

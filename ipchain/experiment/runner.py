@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from ipchain.checkers.judge import checkers_for, judged_in_time, overall, show_events, show_messages, watcher
 from ipchain.checkers.several_ledgers import checkers_over_ledgers, joined_verdicts
@@ -173,8 +173,21 @@ def run(
         result = _run_ledger(played, make_one, play, signatures, counter, strict=strict)
     if not measured:
         return result
-    collect_if_grown()  # offices and checkers hold half the memory of a long run, and are done
+    collect_if_grown()  # the checkers, and the offices of several ledgers, are done
     return _measured(result)
+
+
+class _Outcome(NamedTuple):
+    """What stays of a world whose run is over."""
+
+    trace: Trace
+    lateness: Lateness | None
+    ledgers: Mapping[OfficeId, tuple[BlockRecord, ...]]
+
+    @classmethod
+    def of(cls, world: PlayedWorld) -> "_Outcome":
+        world.trace.drop_watchers()
+        return cls(world.trace, world.lateness, world.ledgers())
 
 
 def _run_ledger(
@@ -196,9 +209,12 @@ def _run_ledger(
     world = make(watchers=watchers)
     world.trace.store = SpillFile().store
     live = play(world)
+    outcome = _Outcome.of(world)
+    del world
+    collect_if_grown()  # in a long run, the checkers then take the memory that the offices had
     with gc_paused():
-        (show_messages if played.plugins else show_events)(checkers, world.trace.compact)
-    return _judged(played, world, checkers, signatures, live, strict=strict)
+        (show_messages if played.plugins else show_events)(checkers, outcome.trace.compact)
+    return _judged(played, outcome, checkers, signatures, live, strict=strict)
 
 
 @gc_paused()
@@ -211,7 +227,7 @@ def _measured(result: Result) -> Result:
 
 def _judged(
     played: Scenario,
-    world: PlayedWorld,
+    outcome: _Outcome,
     checkers: Sequence[Checker],
     signatures: Signatures,
     live: LiveRun | None,
@@ -219,14 +235,13 @@ def _judged(
     strict: bool,
 ) -> Result:
     """The result of one ledger whose checkers have seen its whole run."""
-    ended_at_us, ended = _end_of(world.trace)
+    ended_at_us, ended = _end_of(outcome.trace)
     verdicts = tuple(checker.verdict(ended_at_us) for checker in checkers)
-    lateness = world.lateness
+    lateness = outcome.lateness
     if lateness is not None:
         verdicts = judged_in_time(played, verdicts, lateness)
     # A check that must hold in only some runs of a comparison does not decide a single run.
     asked_of_some = {one.id for one in played.expect if not one.runs.is_all}
-    world.trace.drop_watchers()
     return Result(
         scenario=played,
         signatures=signatures,
@@ -234,11 +249,11 @@ def _judged(
         strict=strict,
         finding=overall((one for one in verdicts if one.id not in asked_of_some), strict=strict),
         measurements=(),
-        trace=world.trace,
-        digest="" if lateness is not None else world.trace.digest(),
+        trace=outcome.trace,
+        digest="" if lateness is not None else outcome.trace.digest(),
         ended=ended,
         ended_at_us=ended_at_us,
-        ledgers=world.ledgers(),
+        ledgers=outcome.ledgers,
         live=live,
     )
 
@@ -268,7 +283,7 @@ def _run_ledgers(
     for name, world in ecosystem.worlds.items():
         show_messages(checkers[name], world.trace.compact)
     parts = {
-        name: _judged(ecosystem.parts[name], world, checkers[name], signatures, live, strict=strict)
+        name: _judged(ecosystem.parts[name], _Outcome.of(world), checkers[name], signatures, live, strict=strict)
         for name, world in ecosystem.worlds.items()
     }
     ended_at_us, ended = _end_of(ecosystem.trace)
