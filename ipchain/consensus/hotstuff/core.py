@@ -278,7 +278,7 @@ class HotStuffCore:
             return
         if self._pacemaker.has_given_up:
             self._pacemaker.watch(out)
-        elif not self._view_timer_runs:
+        else:
             self._view_timer_runs = True
             out.append(SetTimer(timing.VIEW, timing.progress_timeout_us(replica.failures, replica.settings) // 2))
 
