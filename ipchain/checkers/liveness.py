@@ -209,10 +209,11 @@ class RegistersAgreeAfterFaults:
     def _to_judge(self, since: Micros, end: Micros) -> Iterator[tuple[Question, Micros, Micros]]:
         """The requests that were executed or whose deadline passed, each with its start time and deadline."""
         asked_at = sorted(at for at, _ in self._asked.values())
+        numerator, denominator = self._entry_us.as_integer_ratio()
         for question, (due, _) in self._asked.items():
             from_us = max(due, since)
             before = bisect_right(asked_at, due) - 1 - bisect_right(self._decided_at, from_us)
-            queue_us = int(max(0, before) * self._entry_us) // SECOND * SECOND
+            queue_us = max(0, before) * numerator // (denominator * SECOND) * SECOND
             until_us = from_us + self._bound_us + queue_us
             if until_us - queue_us <= end and (until_us <= end or not self._is_late(question, end)):
                 yield question, from_us, until_us

@@ -63,7 +63,7 @@ class Chain:
     def next_time(self, batch: Batch) -> Micros:
         """The ledger time of the block this batch would become: it grows strictly, whatever a proposer's clock says."""
         earlier = self._blocks[-1].header.time if self._blocks else -1
-        return max(earlier + 1, batch.proposed_at)
+        return batch.proposed_at if batch.proposed_at > earlier else earlier + 1
 
     def next_header(self, batch: Batch, state_root: Digest) -> Header:
         """The header this batch gets as next block."""

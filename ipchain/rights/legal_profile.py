@@ -49,6 +49,8 @@ class Kind(Enum):
     GEOGRAPHICAL_INDICATION = "gi"
     PLANT_VARIETY = "variety"
 
+    __hash__ = object.__hash__  # `Enum` hashes in Python code, and every entry looks these up
+
 
 class OppositionMode(Enum):
     """When others may oppose: before registration, after it, or never."""

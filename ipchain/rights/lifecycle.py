@@ -45,6 +45,8 @@ class State(Enum):
     EXPIRED = "expired"
     CEASED = "ceased"
 
+    __hash__ = object.__hash__  # `Enum` hashes in Python code, and every entry looks these up
+
 
 class Phase(Enum):
     """The groups of states that matter for dealings."""

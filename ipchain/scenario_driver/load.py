@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
 from functools import partial
-from itertools import groupby
+from itertools import groupby, islice
 from numbers import Integral
 from typing import Final
 
@@ -112,7 +112,8 @@ def plan_load(
             context = LoadContext(
                 load.id, office, load.kind.value, load.rate * share, load.from_us, load.until_us, stream
             )
-            source.open_loop(_arrivals(load.model, model, context))
+            arrivals = _arrivals(load.model, model, context)
+            source.open_loop(arrivals if plugin else _drawn_ahead(arrivals))
 
 
 def _changing(load: Load, share: Fraction, stream: RandomStream) -> Iterator[Arrival]:
@@ -124,6 +125,12 @@ def _changing(load: Load, share: Fraction, stream: RandomStream) -> Iterator[Arr
             rate = first + (last - first) * Fraction(due - start_us, end_us - start_us)
             if first == last or stream.one16() < UNIT * rate / peak:
                 yield Arrival(due)
+
+
+def _drawn_ahead(arrivals: Iterator[Arrival]) -> Iterator[Arrival]:
+    """The same arrivals. Drawing some in a row takes half the time of drawing each between other work."""
+    while some := list(islice(arrivals, 32)):
+        yield from some
 
 
 def _pause_us(mean_us: Micros, stream: RandomStream) -> Micros:
