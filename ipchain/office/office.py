@@ -125,7 +125,7 @@ class Office:
         self._epochs = Epochs(config.roster.at(0), config.next_epoch, config.renewals)
         self._mempool = Mempool(config.me, config.verifier, keys=self._keys, settled=self._registers.executed)
         self._ring = config.ring or KeyRing(config.signer)
-        self._own = OwnEntries(config.me, self._ring, self._keys, config.first_number)
+        self._own = OwnEntries(config.me, self._ring, self._keys, config.first_number, is_compact=shared is None)
         self._window = RelayWindow(config.relay_window_us, self._mempool)
         self._reminders = Reminders(config, self._mempool)
         self._obligations: dict[str, Action] = {}

@@ -24,6 +24,21 @@ from ipchain.office.used_references import NUMBER_USED
 from ipchain.rights.receipt import Receipt
 
 
+class _ReferenceDigests:
+    """A set of references that takes 33 bytes for each."""
+
+    __slots__ = ("_digests",)
+
+    def __init__(self) -> None:
+        self._digests = DigestSet()
+
+    def __contains__(self, reference: str) -> bool:
+        return digest(reference.encode()) in self._digests
+
+    def add(self, reference: str) -> None:
+        self._digests.add(digest(reference.encode()))
+
+
 class OwnEntries:
     """The entries of one office, oldest first. `closings` lists all that close a vote; read-only.
 
@@ -45,7 +60,10 @@ class OwnEntries:
         "refused_for_used_number",
     )  # fmt: skip
 
-    def __init__(self, me: OfficeId, ring: KeyRing, keys: KeyRegistry, first_number: int = 0) -> None:
+    def __init__(
+        self, me: OfficeId, ring: KeyRing, keys: KeyRegistry, first_number: int = 0, *, is_compact: bool = True
+    ) -> None:
+        """`is_compact` keeps digests in place of old references. In a simulation the trace holds their texts anyway."""
         self._me: Final = me
         self._ring = ring
         self._keys = keys
@@ -57,14 +75,13 @@ class OwnEntries:
         """The number of the newest entry. Read-only."""
         self._open: dict[str, SignedTransaction] = {}
         """The newest uncommitted entry for each reference."""
-        self._references = DigestSet()
+        self._references: _ReferenceDigests | set[str] = _ReferenceDigests() if is_compact else set()
         self._rejected: set[Digest] = set()
         self.closings: list[SignedTransaction] = []
 
     def knows(self, reference: str) -> bool:
         """True if a request with this reference was accepted."""
-        # Most lookups are for recent references.
-        return reference in self._open or digest(reference.encode()) in self._references
+        return reference in self._open or reference in self._references
 
     def outcome(self, reference: str) -> str | None:
         """Why the ledger refused the entry with this known reference; empty if it did not, None while it is pending."""
@@ -72,7 +89,7 @@ class OwnEntries:
 
     def remember_reference(self, reference: str) -> None:
         """Remember a reference."""
-        self._references.add(digest(reference.encode()))
+        self._references.add(reference)
 
     def keep(self, entry: SignedTransaction) -> None:
         """Store an accepted entry and use up its number."""
