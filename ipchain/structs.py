@@ -23,7 +23,13 @@ def replaceable(kind: Kind) -> Kind:
     )
     for name in ("__dataclass_fields__", "__dataclass_params__"):
         setattr(kind, name, getattr(twin, name))
+    for name in ("__setattr__", "__delattr__") if kind.__struct_config__.frozen else ():
+        setattr(kind, name, _refuse)
     return kind
+
+
+def _refuse(_struct: Struct, name: str, _value: object = None) -> None:
+    raise dataclasses.FrozenInstanceError(f"cannot change field {name!r}")
 
 
 def _field(default: Any) -> Any:

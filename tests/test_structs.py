@@ -1,6 +1,8 @@
 """A replaceable struct serves the functions of `dataclasses` as the dataclass with its fields does."""
 
+import copy
 import dataclasses
+import pickle
 import pprint
 
 import pytest
@@ -41,6 +43,16 @@ def test_a_replaced_value_is_checked_like_a_new_one():
     assert dataclasses.replace(AsStruct("a"), count=2) == AsStruct("a", 2)
     with pytest.raises(ValueError, match="-1"):
         dataclasses.replace(AsStruct("a"), count=-1)
+
+
+@pytest.mark.parametrize("kind", [AsStruct, AsDataclass])
+def test_it_refuses_a_change_with_the_error_of_the_dataclass(kind):
+    value = kind("a")
+    with pytest.raises(dataclasses.FrozenInstanceError, match="count"):
+        value.count = 2
+    with pytest.raises(dataclasses.FrozenInstanceError, match="count"):
+        del value.count
+    assert copy.deepcopy(value) == pickle.loads(pickle.dumps(value)) == kind("a")
 
 
 def test_a_required_keyword_may_follow_a_default():

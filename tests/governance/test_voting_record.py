@@ -1,4 +1,4 @@
-from dataclasses import replace
+from dataclasses import FrozenInstanceError, replace
 from fractions import Fraction
 
 import pytest
@@ -293,7 +293,7 @@ def test_a_record_is_never_changed_in_place():
     voted(record, BALLOTS)
 
     assert record.polls[0].ballots == ()
-    with pytest.raises(AttributeError, match="immutable"):
+    with pytest.raises(FrozenInstanceError):
         record.polls[0].status = "adopted"
 
 
