@@ -101,6 +101,7 @@ def _server(variables):
     with theirs:
         server = subprocess.Popen((sys.executable, "-P", __file__), stdin=theirs, env=others | variables)
     _until_exit.enter_context(server)
+    _until_exit.callback(server.kill)  # a fork of this process may hold the socket open
     return _until_exit.enter_context(ours)
 
 
