@@ -212,7 +212,7 @@ class Network:
         slow: set[OfficeId] = set()
         for link in self._links.values():
             link.mean_us = link.delay_us
-            link.is_usual = is_direct and not link.burst_us and not link.is_special
+            link.is_usual = is_direct and not (link.loss and link.burst_us) and not link.is_special
             if link.duplicate or not link.is_usual:
                 slow.add(link.sender)
         for office in self._offices:

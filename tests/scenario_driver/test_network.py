@@ -85,6 +85,12 @@ def test_the_copies_of_a_message_get_the_same_draws_as_single_messages(spread_us
         assert list(zip(*together.copies(now, EM, (RU, AU), 100), strict=True)) == fates
 
 
+def test_bursts_without_a_loss_change_no_draw():
+    bursty, plain = network(spread_us=0, burst_us=500), network(spread_us=0)
+
+    assert bursty.broadcast(0, EM, 100) == plain.broadcast(0, EM, 100)
+
+
 def test_a_share_of_messages_is_lost():
     lost = fates(network(loss=out_of_whole(Fraction(1, 10))), 20_000).count((NEVER,))
 
