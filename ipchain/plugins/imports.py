@@ -5,6 +5,7 @@ of one of the protocol's modules means the file of that name there, so a copy ru
 """
 
 import ast
+import hashlib
 import re
 from collections.abc import Callable, Iterator
 from functools import lru_cache
@@ -16,6 +17,14 @@ from ipchain.version import PACKAGE
 
 _SHARED: Final = ("messages", "records", "settings")
 """A copy takes these modules from its protocol: wire, disk and scenario know their classes."""
+
+_EARLIER: Final = {
+    "ipchain.consensus.authority.messages": ("db5603b7df937e60",),
+    "ipchain.consensus.hotstuff.messages": ("fec8af261dd36cbd",),
+    "ipchain.consensus.hotstuff.records": ("e6638173f5cb2ade",),
+    "ipchain.consensus.tendermint.records": ("1c229ff63bb1e0d8",),
+}
+"""How the SHA-256 of each earlier text of these modules begins. Users' copies hold those texts, so add to them."""
 
 
 class Imports:
@@ -70,9 +79,11 @@ def files_of(first: str, raw: bytes, read: Callable[[str], bytes | None]) -> Fil
             found = read(name)
             if (found := original if found is None else found) is None:
                 continue
-            if imports.shared(name.removesuffix(".py")) and _statements(found) != _statements(original or b""):
+            shared = imports.shared(name.removesuffix(".py"))
+            if shared and _statements(found) != _statements(original or b"") and not _is_earlier(shared, found):
                 keeps = "a copy keeps the messages, records and settings of its protocol"
-                raise PluginError(f"{name} differs from ipchain's: {keeps}; list further ones in its class")
+                advice = "list further ones in its class, or delete the file to use ipchain's"
+                raise PluginError(f"{name} differs from ipchain's: {keeps}; {advice}")
             files[name] = found
             waiting.append(name)
     return tuple(files.items())
@@ -81,6 +92,11 @@ def files_of(first: str, raw: bytes, read: Callable[[str], bytes | None]) -> Fil
 def below(path: str, name: str) -> str:
     """The path of a module in a package."""
     return f"{path}/{name}" if path else name
+
+
+def _is_earlier(module: str, raw: bytes) -> bool:
+    """True if this is the module as an earlier ipchain had it, so that the user changed nothing."""
+    return hashlib.sha256(raw.replace(b"\r\n", b"\n")).hexdigest().startswith(_EARLIER.get(module, ()))
 
 
 def _candidates(imports: Imports, file: str, raw: bytes) -> Iterator[str]:

@@ -1,0 +1,28 @@
+"""A copy of a protocol stays usable when ipchain edits the modules that copies may not change."""
+
+from pathlib import Path
+
+import pytest
+
+from ipchain.plugins.imports import files_of
+from ipchain.plugins.mistakes import PluginError
+from ipchain.version import PACKAGE
+
+EARLIER = Path(__file__).with_name("earlier_hotstuff_records.txt").read_bytes()
+
+
+def copy_with(name, raw):
+    core = (PACKAGE / "consensus" / "hotstuff" / "core.py").read_bytes()
+    return dict(files_of("mine/core.py", core, {f"mine/{name}": raw}.get))
+
+
+@pytest.mark.parametrize("line_end", [b"\n", b"\r\n"])
+def test_a_file_that_an_earlier_ipchain_had_is_no_change(line_end):
+    raw = EARLIER.replace(b"\n", line_end)
+    assert copy_with("records.py", raw)["mine/records.py"] == raw
+
+
+@pytest.mark.parametrize(("name", "more"), [("records.py", b"MORE = 1\n"), ("messages.py", b"")])
+def test_any_other_text_is_refused_with_a_way_out(name, more):
+    with pytest.raises(PluginError, match=f"{name} differs from ipchain's.*delete the file"):
+        copy_with(name, EARLIER + more)
