@@ -9,7 +9,6 @@ Not here: membership (`committee`, `epochs`).
 
 from collections.abc import Sequence
 from functools import lru_cache
-from itertools import repeat
 
 from ipchain.consensus.core import History
 from ipchain.consensus.pbft.committee import Committee
@@ -154,7 +153,8 @@ class CachingVerifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Verify one by one, unless all signatures are cached."""
-        if self._new.issuperset(zip(offices, repeat(purpose), repeat(statement), signatures, strict=False)):
+        count = len(offices)
+        if self._new.issuperset(zip(offices, (purpose,) * count, (statement,) * count, signatures, strict=True)):
             return ()
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
