@@ -1,5 +1,6 @@
 """A copy of a protocol stays usable when ipchain edits the modules that copies may not change."""
 
+import hashlib
 from pathlib import Path
 
 import pytest
@@ -26,3 +27,12 @@ def test_a_file_that_an_earlier_ipchain_had_is_no_change(line_end):
 def test_any_other_text_is_refused_with_a_way_out(name, more):
     with pytest.raises(PluginError, match=f"{name} differs from ipchain's.*delete the file"):
         copy_with(name, EARLIER + more)
+
+
+def test_an_edit_of_these_modules_is_noticed():
+    files = sorted(
+        file for name in ("messages", "records", "settings") for file in PACKAGE.glob(f"consensus/*/{name}.py")
+    )
+    digest = hashlib.sha256(b"".join(file.read_text(encoding="utf-8").encode() for file in files)).hexdigest()
+    advice = "add the digest of the old text to _EARLIER in ipchain/plugins/imports.py, then renew this one"
+    assert digest[:16] == "49c54f0fd7ffe0a3", advice
