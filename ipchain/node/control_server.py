@@ -70,6 +70,7 @@ from ipchain.node.control_messages import (
     short_address,
 )
 from ipchain.node.host import AsyncOfficeHost, Submitted
+from ipchain.node.listening import stop_listening
 from ipchain.office.confidential_request import ConfidentialRequest, sealed
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.messages import Relay
@@ -240,9 +241,11 @@ class ControlServer:
         """Let clients read their pending replies, then close the socket."""
         if self._server is None:
             return
-        self._server.close()
-        for client in tuple(self._clients):
-            client.close()
+        stop_listening(self._server)
+        for _turn in range(3):  # until a client that was just accepted is among them
+            for client in tuple(self._clients):
+                client.close()
+            await asyncio.sleep(0)
         with suppress(TimeoutError):
             async with asyncio.timeout(_CLOSE_TIMEOUT_S):
                 await asyncio.gather(*(client.gone.wait() for client in tuple(self._clients)))

@@ -14,6 +14,7 @@ from ipchain.errors import ComputerError
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.broker.expiry import RENEW, Expiry
 from ipchain.node.control_messages import NodeStatus
+from ipchain.node.listening import stop_listening
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.recovery.restart import State
 
@@ -151,7 +152,7 @@ class StatusPage:
     def close(self) -> None:
         """Stop listening."""
         if self._server is not None:
-            self._server.close()
+            stop_listening(self._server)
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Answer one request and close the connection."""

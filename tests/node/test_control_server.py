@@ -1,8 +1,11 @@
 """The control socket: when it replies, and how it treats invalid requests."""
 
 import asyncio
+import socket
 import stat
+from contextlib import suppress
 from datetime import date
+from types import SimpleNamespace
 
 import pytest
 from msgspec import msgpack, structs
@@ -27,9 +30,10 @@ from ipchain.node.control_messages import (
     frame,
     unpacked,
 )
-from ipchain.node.control_server import NAME, short_address
+from ipchain.node.control_server import NAME, ControlServer, short_address
 from ipchain.office.queries import UNKNOWN_RIGHT, CertificateCheck, CertificateQuery, RightQuery
 from ipchain.office.state import encode_request
+from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import BlockCommitted, EntryExecuted, OfficeStarted
 
@@ -162,3 +166,23 @@ def test_a_day_that_no_calendar_has_ends_nobody(alone, day):
             assert (await em.standing()).office == "EM"
 
     asyncio.run(play())
+
+
+@pytest.mark.parametrize("turns", range(5))
+def test_a_client_that_comes_as_the_socket_closes_is_not_left_waiting(tmp_path, turns):
+    """An office closes its socket whenever it opens its store again. Accepting a client takes several turns."""
+
+    async def play(client):
+        server = ControlServer(SimpleNamespace(fail=pytest.fail), tmp_path)
+        await server.open()
+        with short_address(tmp_path / NAME) as address:
+            client.connect(address)
+        for _ in range(turns):
+            await asyncio.sleep(0)
+        await server.close()
+        client.setblocking(False)
+        with suppress(ConnectionResetError):
+            assert client.recv(1) == b""
+
+    with socket.socket(socket.AF_UNIX) as client, gc_paused():
+        asyncio.run(play(client))

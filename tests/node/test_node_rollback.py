@@ -3,13 +3,14 @@
 import asyncio
 import json
 import shutil
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from datetime import date
 
 import pytest
 from node_network import PATIENCE_S, mark, open_network, until
 
 from ipchain.node import instances
+from ipchain.node.control_client import OfficeGone
 from ipchain.node.wire.sealing import next_instance
 from ipchain.office.queries import RightQuery
 from ipchain.recovery import restart
@@ -27,11 +28,19 @@ def reasons(network, office):
     return [json.loads(line)["reason"] for line in network.lines[office]]
 
 
+async def asked(network, office, question):
+    """An office that finds itself set back opens its store again, and ends its connections meanwhile."""
+    with suppress(OfficeGone):
+        async with network.client(office) as client:
+            return await question(client)
+    async with network.client(office) as client:
+        return await question(client)
+
+
 async def has(network, number, *offices):
     for office in offices:
-        async with network.client(office) as client:
-            if (await client.ask(RightQuery(f"mark-{number}", DAY))).reason:
-                return False
+        if (await asked(network, office, lambda client: client.ask(RightQuery(f"mark-{number}", DAY)))).reason:
+            return False
     return True
 
 
@@ -41,8 +50,7 @@ async def enter(network, number, office):
 
 
 async def standing(network, office):
-    async with network.client(office) as client:
-        return await client.standing()
+    return await asked(network, office, lambda client: client.standing())
 
 
 @pytest.mark.parametrize("is_remembered", [True, False], ids=["asked", "planted: not asked"])
