@@ -131,10 +131,7 @@ class Auditor:
     @property
     def has_refused(self) -> bool:
         """True if the core rejected a message during this input."""
-        for effect in self.effects:  # noqa: SIM110 - `any` takes three times as long
-            if type(effect) is Observe and type(effect.event) is Rejected:
-                return True
-        return False
+        return any(type(effect) is Observe and type(effect.event) is Rejected for effect in self.effects)
 
     @property
     def has_work(self) -> bool:

@@ -448,8 +448,7 @@ class RaftAuditor(Auditor):
         known = self._known
         if not known.first or message.commit > self.height:
             raise BrokenRule("raft.leader-tells-what-is-committed")
-        if message.beat > known.beat:  # noqa: PLR1730 - `max` is a slow call
-            known.beat = message.beat
+        known.beat = max(known.beat, message.beat)
         for peer in self._peers if to is None else (to,):
             if message.commit > known.matches.get(peer, 0):
                 raise BrokenRule("raft.heartbeat-commits-what-matches")
@@ -477,10 +476,7 @@ class RaftAuditor(Auditor):
         return index <= self.height or self._holds(index, self._known.terms.get(index))
 
     def _is_quorum(self, offices: set[OfficeId]) -> bool:
-        for group in self._groups[-1][1]:  # noqa: SIM110 - `all` takes three times as long
-            if 2 * len(offices.intersection(group)) <= len(group):
-                return False
-        return True
+        return all(2 * len(offices.intersection(group)) > len(group) for group in self._groups[-1][1])
 
     @property
     def _is_elected(self) -> bool:

@@ -185,10 +185,8 @@ def _apply(now: Micros, links: Sequence[DirectedLink], one: ActiveFault) -> None
     elif isinstance(what, MessageFault):
         field, share = _FIELD[one.fault.kind], out_of_whole(what.share)
         for link in links:
-            if what.spread_us > link.disorder_us:  # noqa: PLR1730 - `max` is a slow call
-                link.disorder_us = what.spread_us
-            if what.burst_us > link.burst_us:  # noqa: PLR1730 - the same
-                link.burst_us = what.burst_us
+            link.disorder_us = max(link.disorder_us, what.spread_us)
+            link.burst_us = max(link.burst_us, what.burst_us)
             before = getattr(link, field)
             setattr(link, field, _either(before, share) if before else share)
 

@@ -67,4 +67,4 @@ class OfficeClock:
         wanted = now
         for error in self.errors:
             wanted += error.at(now)
-        return wanted if wanted > 0 else 0  # noqa: FURB136 - `max` is a slow call
+        return max(0, wanted)

@@ -98,7 +98,7 @@ def follower_commit(commit: int, leader_commit: int, verified: int) -> int:
 
 def heartbeat_commit(match: int, commit: int) -> int:
     """The commit index in a heartbeat: the follower's log is only known to match up to `match` (dissertation 3.5)."""
-    return match if match < commit else commit  # noqa: FURB136 - `min` is a slow call
+    return min(match, commit)
 
 
 def held_by_quorum(matches: Sequence[int], voters: Voters) -> int:
