@@ -1,4 +1,4 @@
-"""The virtual clock: a calendar queue.
+"""The virtual clock: a calendar queue, or a heap for few offices.
 
 Entries wait in buckets of about eight milliseconds, and a bucket is sorted when the clock reaches it. From a few
 hundred waiting entries on, this is faster than a heap. Determinism depends on one rule: entries with equal times run in
@@ -10,6 +10,7 @@ the main loop need not tell it from a message.
 
 from bisect import insort
 from collections.abc import Callable
+from contextlib import suppress
 from heapq import heappop, heappush
 from operator import itemgetter
 from typing import Any, Final
@@ -17,9 +18,6 @@ from typing import Any, Final
 from ipchain.names import Micros
 
 BUCKET_BITS: Final = 13
-
-SPARSE_BUCKET_BITS: Final = 17
-"""An eighth of a second: for a few offices, which would leave most short buckets with a single entry."""
 
 Action = Callable[[Micros], None]
 Entry = tuple[Micros, Any, Any, Any]
@@ -34,10 +32,9 @@ class Stop(Exception):
 class Scheduler:
     """The pending messages and actions, in order of time. `serial` counts all entries ever scheduled."""
 
-    __slots__ = ("_acting", "_bits", "_buckets", "_current", "_current_number", "_order", "now", "serial")
+    __slots__ = ("_acting", "_buckets", "_current", "_current_number", "_order", "now", "serial")
 
-    def __init__(self, bucket_bits: int = BUCKET_BITS) -> None:
-        self._bits = bucket_bits
+    def __init__(self) -> None:
         self.now: Micros = 0
         self.serial = 0
         self._acting = 0
@@ -61,7 +58,7 @@ class Scheduler:
         """Schedule a message. `time` must not be in the past."""
         self.serial += 1
         entry = (time, host, sender, message)
-        number = time >> self._bits
+        number = time >> BUCKET_BITS
         if number == self._current_number:
             insort(self._current, entry, key=_time)
         elif number in self._buckets:
@@ -71,9 +68,9 @@ class Scheduler:
 
     def put_all(self, times: list[Micros], hosts: tuple[Any, ...], sender: Any, message: Any) -> None:
         """Schedule one message for many hosts: it reaches `hosts[i]` at `times[i]`."""
-        buckets, bits, current = self._buckets, self._bits, self._current_number
+        buckets, current = self._buckets, self._current_number
         for time, host in zip(times, hosts):  # noqa: B905 - a keyword makes the call twice as slow
-            number = time >> bits
+            number = time >> BUCKET_BITS
             if number == current:
                 insort(self._current, (time, host, sender, message), key=_time)
             elif number in buckets:
@@ -132,6 +129,51 @@ class Scheduler:
                 heappush(order, number)
                 break
         self._current_number = -1
+
+
+class HeapScheduler(Scheduler):
+    """The same order from a heap, which is faster while few entries wait. Serial numbers order equal times."""
+
+    __slots__ = ("_heap",)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._heap: list[tuple[Micros, int, Any, Any, Any]] = []
+
+    def put(self, time: Micros, host: Any, sender: Any, message: Any) -> None:
+        """As `Scheduler.put`."""
+        self.serial = serial = self.serial + 1
+        heappush(self._heap, (time, serial, host, sender, message))
+
+    def put_all(self, times: list[Micros], hosts: tuple[Any, ...], sender: Any, message: Any) -> None:
+        """As `Scheduler.put_all`."""
+        first = self.serial + 1
+        for place, time in enumerate(times):
+            heappush(self._heap, (time, first + place, hosts[place], sender, message))
+        self.serial += len(times)
+
+    def remove(self, unwanted: Callable[[Entry], bool]) -> list[Entry]:
+        """As `Scheduler.remove`."""
+        waiting = sorted(self._heap)
+        self._heap.clear()
+        removed: list[Entry] = []
+        for time, serial, host, sender, message in waiting:
+            if unwanted(entry := (time, host, sender, message)):
+                removed.append(entry)
+            else:
+                self._heap.append((time, serial, host, sender, message))  # a sorted list is a heap
+        return removed
+
+    def run(self, perform: Callable[[Any, Micros, Any], None]) -> None:
+        """As `Scheduler.run`."""
+        heap = self._heap
+        with suppress(Stop):
+            while heap:
+                time, _, host, sender, message = heappop(heap)
+                receive = host.receive
+                if effects := receive(time, sender, message):
+                    self.now = time
+                    perform(host, time, effects)
 
 
 def _in_order(fields: list[Any]) -> list[Entry]:

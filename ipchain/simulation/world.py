@@ -47,7 +47,7 @@ from ipchain.simulation.fault_injector import SimulatedFaultInjector
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.processor import REPORTS, Processor
 from ipchain.simulation.recovery import Recovery
-from ipchain.simulation.scheduler import BUCKET_BITS, SPARSE_BUCKET_BITS, Entry, Scheduler, Stop
+from ipchain.simulation.scheduler import Entry, HeapScheduler, Scheduler, Stop
 from ipchain.simulation.service_queue import ServiceQueue
 from ipchain.trace import (
     Event,
@@ -67,8 +67,8 @@ Noise = Callable[[Micros, OfficeId, OfficeId, Message], str]
 
 
 def scheduler_for(scenario: Scenario) -> Scheduler:
-    """A clock with buckets that suit the number of offices."""
-    return Scheduler(SPARSE_BUCKET_BITS if len(scenario.offices) <= _FEW_OFFICES else BUCKET_BITS)
+    """The clock that suits the number of offices."""
+    return HeapScheduler() if len(scenario.offices) <= _FEW_OFFICES else Scheduler()
 
 
 class SimulatedWorld:

@@ -1,9 +1,12 @@
 """The virtual clock: order, ties, and taking entries out."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.simulation.scheduler import Scheduler, Stop
+from ipchain.simulation.scheduler import HeapScheduler, Scheduler, Stop
+
+pytestmark = pytest.mark.parametrize("kind", [Scheduler, HeapScheduler])
 
 
 def stop(_now):
@@ -11,8 +14,8 @@ def stop(_now):
 
 
 @given(st.lists(st.integers(0, 20_000), max_size=60))
-def test_actions_happen_in_the_order_of_time_then_of_scheduling(times):
-    scheduler = Scheduler()
+def test_actions_happen_in_the_order_of_time_then_of_scheduling(kind, times):
+    scheduler = kind()
     done = []
     for serial, time in enumerate(times):
         scheduler.at(time, lambda now, serial=serial: done.append((now, serial)))
@@ -22,8 +25,8 @@ def test_actions_happen_in_the_order_of_time_then_of_scheduling(times):
 
 
 @given(st.lists(st.tuples(st.integers(0, 9_000), st.lists(st.integers(0, 5_000), max_size=4)), max_size=20))
-def test_what_is_scheduled_during_the_run_takes_its_place(plan):
-    scheduler = Scheduler()
+def test_what_is_scheduled_during_the_run_takes_its_place(kind, plan):
+    scheduler = kind()
     done = []
 
     def first(now, later):
@@ -39,8 +42,8 @@ def test_what_is_scheduled_during_the_run_takes_its_place(plan):
     assert len(done) == len(plan) + sum(len(later) for _, later in plan)
 
 
-def test_stop_ends_the_run_at_its_moment():
-    scheduler = Scheduler()
+def test_stop_ends_the_run_at_its_moment(kind):
+    scheduler = kind()
     done = []
     scheduler.at(5, done.append)
     scheduler.at(7, stop)
@@ -49,6 +52,9 @@ def test_stop_ends_the_run_at_its_moment():
 
     assert done == [5]
     assert scheduler.now == 7
+
+    scheduler.run(lambda *_: None)
+    assert done == [5, 7]
 
 
 class Receiver:
@@ -60,8 +66,8 @@ class Receiver:
         return ()
 
 
-def test_removed_messages_never_arrive_wherever_they_wait():
-    scheduler = Scheduler()
+def test_removed_messages_never_arrive_wherever_they_wait(kind):
+    scheduler = kind()
     receiver = Receiver()
     removed = []
 
@@ -80,11 +86,22 @@ def test_removed_messages_never_arrive_wherever_they_wait():
     assert [entry[0] for entry in removed] == [100, 110, 900_000]
 
 
-def test_one_message_arrives_at_each_host_at_its_own_moment():
-    scheduler = Scheduler()
+def test_one_message_arrives_at_each_host_at_its_own_moment(kind):
+    scheduler = kind()
     one, other = Receiver(), Receiver()
     scheduler.put_all([90_000, 30], (one, other), "EM", "vote")
     scheduler.run(lambda *_: None)
 
     assert one.got == [(90_000, "EM", "vote")]
     assert other.got == [(30, "EM", "vote")]
+
+
+def test_copies_of_one_moment_arrive_in_the_order_of_sending(kind):
+    scheduler, receiver = kind(), Receiver()
+    scheduler.put_all([30, 30], (receiver, receiver), "EM", "first")
+    scheduler.put(30, receiver, "AU", "second")
+    scheduler.put_all([30], (receiver,), "AA", "third")
+    scheduler.run(lambda *_: None)
+
+    assert [message for _, _, message in receiver.got] == ["first", "first", "second", "third"]
+    assert scheduler.serial == 4
