@@ -9,7 +9,8 @@ Not here: distributions (`ipchain.scenario_driver.distributions`).
 
 import hashlib
 from array import array
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import chain, islice, repeat
 from sys import byteorder
 from typing import TypeVar
 
@@ -53,10 +54,6 @@ class RandomStream:
             self._next = min(count - len(taken), _BLOCK_NUMBERS)
             taken.extend(self._block[: self._next])
         return taken
-
-    def peek16(self, count: int) -> Sequence[int]:
-        """What `take16` would give, without taking it; fewer numbers at the end of a block."""
-        return self._block[self._next : self._next + count]
 
     def one16(self) -> int:
         """One number, 0 <= number < 65536."""
@@ -118,3 +115,27 @@ class RandomStream:
         if byteorder == "big":
             block.byteswap()
         return block
+
+
+class ReadAhead(RandomStream):
+    """The remaining numbers of a stream, which nobody else may use afterwards.
+
+    `next(numbers)` is `one16()` without the cost of a Python call.
+    """
+
+    __slots__ = ("numbers",)
+
+    def __init__(self, stream: RandomStream) -> None:
+        self.numbers: Iterator[int] = chain.from_iterable(map(stream.take16, repeat(_BLOCK_NUMBERS)))
+
+    def take16(self, count: int) -> Sequence[int]:
+        """As `RandomStream.take16`."""
+        return array("H", islice(self.numbers, count))
+
+    def one16(self) -> int:
+        """As `RandomStream.one16`."""
+        return next(self.numbers)
+
+    def one32(self) -> int:
+        """As `RandomStream.one32`."""
+        return next(self.numbers) << 16 | next(self.numbers)

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.random_streams import RandomStream
+from ipchain.random_streams import RandomStream, ReadAhead
 
 GOLDEN = {
     (1, "network"): [28141, 62771, 36240, 21672, 7050, 15995, 20251, 1136],
@@ -163,3 +163,15 @@ def test_between_reaches_both_ends():
     stream = RandomStream(6, "between")
 
     assert {stream.between(-1, 1) for _ in range(100)} == {-1, 0, 1}
+
+
+@pytest.mark.parametrize("used", [0, 3, 4_095])
+def test_reading_ahead_changes_no_draw(used):
+    def draws(stream):
+        return [(stream.one16(), stream.one32(), stream.below(1 << 40), *stream.take16(5)) for _ in range(1_000)]
+
+    plain, taken_over = RandomStream(1, "network"), RandomStream(1, "network")
+    plain.take16(used)
+    taken_over.take16(used)
+
+    assert draws(ReadAhead(taken_over)) == draws(plain)

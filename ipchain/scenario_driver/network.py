@@ -9,6 +9,7 @@ from array import array
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+from itertools import islice
 from math import isqrt
 from numbers import Integral
 from typing import Final, NamedTuple
@@ -16,7 +17,7 @@ from typing import Final, NamedTuple
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.mistakes import called, misbehaved
 from ipchain.plugins.plugin import Plugin
-from ipchain.random_streams import RandomStream
+from ipchain.random_streams import RandomStream, ReadAhead
 from ipchain.scenario.network import Shape
 from ipchain.scenario_driver.distributions import exponential, normal, uniform
 from ipchain.trace import NEVER
@@ -141,11 +142,10 @@ def out_of_whole(share: Fraction) -> int:
 
 
 class Network:
-    """The links between the offices, and the random stream for their delays and losses."""
+    """The links between the offices. It takes over the random stream for their delays and losses."""
 
     __slots__ = (
         "_delay_model",
-        "_links",
         "_lossy",
         "_offices",
         "_plain",
@@ -157,6 +157,7 @@ class Network:
         "_table",
         "_until_tables",
         "_uplink_bps",
+        "links",
     )  # fmt: skip
 
     def __init__(
@@ -170,18 +171,19 @@ class Network:
     ) -> None:
         self._delay_model = (delay_model.name, delay_model.code()) if delay_model else None
         self._offices = tuple(offices)
-        self._links = {(link.sender, link.receiver): link for link in links}
-        self._stream = stream
+        self.links = {(link.sender, link.receiver): link for link in links}
+        """By sender and receiver. Change them with `replace`."""
+        self._stream = ReadAhead(stream)
         self._uplink_bps = uplink_bps
         self._sent_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
         """When each office's uplink becomes free."""
         self._shape = shape
         self._table: array[int] = _TABLES["uniform" if delay_model else shape]()
         self._plain: dict[OfficeId, bool] = {}
-        self._rows: dict[OfficeId, list[tuple[int, Micros, Micros]]] = {}
-        """For a sender on the fast path: position, mean delay and spread of each of its links."""
-        self._lossy: dict[OfficeId, tuple[int, list[tuple[Micros, Micros]]]] = {}
-        """For a sender whose links would be plain without loss: the highest loss, and each mean delay and spread."""
+        self._rows: dict[OfficeId, list[tuple[Micros, Micros]]] = {}
+        """For a sender on the fast path: mean delay and spread of each of its links."""
+        self._lossy: dict[OfficeId, list[tuple[int, Micros, Micros]]] = {}
+        """For a sender whose links would be plain without loss: loss, mean delay and spread of each."""
         self._single: dict[OfficeId, array[int]] = {}
         self._until_tables = _TABLE_AFTER_DRAWS
         self._update_fast_path()
@@ -189,19 +191,19 @@ class Network:
     @property
     def is_limited(self) -> bool:
         """True when the size of a message matters."""
-        is_narrow = any(link.bandwidth_bps is not None for link in self._links.values())
+        is_narrow = any(link.bandwidth_bps is not None for link in self.links.values())
         return is_narrow or self._uplink_bps is not None or self._delay_model is not None
 
     def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """The link from one office to another."""
-        return self._links[sender, receiver]
+        return self.links[sender, receiver]
 
     def replace(self, links: Iterable[DirectedLink]) -> None:
         """Replace the links. A link with limited bandwidth keeps its backlog."""
         for link in links:
             pair = (link.sender, link.receiver)
-            link.free_at = self._links[pair].free_at
-            self._links[pair] = link
+            link.free_at = self.links[pair].free_at
+            self.links[pair] = link
         self._update_fast_path()
 
     def _update_fast_path(self) -> None:
@@ -210,7 +212,7 @@ class Network:
         self._lossy.clear()
         is_direct = self._uplink_bps is None and self._delay_model is None
         slow: set[OfficeId] = set()
-        for link in self._links.values():
+        for link in self.links.values():
             link.mean_us = link.delay_us
             link.is_usual = is_direct and not (link.loss and link.burst_us) and not link.is_special
             if link.duplicate or not link.is_usual:
@@ -219,15 +221,15 @@ class Network:
             self._plain[office] = False
             if office in slow:
                 continue
-            row = [self._links[office, other] for other in self._offices if other != office]
+            row = [self.links[office, other] for other in self._offices if other != office]
             # Normal jitter of up to a fifth of the delay never reaches the minimum delay of `arrivals`.
             if is_direct and all(
                 not link.loss and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in row
             ):
                 self._plain[office] = True
-                self._rows[office] = [(place, link.mean_us, link.spread_us) for place, link in enumerate(row)]
+                self._rows[office] = [(link.mean_us, link.spread_us) for link in row]
             elif row and all(link.loss and 0 < 5 * link.spread_us <= link.mean_us for link in row):
-                self._lossy[office] = max(link.loss for link in row), [(link.mean_us, link.spread_us) for link in row]
+                self._lossy[office] = [(link.loss, link.mean_us, link.spread_us) for link in row]
         if self._until_tables <= 0:
             self._make_tables()
 
@@ -235,9 +237,9 @@ class Network:
         """Precompute the delay for each random number, for senders whose links are all alike."""
         tables: dict[tuple[Micros, Micros], array[int]] = {}
         for office, plain in self._plain.items():
-            if not plain or len({row[1:] for row in self._rows[office]}) != 1:
+            if not plain or len(set(self._rows[office])) != 1:
                 continue
-            kind = base, spread = self._rows[office][0][1:]
+            kind = base, spread = self._rows[office][0]
             if kind not in tables:
                 delays = [base + (spread * number >> 16) for number in self._table] if spread else [base]
                 # Access is random, so a smaller table has fewer cache misses.
@@ -246,52 +248,25 @@ class Network:
             self._single[office] = tables[kind]
 
     def broadcast(self, now: Micros, sender: OfficeId, size_bytes: int) -> list[Micros] | None:
-        """The arrival time at every other office, in order; None if the sender has no fast path."""
+        """The arrival time at every other office, in order, or NEVER; None if the sender has no fast path."""
+        numbers, table = self._stream.numbers, self._table
         if not self._plain[sender]:
-            return self._none_lost(now, sender) if sender in self._lossy else None
+            if sender not in self._lossy:
+                return None
+            return [
+                NEVER
+                if next(numbers) << 16 | next(numbers) < loss
+                else now + mean + (spread * table[next(numbers)] >> 16)
+                for loss, mean, spread in self._lossy[sender]
+            ]
         single = self._single.get(sender)
         rows = self._rows[sender]
-        numbers = self._stream.take16(len(rows))
         if single is not None:
-            return [now + single[number] for number in numbers]
+            return [now + single[number] for number in islice(numbers, len(rows))]
         if 0 < self._until_tables <= len(rows):
             self._make_tables()
         self._until_tables -= len(rows)
-        table = self._table
-        return [now + base + (spread * table[numbers[place]] >> 16) for place, base, spread in rows]
-
-    def _none_lost(self, now: Micros, sender: OfficeId) -> list[Micros] | None:
-        """The draws of `copies` at once: for each link two numbers for the loss, one for the delay.
-
-        A lost message draws no delay. If one may be lost, this draws nothing and returns None.
-        """
-        loss, row = self._lossy[sender]
-        count, table = 3 * len(row), self._table
-        numbers = self._stream.peek16(count)
-        if len(numbers) < count or min(numbers[::3]) << 16 < loss:
-            return None
-        drawn = zip(row, self._stream.take16(count)[2::3])  # noqa: B905 - a keyword makes the call twice as slow
-        return [now + base + (spread * table[number] >> 16) for (base, spread), number in drawn]
-
-    def send(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> Micros | tuple[Micros, Micros] | None:
-        """The arrival of one message on a usual link, NEVER, or two if it is duplicated; None on another link.
-
-        It draws as `arrivals` does.
-        """
-        link, stream = self._links[sender, receiver], self._stream
-        if not link.is_usual:
-            return None
-        if link.loss and stream.one32() < link.loss:
-            return NEVER
-        mean = link.mean_us
-        if link.spread_us:
-            drawn = mean + (link.spread_us * self._table[stream.one16()] >> 16)
-            arrival = now + (drawn if drawn > mean // 10 else mean // 10)  # noqa: FURB136 - `max` is a slow call
-        else:
-            arrival = now + mean
-        if link.duplicate and stream.one32() < link.duplicate:
-            return (arrival, arrival + 1 + stream.below(link.disorder_us + 1))
-        return arrival
+        return [now + mean + (spread * table[next(numbers)] >> 16) for mean, spread in rows]
 
     def copies(
         self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], size_bytes: int
@@ -300,11 +275,7 @@ class Network:
         arrivals: list[Micros] = []
         reached = tuple(receivers)
         for receiver in receivers:
-            arrival = self.send(now, sender, receiver)
-            if isinstance(arrival, int):
-                arrivals.append(arrival)
-                continue
-            copies = arrival or self.arrivals(now, self._links[sender, receiver], size_bytes)
+            copies = self.arrivals(now, self.links[sender, receiver], size_bytes)
             if len(copies) > 1:
                 reached = (*reached[: len(arrivals)], receiver, *reached[len(arrivals) :])
             arrivals += copies
@@ -312,13 +283,28 @@ class Network:
 
     def arrivals(self, now: Micros, link: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
         """The arrival times of one message on one link: (NEVER,) if lost, two if duplicated."""
+        numbers = self._stream.numbers
+        if link.is_usual:
+            if link.loss and next(numbers) << 16 | next(numbers) < link.loss:
+                return (NEVER,)
+            mean = link.mean_us
+            drawn = mean + (link.spread_us * self._table[next(numbers)] >> 16) if link.spread_us else mean
+            arrival = now + (drawn if drawn > mean // 10 else mean // 10)  # noqa: FURB136 - `max` is a slow call
+        elif (arrival := self._unusual_arrival(now, link, size_bytes)) == NEVER:
+            return (NEVER,)
+        if link.duplicate and next(numbers) << 16 | next(numbers) < link.duplicate:
+            return (arrival, arrival + 1 + self._stream.below(link.disorder_us + 1))
+        return (arrival,)
+
+    def _unusual_arrival(self, now: Micros, link: DirectedLink, size_bytes: int) -> Micros:
+        """The arrival of the first copy, or NEVER."""
         if self._uplink_bps is not None:
             # The uplink sends one message at a time, including those that are lost later.
             now = max(now, self._sent_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
             self._sent_at[link.sender] = now
         stream = self._stream
         if not link.is_open or (link.loss and self._is_lost(now, link)):
-            return (NEVER,)
+            return NEVER
         start = now
         if link.bandwidth_bps is not None:
             # The link transmits one message at a time.
@@ -327,7 +313,7 @@ class Network:
         if self._delay_model is not None:
             delay_us = self._modelled(Transmission(now, link.sender, link.receiver, size_bytes, mean, link.spread_us))
             if delay_us is None:
-                return (NEVER,)
+                return NEVER
             arrival = start + delay_us
         elif link.offsets_us:
             arrival = start + max(1, mean + stream.choose(link.offsets_us))
@@ -340,9 +326,7 @@ class Network:
             arrival = max(arrival, link.held_until)
         if link.reorder and stream.one32() < link.reorder:
             arrival += stream.below(link.disorder_us + 1)
-        if link.duplicate and stream.one32() < link.duplicate:
-            return (arrival, arrival + 1 + stream.below(link.disorder_us + 1))
-        return (arrival,)
+        return arrival
 
     def _modelled(self, message: Transmission) -> Micros | None:
         """The delay that the plugin gives this message; None if it is lost. Raises PluginError."""
@@ -355,7 +339,7 @@ class Network:
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
         """Draw whether this copy of a message is corrupted. Call it once per copy that arrives."""
-        link = self._links[sender, receiver]
+        link = self.links[sender, receiver]
         if not link.garble or self._stream.one32() >= link.garble:
             return False
         link.garbled += 1

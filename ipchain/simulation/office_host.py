@@ -309,50 +309,29 @@ class OfficeHost:
             if effects:
                 self.carry_out(now, effects)
 
-    def _broadcast(self, now: Micros, message: Message) -> None:
-        size = size_bytes(message)
-        sender = self.office_id
-        arrivals = self._network.broadcast(now, sender, size)
-        if arrivals is not None:
-            self._trace.record_message(now, Sent(sender, type(message).__name__, size, self.peer_ids, arrivals))
-            if self.sent is not None:
-                self.sent(now, self, self.peer_ids, arrivals)
-            self._scheduler.put_all(arrivals, self._peers, sender, message)
-            return
-        receivers, arrivals = self._network.copies(now, sender, self.peer_ids, size)
-        self._deliver(now, message, receivers, arrivals, size)
-
     def _send(self, now: Micros, to: OfficeId, message: Message) -> None:
-        size = size_bytes(message)
-        sender = self.office_id
-        arrival = self._network.send(now, sender, to)
-        if not isinstance(arrival, int):
-            arrivals = arrival or self._network.arrivals(now, self._network.link(sender, to), size)
-            self._deliver(now, message, (to,) * len(arrivals), list(arrivals), size)
-            return
-        self._trace.record_message(now, Sent(sender, type(message).__name__, size, (to,), [arrival]))
+        sender, size, network = self.office_id, size_bytes(message), self._network
+        arrivals = network.arrivals(now, network.links[sender, to], size)
+        receivers = (to,) * len(arrivals)
+        self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, [*arrivals]))
         if self.sent is not None:
-            self.sent(now, self, (to,), (arrival,))
-        if arrival != NEVER:
-            self._scheduler.put(arrival, self._receivers[to], sender, message)
+            self.sent(now, self, receivers, arrivals)
+        for arrival in arrivals:
+            if arrival != NEVER and (self._garbles is None or not self._garbles(arrival, sender, to, message)):
+                self._scheduler.put(arrival, self._receivers[to], sender, message)
 
-    def _deliver(
-        self,
-        now: Micros,
-        message: Message,
-        receivers: tuple[OfficeId, ...],
-        arrivals: list[Micros],
-        size: int,
-    ) -> None:
-        sender, garbles = self.office_id, self._garbles
+    def _broadcast(self, now: Micros, message: Message) -> None:
+        sender, size, garbles = self.office_id, size_bytes(message), self._garbles
+        receivers, arrivals = self.peer_ids, self._network.broadcast(now, sender, size)
+        if arrivals is None:
+            receivers, arrivals = self._network.copies(now, sender, receivers, size)
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, arrivals))
         if self.sent is not None:
             self.sent(now, self, receivers, arrivals)
         if receivers is self.peer_ids and garbles is None and NEVER not in arrivals:
             self._scheduler.put_all(arrivals, self._peers, sender, message)
             return
-        for place, arrival in enumerate(arrivals):
-            receiver = receivers[place]
+        for receiver, arrival in zip(receivers, arrivals, strict=True):
             if arrival != NEVER and (garbles is None or not garbles(arrival, sender, receiver, message)):
                 self._scheduler.put(arrival, self._receivers[receiver], sender, message)
 

@@ -32,7 +32,7 @@ def test_each_direction_has_the_delays_and_the_loss_of_its_rows(measured):
         drawn = Counter(network.copies(0, sender, [receiver], 0)[1][0] for _ in range(2000))
         return {delay_us: count / 2000 for delay_us, count in drawn.items()}
 
-    assert network.send(0, "QM", "QN") is None, "the fast path knows no samples"
+    assert network.broadcast(0, "QM", 0) is None, "the fast path knows no samples"
     for pair in (("QM", "QN"), ("QN", "QM")):
         assert shares(*pair) == pytest.approx({10_000: 0.5, 200_000: 0.25, NEVER: 0.25}, abs=0.04)
     assert (shares("QM", "QO"), shares("QO", "QM"), shares("QO", "QN")) == ({30_000: 1}, {40_000: 1}, {5_000: 1})

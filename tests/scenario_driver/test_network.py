@@ -48,14 +48,10 @@ def test_delays_have_the_stated_mean_and_spread(shape, mean, deviation):
 @pytest.mark.parametrize("loss", [1, out_of_whole(Fraction(1, 10))])
 def test_a_broadcast_on_lossy_links_draws_what_single_messages_draw(shape, loss):
     together, singly = (network(shape, loss=loss, spread_us=20_000) for _ in range(2))
-    fast = 0
     for _ in range(2_000):
-        arrivals = together.broadcast(0, EM, 100)
-        fast += arrivals is not None
         wanted = [arrival for to in (RU, AU) for arrival in singly.arrivals(0, singly.link(EM, to), 100)]
 
-        assert (arrivals or together.copies(0, EM, (RU, AU), 100)[1]) == wanted
-    assert 1_500 < fast < 2_000
+        assert together.broadcast(0, EM, 100) == wanted
 
 
 def test_broadcast_and_single_messages_draw_from_the_same_shape():

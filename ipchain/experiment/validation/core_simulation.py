@@ -173,7 +173,9 @@ class CoreWorld:
             self._copy(now, machine, effect, self._others[machine.place])
             return
         self._watch(now, machine.place, effect, arrivals)
-        self.scheduler.put_all(arrivals, self._other_doors[machine.place], machine.office, effect.message)
+        for arrival, door in zip(arrivals, self._other_doors[machine.place], strict=True):
+            if arrival != NEVER:
+                self.scheduler.put(arrival, door, machine.office, effect.message)
 
     def _copy(self, now: Micros, machine: Machine, effect: Broadcast | Send, to: tuple[OfficeId, ...]) -> None:
         """One copy after the other, where lines may lose or repeat them."""
