@@ -43,8 +43,9 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.governance.motions import KIND_OF
 from ipchain.identity.keys import Verifier
+from ipchain.metrics.metric import Folds
 from ipchain.metrics.plugin_metric import metric_from
-from ipchain.metrics.table import GAUGES
+from ipchain.metrics.table import gauge
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.display_names import Names
 from ipchain.scenario.expectations import (
@@ -78,7 +79,7 @@ from ipchain.scenario.requirements import requirement
 from ipchain.scenario.steps import Propose, Query, Verify
 from ipchain.scenario.times import latest_start
 from ipchain.trace import Event, Listeners, QuorumReached, Sent, Watcher
-from ipchain.trace.journal import show_in_turn
+from ipchain.trace.journal import one_by_one
 from ipchain.trace.lateness import Lateness
 from ipchain.trace.packed_messages import PackedMessages
 
@@ -188,19 +189,17 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
 """The guarantees by name, in the order of reports."""
 
 
-def checkers_for(scenario: Scenario, verifier: Verifier) -> tuple[Checker, ...]:
+def checkers_for(scenario: Scenario, verifier: Verifier, folds: Folds | None = None) -> tuple[Checker, ...]:
     """One checker per expectation in file order, then the remaining built-in guarantees.
 
     A guarantee that the file names for the whole run is judged once, with the author's wording. `verifier` has the
-    offices' keys.
+    offices' keys. With `folds`, limits take their figures from them, so show them the run before any verdict.
     """
     names = Names(
         {office.code: office.name for office in scenario.offices}, {party.id: party.name for party in scenario.parties}
     )
-    written = tuple(
-        _checker(replace(one, required=one.say or one.required or requirement(one, names)), scenario, verifier, names)
-        for one in scenario.expect
-    )
+    worded = (replace(one, required=one.say or one.required or requirement(one, names)) for one in scenario.expect)
+    written = tuple(_checker(one, scenario, verifier, names, folds) for one in worded)
     named = {
         expectation.check.guarantee
         for expectation in scenario.expect
@@ -246,24 +245,20 @@ def overall(verdicts: Iterable[Verdict], *, strict: bool = False) -> Finding:
     return Finding.HOLDS
 
 
-def show_events(checkers: Sequence[Checker], records: Iterable[Record]) -> None:
-    """Show a finished run to checkers that did not watch it, messages included. It takes half the time of watching."""
-    readers = [{kind: handler_of(checker, kind) for kind in checker.watches} for checker in checkers]
-    show_in_turn(records, [{**one, PackedMessages: one[Sent]} if Sent in one else one for one in readers])
+def show_events(checkers: Sequence[Checker], records: Iterable[Record], folds: Folds | None = None) -> None:
+    """Show a finished run to checkers that did not watch it, and to their folds. It takes half the time of watching."""
+    handlers = [{kind: handler_of(checker, kind) for kind in checker.watches} for checker in checkers]
+    readers = [one_by_one({**one, PackedMessages: one[Sent]} if Sent in one else one) for one in handlers]
+    (folds or Folds()).show(records, *readers)
 
 
-def show_messages(checkers: Sequence[Checker], records: Iterable[Record]) -> None:
-    """Show the messages of a finished run to the checkers that watch them, for figures about traffic.
+def show_messages(checkers: Sequence[Checker], records: Iterable[Record], folds: Folds | None = None) -> None:
+    """Show checkers that watched a run what they missed: its messages. Their folds get the whole run.
 
     A trace does not call its watchers for messages; a run that did not keep them leaves such figures untested.
     """
     wanted = [handler_of(checker, Sent) for checker in checkers if Sent in checker.watches]
-    if not wanted:
-        return
-    for now, event in records:
-        if type(event) is Sent or type(event) is PackedMessages:
-            for observe in wanted:
-                observe(now, event)
+    (folds or Folds()).show(records, *(one_by_one({Sent: one, PackedMessages: one}) for one in wanted))
 
 
 def _guarantee(name: str, scenario: Scenario, verifier: Verifier) -> Guarantee:
@@ -286,7 +281,9 @@ def _forged(scenario: Scenario) -> frozenset[str]:
     return frozenset(step.id for step in scenario.steps if step.by_thief)
 
 
-def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, names: Names) -> Checker:
+def _checker(
+    expectation: Expectation, scenario: Scenario, verifier: Verifier, names: Names, folds: Folds | None
+) -> Checker:
     match expectation.check:
         case Always(guarantee) if guarantee == AGREE_AFTER_FAULTS and expectation.within_us is not None:
             agreement = RegistersAgreeAfterFaults(expectation.within_us, backlog_entry_us(scenario), _forged(scenario))
@@ -302,7 +299,7 @@ def _checker(expectation: Expectation, scenario: Scenario, verifier: Verifier, n
         case Limit(metric=metric) if (plugin := scenario.plugin(metric)) and plugin.kind == "metric":
             return LimitChecker(expectation, metric_from(plugin))
         case Limit(metric=metric):
-            return LimitChecker(expectation, GAUGES[metric]())
+            return LimitChecker(expectation, gauge(metric, folds))
         case Power():
             return PowerChecker(expectation, scenario)
         case Decision():

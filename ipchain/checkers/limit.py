@@ -32,7 +32,9 @@ class LimitChecker:
         self._timeline = Timeline()
         self._gauge = gauge
         self.watches: tuple[type[Event], ...] = tuple(dict.fromkeys((*self._gauge.watches, *Timeline.watches)))
-        self.handlers: Handlers = {kind: one for kind, one in gauge.handlers.items() if kind not in Timeline.watches}
+        self.handlers: Handlers = {
+            kind: self.observe if kind in gauge.handlers else self._timeline.observe for kind in Timeline.watches
+        } | {kind: one for kind, one in gauge.handlers.items() if kind not in Timeline.watches}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Pass the event to the gauge."""

@@ -20,7 +20,7 @@ from ipchain.experiment.stalls import has_stalled
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics.decisions import BY_KIND
 from ipchain.metrics.packets import LINK_DEFINITIONS, gauge_of, measure_links
-from ipchain.metrics.table import DEFINITIONS, GAUGES, measure
+from ipchain.metrics.table import DEFINITIONS, gauge, measure
 from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, settling_of
 from ipchain.names import Micros
 from ipchain.scenario.comparison import Cell, Choice, Compared
@@ -30,6 +30,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
 from ipchain.scenario_driver.gc_pause import collect_if_grown, gc_afterwards
 from ipchain.sentences.sentence import packed
+from ipchain.trace.journal import one_by_one
 from ipchain.version import code_sha256
 
 KNOWN_CELLS: Final = 64
@@ -87,7 +88,7 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
         replace(scenario, seed=task.seed),
         signatures=task.signatures,
         progress=progress,
-        measured=False,  # the warm-up is known only afterwards
+        measured="later",  # the warm-up is known only afterwards
         transport=task.transport,
         speed=task.speed,
     )
@@ -99,7 +100,7 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
 
 def kept(result: Result, task: Task) -> FinishedRun:
     """The record of a run. A live run that fell behind real time has no figures."""
-    settlings = (settling_of(one.scenario, one.trace) for one in result.parts.values() or (result,))
+    settlings = (settling_of(one.scenario, one.trace, one.folds) for one in result.parts.values() or (result,))
     settling = NOTHING_TO_SETTLE
     if task.find_warm_up:
         settling = max(settlings, key=lambda one: (not one.settled, one.warm_up_us))
@@ -157,7 +158,9 @@ def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) ->
     """
     scenario = replace(result.scenario, warm_up_us=warm_up_us)
     records = result.trace.compact
-    measurements = measure_links(scenario, records) if result.parts else measure(scenario, records, in_detail=False)
+    measurements = (
+        measure_links(scenario, records) if result.parts else measure(scenario, records, result.folds, in_detail=False)
+    )
     found = {f"{one.name}.{stat}": value for one in measurements for stat, value in one.stats.items()}
     for one in measurements:
         if one.name in BY_KIND:
@@ -170,11 +173,10 @@ def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) ->
         own = LINK_DEFINITIONS if result.parts else DEFINITIONS
         if figure.metric not in own or figure.stat in own[figure.metric].stats:
             continue
-        gauge = gauge_of(figure.metric) if result.parts else GAUGES[figure.metric]()
-        for now, event in records:
-            gauge.observe(now, event)
+        metric = gauge_of(figure.metric) if result.parts else gauge(figure.metric, result.folds)
+        result.folds.show(records, one_by_one(metric.handlers))
         end = result.ended_at_us
-        value, _ = gauge.figure(figure.stat, ((warm_up_us, end + 1),), end=end)
+        value, _ = metric.figure(figure.stat, ((warm_up_us, end + 1),), end=end)
         if value is not None:
             found[figure.name] = value
     return dict(sorted(found.items()))

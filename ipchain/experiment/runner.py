@@ -8,6 +8,7 @@ A run that is interrupted, over its budget or too late keeps its findings; check
 """
 
 import time
+from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
@@ -33,9 +34,9 @@ from ipchain.experiment.transports import (
     world_for,
 )
 from ipchain.identity.keys import Verifier
-from ipchain.metrics.metric import Measurement
+from ipchain.metrics.metric import Folds, Measurement
 from ipchain.metrics.packets import measure_links
-from ipchain.metrics.table import measure
+from ipchain.metrics.table import every_fold, measure
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.plugins.mistakes import watching_random
@@ -78,6 +79,8 @@ class Result:
 
     With several ledgers, `parts` has the result of each. `trace` and `measurements` are then about what happens between
     them, `ledgers` is empty, and `verdicts` and `digest` cover everything.
+
+    `folds` holds what limits and metrics have read of the trace, until the run is measured.
     """
 
     scenario: Scenario
@@ -93,6 +96,7 @@ class Result:
     ledgers: Mapping[OfficeId, tuple[BlockRecord, ...]]
     live: LiveRun | None = None
     parts: Mapping[str, "Result"] = field(default_factory=dict)
+    folds: Folds = field(default_factory=Folds, compare=False)
 
     @property
     def seed(self) -> int:
@@ -127,15 +131,15 @@ def run(
     progress: Callable[[Progress], None] | None = None,
     wall_time_us: Micros | None = None,
     keep_messages: bool = True,
-    measured: bool = True,
+    measured: bool | Literal["later"] = True,
     transport: Transport = "simulated",
     speed: Speed = Fraction(1),
 ) -> Result:
     """Run the scenario (a value, a shipped name or a path) and judge it. Blocks; also works in a notebook.
 
     `strict` treats `should` as `must`. `wall_time_us` limits the real time; None means the scenario's budget.
-    `progress` is called about 200 times. `measured=False` skips the metrics. A live `transport` runs at `speed` times
-    real time, or as fast as possible (`max`).
+    `progress` is called about 200 times. `measured=False` skips the metrics; "later" fills `Result.folds` for a caller
+    that measures. A live `transport` runs at `speed` times real time, or as fast as possible (`max`).
 
     Raises ScenarioError before the run starts, and InvariantViolation for a bug in ipchain.
     """
@@ -161,17 +165,18 @@ def run(
                 world.run(_looking(counter, progress, most_us, lambda: world.lateness, pace))
         return None if world.lateness is None else LiveRun(transport, speed, world.lateness)
 
+    make_folds = every_fold if measured else Folds
     if played.ledgers:
         make = partial(
             ecosystem_for, transport, played, signatures=signatures, keep_messages=keep_messages, speed=speed
         )
-        result = _run_ledgers(played, make, play, signatures, counter, strict=strict)
+        result = _run_ledgers(played, make, play, signatures, counter, make_folds=make_folds, strict=strict)
     else:
         make_one = partial(
             world_for, transport, played, signatures=signatures, keep_messages=keep_messages, speed=speed
         )
-        result = _run_ledger(played, make_one, play, signatures, counter, strict=strict)
-    if not measured:
+        result = _run_ledger(played, make_one, play, signatures, counter, make_folds=make_folds, strict=strict)
+    if not measured or measured == "later":
         return result
     collect_if_grown()  # the checkers, and the offices of several ledgers, are done
     return _measured(result)
@@ -197,13 +202,15 @@ def _run_ledger(
     signatures: Signatures,
     counter: "_Counter",
     *,
+    make_folds: Callable[[], Folds],
     strict: bool,
 ) -> Result:
     """Run a scenario with one ledger, then judge its trace. The checks of plugins see events as they happen."""
     checkers: list[Checker] = []
+    folds = make_folds()
 
     def watchers(verifier: Verifier) -> tuple[Listeners, ...]:
-        checkers.extend(checkers_for(played, verifier))
+        checkers.extend(checkers_for(played, verifier, folds))
         return (watcher(checkers if played.plugins else ()), counter.listeners)
 
     world = make(watchers=watchers)
@@ -213,16 +220,17 @@ def _run_ledger(
     del world
     collect_if_grown()  # in a long run, the checkers then take the memory that the offices had
     with gc_paused():
-        (show_messages if played.plugins else show_events)(checkers, outcome.trace.compact)
-    return _judged(played, outcome, checkers, signatures, live, strict=strict)
+        (show_messages if played.plugins else show_events)(checkers, outcome.trace.compact, folds)
+    return _judged(played, outcome, checkers, signatures, live, folds=folds, strict=strict)
 
 
 @gc_paused()
 def _measured(result: Result) -> Result:
     """The result with its metrics, and with those of each of its ledgers."""
     parts = {name: _measured(part) for name, part in result.parts.items()}
-    measurements = (measure_links if parts else measure)(result.scenario, result.trace.compact)
-    return replace(result, measurements=measurements, parts=parts)
+    scenario, records = result.scenario, result.trace.compact
+    measurements = measure_links(scenario, records) if parts else measure(scenario, records, result.folds)
+    return replace(result, measurements=measurements, parts=parts, folds=Folds())
 
 
 def _judged(
@@ -232,6 +240,7 @@ def _judged(
     signatures: Signatures,
     live: LiveRun | None,
     *,
+    folds: Folds,
     strict: bool,
 ) -> Result:
     """The result of one ledger whose checkers have seen its whole run."""
@@ -255,6 +264,7 @@ def _judged(
         ended_at_us=ended_at_us,
         ledgers=outcome.ledgers,
         live=live,
+        folds=folds,
     )
 
 
@@ -265,13 +275,15 @@ def _run_ledgers(
     signatures: Signatures,
     counter: "_Counter",
     *,
+    make_folds: Callable[[], Folds],
     strict: bool,
 ) -> Result:
     """Run a scenario with several ledgers. Each is judged as if it stood alone, and then all together."""
     checkers: dict[str, tuple[Checker, ...]] = {}
+    folds: dict[str, Folds] = defaultdict(make_folds)
 
     def watchers(part: Scenario, verifier: Verifier) -> tuple[Listeners, ...]:
-        checkers[part.ledger] = checkers_for(part, verifier)
+        checkers[part.ledger] = checkers_for(part, verifier, folds[part.ledger])
         return (watcher(checkers[part.ledger]), counter.listeners)
 
     ecosystem = make(watchers=watchers)
@@ -280,10 +292,19 @@ def _run_ledgers(
     for world in ecosystem.worlds.values():
         world.trace.store = SpillFile().store
     live = play(ecosystem)
-    for name, world in ecosystem.worlds.items():
-        show_messages(checkers[name], world.trace.compact)
+    with gc_paused():
+        for name, world in ecosystem.worlds.items():
+            show_messages(checkers[name], world.trace.compact, folds[name])
     parts = {
-        name: _judged(ecosystem.parts[name], _Outcome.of(world), checkers[name], signatures, live, strict=strict)
+        name: _judged(
+            ecosystem.parts[name],
+            _Outcome.of(world),
+            checkers[name],
+            signatures,
+            live,
+            folds=folds[name],
+            strict=strict,
+        )
         for name, world in ecosystem.worlds.items()
     }
     ended_at_us, ended = _end_of(ecosystem.trace)

@@ -4,13 +4,14 @@ A decision is a block with entries. Its proposal is the block's ledger time, whi
 blocks that are committed after a clock was set wrong or an office began to lie give no times.
 """
 
+from collections.abc import Sequence
 from fractions import Fraction
 from typing import Final
 
 from msgspec import Struct
 
 from ipchain.metrics.entries import Traffic, count_inside
-from ipchain.metrics.metric import Cut, Figure, Sample, chosen, of_samples
+from ipchain.metrics.metric import BulkFold, Cut, Figure, Sample, chosen, of_samples
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, FaultBegan, RunStarted
 
@@ -25,7 +26,7 @@ class _Decision(Struct):
     waiting: set[OfficeId]
 
 
-class Decisions:
+class Decisions(BulkFold):
     """When each block with entries was proposed, first committed, and committed by the last office."""
 
     __slots__ = ("_blocks", "_has_true_times", "_offices", "to_first", "to_last")
@@ -39,15 +40,16 @@ class Decisions:
         self.to_first: list[Sample] = []
         self.to_last: list[Sample] = []
 
-    def observe(self, now: Micros, event: Event) -> None:
-        """Note a commit, the offices, or a fault that makes ledger times false."""
-        if type(event) is BlockCommitted:
-            if event.entries:
-                self._committed(now, event)
-        elif type(event) is RunStarted:
-            self._offices = event.offices
-        elif type(event) is FaultBegan and event.kind in _FALSE_TIMES:
-            self._has_true_times = False
+    def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
+        """Note commits, the offices, and faults that make ledger times false."""
+        for now, event in records:
+            if type(event) is BlockCommitted:
+                if event.entries:
+                    self._committed(now, event)
+            elif type(event) is RunStarted:
+                self._offices = event.offices
+            elif type(event) is FaultBegan and event.kind in _FALSE_TIMES:
+                self._has_true_times = False
 
     def _committed(self, now: Micros, event: BlockCommitted) -> None:
         if event.block not in self._blocks:
@@ -74,7 +76,7 @@ def proposal_to_last_commit(decisions: Decisions, stat: str, cut: Cut) -> Figure
     return of_samples(stat, chosen(decisions.to_last, cut))
 
 
-class FirstCommits:
+class FirstCommits(BulkFold):
     """When each block with entries was first committed."""
 
     __slots__ = ("_height", "at")
@@ -84,11 +86,12 @@ class FirstCommits:
         self.at: list[Micros] = []
         self._height = 0
 
-    def observe(self, now: Micros, event: Event) -> None:
-        """Note the first commit of a height."""
-        if type(event) is BlockCommitted and event.height > self._height:
-            self._height = event.height
-            self.at += [now] * bool(event.entries)
+    def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
+        """Note the first commit of each height."""
+        for now, event in records:
+            if type(event) is BlockCommitted and event.height > self._height:
+                self._height = event.height
+                self.at += [now] * bool(event.entries)
 
 
 def per_decision(traffic: Traffic, commits: FirstCommits, cut: Cut, *, in_bytes: bool) -> Figure:

@@ -8,19 +8,23 @@ Not here: how long single requests took (`requests`).
 
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from fractions import Fraction
-from operator import sub
+from operator import itemgetter, sub
 from typing import Final
 
-from ipchain.metrics.metric import Cut, Figure, Weighted, Window, length, overlap, statistic
+from msgspec import Struct
+
+from ipchain.metrics.metric import BulkFold, Cut, Figure, Weighted, Window, length, overlap, statistic
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, Sent
 from ipchain.trace.packed_messages import PackedMessages
 
+_MOMENT: Final = itemgetter(0)
 
-class Entries:
+
+class Entries(BulkFold):
     """When entries became final, at each office and anywhere; and when each office was up."""
 
     __slots__ = ("_counted", "_heights", "_lags", "_up_since", "anywhere", "at", "up")
@@ -37,26 +41,26 @@ class Entries:
         self.at: dict[OfficeId, list[Micros]] = {}
         self.up: dict[OfficeId, list[Window]] = {}
 
-    def observe(self, now: Micros, event: Event) -> None:
-        """Note an executed entry, or the start or stop of an office."""
-        if self._lags:
-            self._lags.clear()
-        if type(event) is EntryExecuted:
-            if event.outcome in TAKES_EFFECT:
-                self.at.setdefault(event.office, []).append(now)
-                if event.entry not in self._counted:
-                    self._counted.add(event.entry)
-                    self.anywhere.append(now)
-                    self._heights.append(event.height)
-        elif type(event) is OfficeStarted:
-            self._up_since.setdefault(event.office, now)
-            own = self.at.setdefault(event.office, [])
-            # Count the entries that it had stored but not reported before its crash.
-            own += [now] * (bisect_right(self._heights, event.height) - len(own))
-        elif isinstance(event, OfficeStopped | OfficeHalted):
-            since = self._up_since.pop(event.office, None)
-            if since is not None:
-                self.up.setdefault(event.office, []).append((since, now))
+    def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
+        """Note executed entries, and the starts and stops of offices."""
+        self._lags.clear()
+        for now, event in records:
+            if type(event) is EntryExecuted:
+                if event.outcome in TAKES_EFFECT:
+                    self.at.setdefault(event.office, []).append(now)
+                    if event.entry not in self._counted:
+                        self._counted.add(event.entry)
+                        self.anywhere.append(now)
+                        self._heights.append(event.height)
+            elif type(event) is OfficeStarted:
+                self._up_since.setdefault(event.office, now)
+                own = self.at.setdefault(event.office, [])
+                # Count the entries that it had stored but not reported before its crash.
+                own += [now] * (bisect_right(self._heights, event.height) - len(own))
+            elif isinstance(event, OfficeStopped | OfficeHalted):
+                since = self._up_since.pop(event.office, None)
+                if since is not None:
+                    self.up.setdefault(event.office, []).append((since, now))
 
     def moments(self, office: OfficeId | None) -> list[Micros]:
         """When entries became final at the office, or anywhere for the first time; in order."""
@@ -160,37 +164,43 @@ def count_inside(moments: Sequence[Micros], windows: Sequence[Window]) -> list[i
     return [bisect_left(moments, last) - bisect_left(moments, first) for first, last in windows]
 
 
-class Traffic:
+class _Part(Struct, frozen=True):
+    """Messages that were read together, with their totals, like `PackedMessages`."""
+
+    first_us: Micros
+    last_us: Micros
+    by_kind: Sequence[tuple[str, int, int]]
+    unpack: Callable[[], Sequence[tuple[Micros, Event]]]
+
+
+class Traffic(BulkFold):
     """The messages sent. They may be observed after all other events.
 
     A message counts once per receiver, even if it is lost. Its size is that of its canonical encoding, without
     transport headers.
     """
 
-    __slots__ = ("_at", "_packed", "_sent", "_totals")
+    __slots__ = ("_parts", "_totals")
     watches: Final[tuple[type[Event], ...]] = (Sent, PackedMessages)
 
     def __init__(self) -> None:
-        self._at: list[Micros] = []
-        self._sent: list[Sent] = []
-        self._packed: list[PackedMessages] = []
+        self._parts: list[_Part | PackedMessages] = []
         self._totals: dict[Window, list[tuple[str, int, int]]] = {}
         """Cached since the last event."""
 
-    def observe(self, now: Micros, event: Event) -> None:
-        """Note messages."""
-        if self._totals:
-            self._totals.clear()
-        if type(event) is Sent:
-            self._at.append(now)
-            self._sent.append(event)
-        elif type(event) is PackedMessages:
-            self._packed.append(event)
+    def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
+        """Add up messages once, so that a window costs only the parts at its edges."""
+        self._totals.clear()
+        sent = [record for record in records if type(record[1]) is Sent]
+        if sent:
+            self._parts.append(_Part(sent[0][0], sent[-1][0], _by_kind(sent), sent.copy))
+        if len(sent) < len(records):
+            self._parts += [event for _, event in records if type(event) is PackedMessages]
 
     def per(self, moments: Sequence[Micros], cut: Cut, *, in_bytes: bool) -> Figure:
         """Messages or bytes for each of the moments inside the windows. None if the run sent or kept no message."""
         count = sum(count_inside(moments, cut.windows))
-        if not count or not (self._sent or self._packed):
+        if not count or not self._parts:
             return None, 0
         return Fraction(self.sent_by_kind(cut.windows, in_bytes=in_bytes).total(), count), count
 
@@ -207,19 +217,25 @@ class Traffic:
     def _inside(self, first: Micros, last: Micros) -> list[tuple[str, int, int]]:
         """Rows of kind, copies and bytes. Only parts that cross the edge of the window are unpacked."""
         rows: list[tuple[str, int, int]] = []
-        sent = self._sent[bisect_left(self._at, first) : bisect_left(self._at, last)]
-        for part in self._packed:
+        for part in self._parts:
             if first <= part.first_us and part.last_us < last:
                 rows += part.by_kind
             elif first <= part.last_us and part.first_us < last:
-                sent += [event for now, event in part.unpack() if type(event) is Sent and first <= now < last]
-        copies: dict[str, int] = defaultdict(int)
-        sizes: dict[str, int] = defaultdict(int)
-        for event in sent:
+                edge = part.unpack()
+                rows += _by_kind(edge[bisect_left(edge, first, key=_MOMENT) : bisect_left(edge, last, key=_MOMENT)])
+        return rows
+
+
+def _by_kind(records: Iterable[tuple[Micros, Event]]) -> list[tuple[str, int, int]]:
+    """Rows of kind, copies and bytes of the messages sent."""
+    copies: dict[str, int] = defaultdict(int)
+    sizes: dict[str, int] = defaultdict(int)
+    for _, event in records:
+        if type(event) is Sent:
             kind, count = event.kind, len(event.receivers)
             copies[kind] += count
             sizes[kind] += count * event.size_bytes
-        return rows + [(kind, count, sizes[kind]) for kind, count in copies.items()]
+    return [(kind, count, sizes[kind]) for kind, count in copies.items()]
 
 
 def per_final(traffic: Traffic, entries: Entries, cut: Cut, *, in_bytes: bool) -> Figure:

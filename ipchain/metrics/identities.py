@@ -148,7 +148,7 @@ class Identities:
 
     def gauge(self, metric: str) -> MetricFold:
         """The metric for the checker of a limit."""
-        return MetricFold(self, lambda stat, cut: self.figure(metric, stat, cut))
+        return MetricFold(lambda stat, cut: self.figure(metric, stat, cut), self)
 
 
 _SOURCE: Final = "docs/common-identity.md"

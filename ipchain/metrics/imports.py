@@ -1,12 +1,13 @@
 """The import of existing rights: how long each office took, and how many records were left out."""
 
+from collections.abc import Sequence
 from fractions import Fraction
 from typing import Final
 
 from msgspec import Struct, field
 
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.metrics.metric import Cut, Figure, of_samples
+from ipchain.metrics.metric import BulkFold, Cut, Figure, of_samples
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, ImportBegan, OfficeStarted
@@ -36,7 +37,7 @@ class OfficeImport(Struct):
         return None if self.done is None or self.refused else self.done - self.began
 
 
-class Imports:
+class Imports(BulkFold):
     """Follows the import of each office."""
 
     __slots__ = ("by_office",)
@@ -45,19 +46,22 @@ class Imports:
     def __init__(self) -> None:
         self.by_office: dict[OfficeId, OfficeImport] = {}
 
-    def observe(self, now: Micros, event: Event) -> None:
-        """An import begins, or an office executes one of its entries."""
-        if type(event) is ImportBegan:
-            records = event.unreadable + sum(size for _, size in event.entries)
-            self.by_office[event.office] = OfficeImport(
-                event.office, now, records, event.unreadable, dict(event.entries)
-            )
-            return
-        if type(event) is EntryExecuted:
-            if event.verb != IMPORT or event.reason in KEY_FAULTS or event.signer not in self.by_office:
-                return
-            _count(self.by_office[event.signer], event)
-        assert isinstance(event, EntryExecuted | OfficeStarted)
+    def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
+        """Imports begin, and offices execute their entries."""
+        for now, event in records:
+            if type(event) is EntryExecuted:
+                if event.verb == IMPORT and event.reason not in KEY_FAULTS and event.signer in self.by_office:
+                    _count(self.by_office[event.signer], event)
+                    self._note_end(now, event)
+            elif type(event) is OfficeStarted:
+                self._note_end(now, event)
+            elif type(event) is ImportBegan:
+                total = event.unreadable + sum(size for _, size in event.entries)
+                self.by_office[event.office] = OfficeImport(
+                    event.office, now, total, event.unreadable, dict(event.entries)
+                )
+
+    def _note_end(self, now: Micros, event: EntryExecuted | OfficeStarted) -> None:
         one = self.by_office.get(event.office)
         if one is not None and one.done is None and not one.waiting and event.height >= one.height:
             one.done = now

@@ -1,22 +1,24 @@
 """The parts of a metric: folds, rules, statistics and time windows.
 
 A fold collects events in constant time each. A rule is a pure function from a fold, a statistic and a part of the run
-to a figure. Rules share folds, so one pass over the trace serves all metrics. Values are integers and exact fractions,
+to a figure. Rules share folds, so one pass serves all metrics and limits. Values are integers and exact fractions,
 so equal traces give equal figures on every machine. `table` lists the metrics.
 """
 
+from abc import ABC, abstractmethod
 from bisect import bisect_left
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
 from itertools import accumulate, starmap
 from operator import itemgetter, mul
-from typing import Final, Protocol
+from typing import Final, Protocol, TypeVar
 
 from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event
+from ipchain.trace.journal import Reader, one_by_one, show_in_turn
 
 Window = tuple[Micros, Micros]
 """Half-open part of a run: from, until."""
@@ -160,17 +162,68 @@ class Fold(Protocol):
         ...
 
 
-class MetricFold:
-    """One metric: a rule and its folds, which watch different kinds of event.
+class BulkFold(ABC):
+    """A fold of frequent events. It reads many in one call."""
 
-    A shared fold gets its events from `Folds`, not through `observe`.
+    __slots__ = ()
+
+    @abstractmethod
+    def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
+        """Process the next records of the kinds that it watches."""
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Process one event."""
+        self.read(((now, event),))
+
+
+def reader_of(fold: Fold) -> Reader:
+    """How the fold reads a finished run."""
+    if isinstance(fold, BulkFold):
+        return fold.watches, fold.read
+    return one_by_one(dict.fromkeys(fold.watches, fold.observe))
+
+
+Folded = TypeVar("Folded", bound=Fold)
+
+
+class Folds:
+    """The folds of one run, one of each kind. A fold is made when it is first asked for, and is empty until `show`."""
+
+    __slots__ = ("_by_kind", "_empty")
+
+    def __init__(self) -> None:
+        self._by_kind: dict[type[Fold], Fold] = {}
+        self._empty: list[Fold] = []
+
+    def __iter__(self) -> Iterator[Fold]:
+        return iter(self._by_kind.values())
+
+    def of(self, kind: type[Folded]) -> Folded:
+        """The fold of this kind."""
+        held = self._by_kind.get(kind)
+        if isinstance(held, kind):
+            return held
+        fold = self._by_kind[kind] = kind()
+        self._empty.append(fold)
+        return fold
+
+    def show(self, records: Iterable[tuple[Micros, Event]], *more: Reader) -> None:
+        """Show the finished run to the folds that have not read it yet, and in the same pass to `more`."""
+        empty, self._empty = self._empty, []
+        show_in_turn(records, [*more, *map(reader_of, empty)])
+
+
+class MetricFold:
+    """One metric: a rule, and the folds that `observe` feeds. They watch different kinds of event.
+
+    A metric over shared `Folds` has none of its own, and watches nothing.
     """
 
     __slots__ = ("_rule", "handlers", "watches")
 
-    def __init__(self, fold: Fold, rule: Callable[[str, Cut], Figure], *more: Fold) -> None:
+    def __init__(self, rule: Callable[[str, Cut], Figure], *folds: Fold) -> None:
         self._rule = rule
-        self.handlers = {kind: one.observe for one in (fold, *more) for kind in one.watches}
+        self.handlers = {kind: fold.observe for fold in folds for kind in fold.watches}
         self.watches = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:

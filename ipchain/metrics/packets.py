@@ -185,7 +185,7 @@ def figure_of(metric: str, journeys: Iterable[Journey], stat: str, cut: Cut) -> 
 def gauge_of(metric: str) -> MetricFold:
     """The metric with its own fold, for the checker of a limit."""
     journeys = Journeys()
-    return MetricFold(journeys, lambda stat, cut: figure_of(metric, journeys, stat, cut))
+    return MetricFold(lambda stat, cut: figure_of(metric, journeys, stat, cut), journeys)
 
 
 def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> tuple[Measurement, ...]:

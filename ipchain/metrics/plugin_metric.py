@@ -62,7 +62,7 @@ def metric_from(plugin: Plugin, recorded: Recorded | None = None) -> MetricFold:
         ]
         return of_samples(stat, cast("list[int]", inside))
 
-    return MetricFold(fold, rule)
+    return MetricFold(rule, fold)
 
 
 def _samples(plugin: Plugin, events: list[tuple[Micros, Event]]) -> list[tuple[Micros, Fraction]]:

@@ -8,13 +8,13 @@ is left out.
 """
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
 from msgspec import Struct
 
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.metrics.metric import Cut, Figure, Sample, chosen, of_samples
+from ipchain.metrics.metric import BulkFold, Cut, Figure, Sample, chosen, of_samples
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.trace import EntryExecuted, Event, OfficeStarted, Replied, Requested, RunStarted, Trace
 
@@ -43,7 +43,7 @@ class Request(Struct, gc=False):
     everywhere: Micros | None = None
 
 
-class Requests:
+class Requests(BulkFold):
     """Collects the requests of a run."""
 
     __slots__ = ("_all", "_bits", "_by_reference", "_executed", "_heights", "has_replies", "offices", "taken")
@@ -61,33 +61,31 @@ class Requests:
         self.taken: dict[tuple[Rule, Micros], list[Sample]] = {}
         """Samples cached since the last event, because tables ask for many statistics of them."""
 
-    def observe(self, now: Micros, event: Event) -> None:
-        """A request was made, or executed somewhere."""
-        if self.taken:
-            self.taken.clear()
-        if type(event) is EntryExecuted:
-            request = self._by_reference.get((event.signer, event.reference))
-            if request is None or event.outcome == "repeated" or event.reason in KEY_FAULTS:
-                return  # an entry under a key that has ended is signed again
-            if not request.outcome:
-                row = bisect_right(self._heights, event.height)
-                self._heights.insert(row, event.height)
-                self._executed.insert(row, request)
-                request.outcome = event.outcome
-            self._hold(request, event.office, now)
-        elif type(event) is Requested:
-            if event.verb not in ENTERS_NOTHING:
+    def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
+        """Requests were made, or executed somewhere."""
+        self.taken.clear()
+        for now, event in records:
+            if type(event) is EntryExecuted:
+                request = self._by_reference.get((event.signer, event.reference))
+                if request is None or event.outcome == "repeated" or event.reason in KEY_FAULTS:
+                    continue  # an entry under a key that has ended is signed again
+                if not request.outcome:
+                    row = bisect_right(self._heights, event.height)
+                    self._heights.insert(row, event.height)
+                    self._executed.insert(row, request)
+                    request.outcome = event.outcome
+                self._hold(request, event.office, now)
+            elif type(event) is Requested and event.verb not in ENTERS_NOTHING:
                 self._by_reference[event.office, event.request] = Request(
                     event.office, event.verb, event.due, is_step=event.step
                 )
-        elif type(event) is Replied:
-            self._by_reference[event.office, event.request].replied, self.has_replies = now, True
-        elif type(event) is OfficeStarted:
-            if event.again:
+            elif type(event) is Replied:
+                self._by_reference[event.office, event.request].replied, self.has_replies = now, True
+            elif type(event) is OfficeStarted and event.again:
                 self._from_disk(now, event)
-        elif type(event) is RunStarted:
-            self.offices = event.offices
-            self._all = sum(map(self._bit, set(event.offices)))
+            elif type(event) is RunStarted:
+                self.offices = event.offices
+                self._all = sum(map(self._bit, set(event.offices)))
 
     def __iter__(self) -> Iterator[Request]:
         return iter(self._by_reference.values())
@@ -119,8 +117,7 @@ class Requests:
 def requests_of(trace: Trace) -> Requests:
     """The requests of a finished run."""
     requests = Requests()
-    for now, event in trace.only(*Requests.watches):
-        requests.observe(now, event)
+    requests.read(trace.only(*Requests.watches))
     return requests
 
 

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Mapping
 from fractions import Fraction
 from functools import partial
 from types import MappingProxyType
-from typing import Final, TypeVar
+from typing import Final
 
 from msgspec import Struct
 
@@ -33,7 +33,7 @@ from ipchain.metrics.entries import (
 )
 from ipchain.metrics.imports import Imports, catch_up_time, refused_records
 from ipchain.metrics.leadership import Choices, Leadership, leader_changes, time_without_leader
-from ipchain.metrics.metric import Cut, Figure, Fold, Measurement, MetricFold, Window
+from ipchain.metrics.metric import Cut, Figure, Folded, Folds, Measurement, MetricFold, Window, reader_of
 from ipchain.metrics.motions import Motions, deadlock_rate, decision_time, participation
 from ipchain.metrics.plugin_metric import Recorded, metric_from
 from ipchain.metrics.processors import Work, busy_share
@@ -52,22 +52,6 @@ from ipchain.plugins.plugin import Plugin, catalogue
 from ipchain.scenario.metric_words import METRICS
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, FaultBegan, FaultEnded, RunEnded, RunStarted
-from ipchain.trace.journal import show_in_turn
-
-
-class Nothing:
-    """The fold of `evidence_time`, which is defined but not measured."""
-
-    __slots__ = ()
-    watches: Final[tuple[type[Event], ...]] = ()
-
-    def observe(self, now: Micros, event: Event) -> None:
-        """Nothing is watched."""
-
-
-def unseen(_nothing: Nothing, _stat: str, _cut: Cut) -> Figure:
-    """Never a sample."""
-    return None, 0
 
 
 class Definition(Struct, frozen=True):
@@ -201,51 +185,27 @@ DEFINITIONS: Final[Mapping[str, Definition]] = catalogue(
 )
 """The metrics, with what each one counts. Statistics beyond these are computed where they make sense."""
 
-Folded = TypeVar("Folded", bound=Fold)
-
-MakeMetric = Callable[["Folds"], MetricFold]
-"""Builds a metric over folds that other metrics may share."""
+MakeRule = Callable[[Folds], Callable[[str, Cut], Figure]]
+"""Binds the rule of a metric to folds that other metrics may share."""
 
 
-class Folds:
-    """One fold of each kind, made when it is first asked for."""
-
-    __slots__ = ("_by_kind",)
-
-    def __init__(self) -> None:
-        self._by_kind: dict[type[Fold], Fold] = {}
-
-    def of(self, kind: type[Folded]) -> Folded:
-        """The fold of this kind."""
-        held = self._by_kind.get(kind)
-        if isinstance(held, kind):
-            return held
-        fold = kind()
-        self._by_kind[kind] = fold
-        return fold
-
-    def show(self, records: Iterable[tuple[Micros, Event]], *more: Fold) -> None:
-        """Pass every event to the folds, and to `more`, that watch its type."""
-        show_in_turn(records, [dict.fromkeys(fold.watches, fold.observe) for fold in (*self._by_kind.values(), *more)])
+def _by(kind: type[Folded], rule: Callable[[Folded, str, Cut], Figure]) -> MakeRule:
+    return lambda folds: partial(rule, folds.of(kind))
 
 
-def _by(kind: type[Folded], rule: Callable[[Folded, str, Cut], Figure]) -> MakeMetric:
-    def make(folds: Folds) -> MetricFold:
-        fold = folds.of(kind)
-        return MetricFold(fold, lambda stat, cut: rule(fold, stat, cut))
-
-    return make
-
-
-def _traffic_per(kind: type[Folded], rule: Callable[[Traffic, Folded, Cut], Figure]) -> MakeMetric:
-    def make(folds: Folds) -> MetricFold:
+def _traffic_per(kind: type[Folded], rule: Callable[[Traffic, Folded, Cut], Figure]) -> MakeRule:
+    def make(folds: Folds) -> Callable[[str, Cut], Figure]:
         traffic, fold = folds.of(Traffic), folds.of(kind)
-        return MetricFold(fold, lambda _stat, cut: rule(traffic, fold, cut), traffic)
+        return lambda _stat, cut: rule(traffic, fold, cut)
 
     return make
 
 
-_METRICS: Final[Mapping[str, MakeMetric]] = MappingProxyType(
+def _not_measured(_folds: Folds) -> Callable[[str, Cut], Figure]:
+    return lambda _stat, _cut: (None, 0)
+
+
+_METRICS: Final[Mapping[str, MakeRule]] = MappingProxyType(
     {
         "time_to_final": _by(Requests, of_requests(time_to_final)),
         "time_to_everywhere": _by(Requests, of_requests(time_to_everywhere)),
@@ -270,32 +230,50 @@ _METRICS: Final[Mapping[str, MakeMetric]] = MappingProxyType(
         "refused_share": _by(Requests, of_requests(refused_share)),
         "catch_up_time": _by(Imports, catch_up_time),
         "refused_records": _by(Imports, refused_records),
-        "evidence_time": _by(Nothing, unseen),
+        "evidence_time": _not_measured,
     }
 )
 
+
+def gauge(name: str, folds: Folds | None = None) -> MetricFold:
+    """A metric over these folds. Without them it has its own, and must observe the run."""
+    if folds is not None:
+        return MetricFold(_METRICS[name](folds))
+    own = Folds()
+    return MetricFold(_METRICS[name](own), *own)
+
+
 GAUGES: Final[Mapping[str, Callable[[], MetricFold]]] = MappingProxyType(
-    {name: partial(lambda make: make(Folds()), make) for name, make in _METRICS.items()}
+    {name: partial(gauge, name) for name in _METRICS}
 )
-"""By name, a factory for a metric with its own fold. The checkers of limits use it."""
+"""By name, a factory for a metric with its own folds."""
+
+
+def every_fold() -> Folds:
+    """The folds that `measure` needs, to fill them in the pass that judges a run."""
+    folds = Folds()
+    folds.of(_Timeline)
+    for make in _METRICS.values():
+        make(folds)
+    return folds
 
 
 def measure(
-    scenario: Scenario, records: Iterable[tuple[Micros, Event]], *, in_detail: bool = True
+    scenario: Scenario, records: Iterable[tuple[Micros, Event]], folds: Folds | None = None, *, in_detail: bool = True
 ) -> tuple[Measurement, ...]:
     """Every metric of one run, from its whole trace, in the order of the list; the warm-up is left out.
 
     `detail` has the metric's own statistic for each office, where the metric can be taken there, and during
     and outside faults, when there were any; per decision, also each kind of message. Without `in_detail` it has only
     the kinds of message.
-    Figures about messages need a trace that kept them.
+    Figures about messages need a trace that kept them. `folds` may have read the run already.
     """
-    folds = Folds()
+    folds = folds or Folds()
     timeline = folds.of(_Timeline)
-    metrics = {name: _METRICS[name](folds) for name in DEFINITIONS}
+    metrics = {name: gauge(name, folds) for name in DEFINITIONS}
     own = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
     metrics |= {plugin.name: metric_from(plugin, fold) for plugin, fold in own.items()}
-    folds.show(records, *own.values())
+    folds.show(records, *map(reader_of, own.values()))
     whole = Cut(((scenario.warm_up_us, timeline.end + 1),), timeline.end)
     more = {
         name: per_decision_by_kind(folds.of(Traffic), folds.of(FirstCommits), whole, in_bytes=in_bytes)

@@ -16,6 +16,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.metrics.entries import Entries, count_per_second
+from ipchain.metrics.metric import Folds
 from ipchain.metrics.statistics import Number, scaled
 from ipchain.names import SECOND, Micros
 from ipchain.scenario.model import Scenario
@@ -98,21 +99,18 @@ class Settling(Struct, frozen=True):
 NOTHING_TO_SETTLE: Final = Settling(0, None)
 
 
-def settling_of(scenario: Scenario, trace: Trace) -> Settling:
+def settling_of(scenario: Scenario, trace: Trace, folds: Folds | None = None) -> Settling:
     """Find the warm-up from the entries that became final in each second.
 
     Only the time under load and before the first fault counts, because the effect of a fault must not be cut away. A
-    run without load has no steady state and no warm-up.
+    run without load has no steady state and no warm-up. `folds` may have read the run already.
     """
     if not scenario.load:
         return NOTHING_TO_SETTLE
-    entries = Entries()
-    until = min(scenario.duration_us, max(load.until_us for load in scenario.load))
-    for now, event in trace.compact:
-        if type(event) is FaultBegan:
-            until = min(until, now)
-            break
-        if type(event) in entries.watches:
-            entries.observe(now, event)
+    folds = folds or Folds()
+    entries = folds.of(Entries)
+    folds.show(trace.compact)
+    first_fault_us = next((now for now, event in trace.compact if type(event) is FaultBegan), scenario.duration_us)
+    until = min(scenario.duration_us, first_fault_us, max(load.until_us for load in scenario.load))
     found = _best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
     return Settling(found.cut * SECOND, settled=True) if isinstance(found, Settled) else Settling(0, settled=False)

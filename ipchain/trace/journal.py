@@ -7,7 +7,7 @@ on every machine.
 import hashlib
 from array import array
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import chain, islice
 from typing import Final
@@ -23,6 +23,9 @@ Watcher = Callable[[Micros, Event], None]
 
 Listeners = Mapping[type[Event], tuple[Watcher, ...]]
 """The callbacks for each kind of event."""
+
+Reader = tuple[Collection[type[Event]], Callable[[Sequence[tuple[Micros, Event]]], None]]
+"""Kinds of event, and a callback for the next records of these kinds in a finished run. It must not keep the list."""
 
 _HASH_CHUNK: Final = 64
 """A message has the pending records hashed if there are so many: they are then still in the processor's cache."""
@@ -244,22 +247,31 @@ class Trace:
         pending.clear()
 
 
-def show_in_turn(records: Iterable[tuple[Micros, Event]], readers: Sequence[Mapping[type[Event], Watcher]]) -> None:
+def one_by_one(handlers: Mapping[type[Event], Watcher]) -> Reader:
+    """The reader that passes each event to the handler of its kind."""
+
+    def read(records: Sequence[tuple[Micros, Event]]) -> None:
+        for now, event in records:
+            handlers[type(event)](now, event)
+
+    return handlers, read
+
+
+def show_in_turn(records: Iterable[tuple[Micros, Event]], readers: Sequence[Reader]) -> None:
     """Pass each reader the records of the kinds that it names, in order. Readers must not depend on each other.
 
     A reader gets many records in a row, so that its code and the records stay in the processor's caches.
     """
     queues: list[list[tuple[Micros, Event]]] = [[] for _ in readers]
-    wanted: dict[type[Event], list[list[tuple[Micros, Event]]]] = {}
-    for reader, queue in zip(readers, queues, strict=True):
-        for kind in reader:
-            wanted.setdefault(kind, []).append(queue)
-    remaining = iter(records)
+    wanted: dict[type[Event], list[list[tuple[Micros, Event]]]] = defaultdict(list)
+    for (kinds, _), queue in zip(readers, queues, strict=True):
+        for kind in kinds:
+            wanted[kind].append(queue)
+    remaining = iter(records if wanted else ())
     while part := list(islice(remaining, _SHOWN_TOGETHER)):
         for record in part:
-            for queue in wanted.get(type(record[1])) or ():
+            for queue in wanted[type(record[1])]:
                 queue.append(record)
-        for reader, queue in zip(readers, queues, strict=True):
-            for now, event in queue:
-                reader[type(event)](now, event)
+        for (_, read), queue in zip(readers, queues, strict=True):
+            read(queue)
             queue.clear()

@@ -59,8 +59,7 @@ class Lag(Struct, frozen=True):
 def gather_lag(result: Result) -> Lag:
     """The lag of every office, from the trace of the run."""
     entries = Entries()
-    for now, event in result.trace.only(*Entries.watches):
-        entries.observe(now, event)
+    entries.read(result.trace.only(*Entries.watches))
     end = result.ended_at_us
     offices = [office.code for office in result.scenario.offices]
     fewest, most = SLOTS
