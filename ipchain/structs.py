@@ -5,27 +5,43 @@ of `ipchain check`. A struct has these methods already.
 """
 
 import dataclasses
-from typing import Any, TypeVar
+from typing import Any, Final, TypeVar
 
 from msgspec import NODEFAULT, Struct
 
 Kind = TypeVar("Kind", bound=type[Struct])
 
+_DESCRIPTIONS: Final = ("__dataclass_fields__", "__dataclass_params__")
+
 
 def replaceable(kind: Kind) -> Kind:
     """Give a struct the field descriptions of the dataclass with the same fields. It must inherit no field."""
-    names, defaults = kind.__struct_fields__, kind.__struct_defaults__
-    default_of = dict(zip(reversed(names), reversed(defaults), strict=False))
-    fields = [(name, kind.__annotations__[name], _field(default_of.get(name, NODEFAULT))) for name in names]
-    # Without methods and with a docstring, nothing is compiled or inspected.
-    twin = dataclasses.make_dataclass(
-        kind.__name__, fields, namespace={"__doc__": kind.__name__}, init=False, repr=False, eq=False
-    )
-    for name in ("__dataclass_fields__", "__dataclass_params__"):
-        setattr(kind, name, getattr(twin, name))
+    for name in _DESCRIPTIONS:
+        setattr(kind, name, _Description(kind, name))
     for name in ("__setattr__", "__delattr__") if kind.__struct_config__.frozen else ():
         setattr(kind, name, _refuse)
     return kind
+
+
+class _Description:
+    """Makes the descriptions of a struct when one is first read. Most structs are never asked."""
+
+    def __init__(self, kind: type[Struct], name: str) -> None:
+        self._kind = kind
+        self._name = name
+
+    def __get__(self, _struct: object, _owner: object = None) -> Any:
+        kind = self._kind
+        names, defaults = kind.__struct_fields__, kind.__struct_defaults__
+        default_of = dict(zip(reversed(names), reversed(defaults), strict=False))
+        fields = [(name, kind.__annotations__[name], _field(default_of.get(name, NODEFAULT))) for name in names]
+        # Without methods and with a docstring, nothing is compiled or inspected.
+        twin = dataclasses.make_dataclass(
+            kind.__name__, fields, namespace={"__doc__": kind.__name__}, init=False, repr=False, eq=False
+        )
+        for name in _DESCRIPTIONS:
+            setattr(kind, name, getattr(twin, name))
+        return getattr(twin, self._name)
 
 
 def _refuse(_struct: Struct, name: str, _value: object = None) -> None:

@@ -6,9 +6,10 @@ Not here: detection (`ipchain.office.equivocation_detector`).
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Final, Literal
+
+from msgspec import Struct
 
 from ipchain.adversary import equivocation as two_faces
 from ipchain.adversary import forgery as false_batches
@@ -22,13 +23,14 @@ from ipchain.adversary.forgery import accuse, instead, spread_forged_entry, tamp
 from ipchain.adversary.variation import vary_others, vary_own
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.message_table import MessageTable, Role
+from ipchain.structs import replaceable
 
 Double = Literal["", "twins", "amnesia"]
 """A second office with the same key: beside the original, or in its place without its safety records."""
 
 
-@dataclass(frozen=True, slots=True)
-class Behaviour:
+@replaceable
+class Behaviour(Struct, frozen=True):
     """One Byzantine behaviour. `fits` says whether a protocol has the messages that it needs."""
 
     meaning: str

@@ -7,8 +7,9 @@ Not here: when an office becomes a learner (`ipchain.recovery`); protocols witho
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from typing import Any, Final
+
+from msgspec import Struct
 
 from ipchain.consensus.anti_entropy import PAGE, page
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Send, SetTimer
@@ -16,6 +17,7 @@ from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
 from ipchain.names import SECOND, Digest, Height, Micros, OfficeId
+from ipchain.structs import replaceable
 
 ASK: Final = "listener:ask"
 GO_ON: Final = "listener:go-on"
@@ -28,8 +30,8 @@ Decision = tuple[Height, Batch, Any]
 """Height, batch, and what proves it."""
 
 
-@dataclass(frozen=True, slots=True)
-class LearnerMessages:
+@replaceable
+class LearnerMessages(Struct, frozen=True):
     """The messages with which a protocol requests and sends decisions, at most `PAGE` per request.
 
     `question` builds a request from a height; `first_of` reads that height, or None from any other message. `answer`

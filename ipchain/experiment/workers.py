@@ -9,17 +9,19 @@ import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import closing, contextmanager
-from dataclasses import dataclass
 from importlib import import_module
 from threading import Event
 from time import monotonic_ns
 from typing import Any, Final, TypeVar, cast
+
+from msgspec import Struct
 
 from ipchain.errors import ComputerError
 from ipchain.experiment.comparison_run import Task, do
 from ipchain.experiment.finished_runs import FinishedRun
 from ipchain.experiment.forking import WORKER_DIED, can_fork, forked_map, picklable, reset_signals
 from ipchain.names import Micros
+from ipchain.structs import replaceable
 
 CONNECT_WITHIN_S: Final = 15
 """How long a scheduler may take to answer."""
@@ -28,8 +30,8 @@ Given = TypeVar("Given")
 Made = TypeVar("Made")
 
 
-@dataclass(frozen=True, slots=True)
-class WorkerPool:
+@replaceable
+class WorkerPool(Struct, frozen=True):
     """The workers: `jobs` processes here (None: one for each processor), or the cluster of this scheduler."""
 
     jobs: int | None = None
@@ -41,8 +43,8 @@ class WorkerPool:
         return self.jobs or os.cpu_count() or 1
 
 
-@dataclass(frozen=True, slots=True)
-class Answer:
+@replaceable
+class Answer(Struct, frozen=True):
     """A finished run and its wall time, or the error that prevented it."""
 
     task: Task

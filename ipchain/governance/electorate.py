@@ -7,7 +7,6 @@ Not here: ballots (`tally`), and the models (`constitution`).
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from fractions import Fraction
 from math import ceil, floor
 from typing import Final, Literal, get_args
@@ -63,8 +62,8 @@ class Rule(Struct, frozen=True):
             raise NoTime("the voting period", self.period_us)
 
 
-@dataclass(frozen=True, slots=True)
-class Chamber:
+@replaceable
+class Chamber(Struct, frozen=True):
     """Offices that vote together, each with its votes (>= 0, at least one above 0).
 
     `quota` with `more_than` is the chamber's own threshold; None means that the rule's holds here too.

@@ -1,22 +1,24 @@
 """Signers and verifiers that count what one office signs and checks, whatever the kind of signature."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.names import Height, OfficeId, Signature
+from ipchain.structs import replaceable
 
 
-@dataclass(slots=True)
-class SignatureCount:
+@replaceable
+class SignatureCount(Struct):
     """How many signatures an office has made and checked."""
 
     made: int = 0
     checked: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class CountingSigner:
+@replaceable
+class CountingSigner(Struct, frozen=True):
     """A `keys.Signer` that counts."""
 
     count: SignatureCount
@@ -38,8 +40,8 @@ class CountingSigner:
         return self if inner is self.inner else CountingSigner(self.count, inner)
 
 
-@dataclass(frozen=True, slots=True)
-class CountingVerifier:
+@replaceable
+class CountingVerifier(Struct, frozen=True):
     """A `keys.Verifier` that counts."""
 
     count: SignatureCount

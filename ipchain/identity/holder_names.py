@@ -12,12 +12,13 @@ Not here: identifiers, merging and splitting (`holders`).
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from enum import IntEnum
 from itertools import product
 from typing import Final
 
 from msgspec import Struct
+
+from ipchain.structs import replaceable
 
 _LEGAL_FORMS: Final = {
     "ltd": ("company limited", "co limited", "company ltd", "co ltd", "limited", "ltd"),
@@ -94,8 +95,8 @@ def in_latin(text: str) -> str:
     return text if text.isascii() else anyascii(text)
 
 
-@dataclass(frozen=True, slots=True)
-class Compared:
+@replaceable
+class Compared(Struct, frozen=True):
     """A spelling without what offices write differently. `words` are sorted, `letters` are not."""
 
     country: str

@@ -8,7 +8,6 @@ Not here: checking them (`key_history`), and applying the change (`ipchain.ledge
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from typing import Final
 
 from msgspec import Struct
@@ -19,10 +18,11 @@ from ipchain.identity.keys import Ed25519Signer
 from ipchain.identity.purposes import REVOKE_PURPOSE, ROTATE_PURPOSE, KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.names import Height, OfficeId
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class RotateKey:
+@replaceable
+class RotateKey(Struct, frozen=True):
     """Replaces the office's key `old` with `new`."""
 
     office: OfficeId
@@ -37,8 +37,8 @@ class RotateKey:
         return encode((self.office, self.role.value, self.old, self.new))
 
 
-@dataclass(frozen=True, slots=True)
-class RevokeKey:
+@replaceable
+class RevokeKey(Struct, frozen=True):
     """Revokes the key `old`. Its signatures after the block `contested_after` can be contested."""
 
     office: OfficeId
@@ -56,15 +56,15 @@ class RevokeKey:
 KeyChange = RotateKey | RevokeKey
 
 
-@dataclass(frozen=True, slots=True)
-class SignedChange:
+@replaceable
+class SignedChange(Struct, frozen=True):
     """A change with signatures by the office's own keys, and by other offices with their event keys."""
 
     change: KeyChange
     by_old: bytes = b""
     by_new: bytes = b""
     by_recovery: bytes = b""
-    by_others: Mapping[OfficeId, bytes] = field(default_factory=dict)
+    by_others: Mapping[OfficeId, bytes] = {}
 
 
 def signature_of(change: KeyChange, network: str, signer: OfficeId, secret: Secret) -> bytes:

@@ -10,9 +10,11 @@ Not here: how a change reaches the ledger or a file, and admitting or expelling 
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from types import MappingProxyType
 from typing import Final, Literal, assert_never
+
+from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedChange
@@ -20,10 +22,11 @@ from ipchain.identity.keys import signed_with
 from ipchain.identity.office_signer import MembersVerifier, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import Height, OfficeId
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class KeyPeriod:
+@replaceable
+class KeyPeriod(Struct, frozen=True):
     """A range of heights in which no key changed."""
 
     from_height: Height
@@ -85,8 +88,8 @@ REASONS: Final[Mapping[Reason, str]] = MappingProxyType(
 """Each reason in words."""
 
 
-@dataclass(frozen=True, slots=True)
-class Tenure:
+@replaceable
+class Tenure(Struct, frozen=True):
     """A key's validity in one role, from `from_height` up to but excluding `until_height` (None: open).
 
     `succeeds`: the previous key signed the rotation, so the office keeps its store.
@@ -104,8 +107,8 @@ class Tenure:
         return self.from_height <= height and (self.until_height is None or height < self.until_height)
 
 
-@dataclass(frozen=True, slots=True)
-class KeyHistory:
+@replaceable
+class KeyHistory(Struct, frozen=True):
     """Every key that any office ever had, by office and role, in the order of time."""
 
     network: str
@@ -143,8 +146,8 @@ class KeyHistory:
         return any(one.contested_after is not None and height > one.contested_after for one in signed)
 
 
-@dataclass(frozen=True, slots=True)
-class Renewal:
+@replaceable
+class Renewal(Struct, frozen=True):
     """A key change from a consortium file, and the last block before it applies.
 
     With `begins_epoch`, the protocol drops what was signed above that block (`Model.renewal_begins_epoch`).

@@ -6,17 +6,19 @@ Not here: the key of each purpose (`purposes`), and key files (`ipchain.node.key
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.identity.purposes import KeyRole, role_of
 from ipchain.identity.secret import Secret
 from ipchain.names import Height, OfficeId, Signature
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class PublicKeys:
+@replaceable
+class PublicKeys(Struct, frozen=True):
     """The public halves of one office's keys, 32 bytes each, all different. In the order of `KeyRole`."""
 
     consensus: bytes

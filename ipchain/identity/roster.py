@@ -9,15 +9,18 @@ Not here: membership decisions (`ipchain.governance`), and when they apply (`ipc
 
 from bisect import bisect_right
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import lru_cache
+
+from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.names import Height, OfficeId
+from ipchain.structs import replaceable
 
 
-@dataclass(frozen=True, slots=True)
-class Member:
+@replaceable
+class Member(Struct, frozen=True):
     """One office with its public key (32 bytes; empty under ideal signatures) and voting weight (>= 1)."""
 
     office: OfficeId

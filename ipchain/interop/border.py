@@ -11,9 +11,9 @@ Not here: the law (`ipchain.rights.crossing`), decisions (`following`), identiti
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 from typing import Final, Literal
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.encoding import decode, digest_of, size_bytes
@@ -59,6 +59,7 @@ from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
 from ipchain.rights.ruling import Refused, Ruling
 from ipchain.rights.view import EntryAt
+from ipchain.structs import replaceable
 from ipchain.trace import (
     BorderEvent,
     HolderNamed,
@@ -90,15 +91,15 @@ Executed = tuple[Receipt, tuple[Happened, ...]]
 """The receipt of an entry and its events. The office that records an event puts its own code in."""
 
 
-@dataclass(frozen=True, slots=True)
-class LinkEnd:
+@replaceable
+class LinkEnd(Struct, frozen=True):
     """The state of one link on this ledger. `unsettled` are the packets that wait for a reply, by number."""
 
     link: Link
     outbox: Outbox
     inbox: Inbox
     locks: Locks
-    unsettled: dict[int, Packet] = field(default_factory=dict)
+    unsettled: dict[int, Packet] = {}
 
     def view(self, start: int, at: Micros) -> LinkView:
         """What an outsider is told at this ledger time, with the items from the number `start` on."""
@@ -115,8 +116,7 @@ class LinkEnd:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class _Entry:
+class _Entry(Struct, frozen=True):
     """An entry in execution, with the ledger time of its block."""
 
     signed: SignedTransaction

@@ -11,8 +11,9 @@ Not here: authorising a change (`ipchain.identity.key_history`).
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.identity.counting import count_check
 from ipchain.identity.key_changes import KeyChange, RotateKey, SignedChange
@@ -21,6 +22,7 @@ from ipchain.identity.keys import Verifier, signed_with
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, Transaction
 from ipchain.names import Height, OfficeId
+from ipchain.structs import replaceable
 
 KEY_UNKNOWN: Final = "key-unknown"
 KEY_TOO_EARLY: Final = "key-too-early"
@@ -37,8 +39,8 @@ NextEpoch = Callable[[Height], Height]
 """Maps the height of a membership decision to the first height of its epoch, which is always greater."""
 
 
-@dataclass(frozen=True, slots=True)
-class KeyChangeApplied:
+@replaceable
+class KeyChangeApplied(Struct, frozen=True):
     """An accepted key change and the height from which it is valid."""
 
     change: KeyChange

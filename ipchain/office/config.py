@@ -4,9 +4,10 @@ Not here: building it (`ipchain.scenario_driver.office_setup`, `ipchain.node.con
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
+
+from msgspec import Struct, field
 
 from ipchain.consensus.core import Core, CoreContext, Record
 from ipchain.errors import invariant
@@ -24,6 +25,7 @@ from ipchain.office.history import Archive
 from ipchain.office.state import LawReader, SharedExecutions
 from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import LegalProfile
+from ipchain.structs import replaceable
 
 RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
 """The interval at which an office resends its uncommitted entries."""
@@ -33,8 +35,8 @@ EVICT_EVERY: Final = 1024
 """Once in so many blocks, an office evicts the shared results that are as many blocks old."""
 
 
-@dataclass(slots=True)
-class SharedExecution:
+@replaceable
+class SharedExecution(Struct):
     """A cache of executions and blocks that the offices of one simulation share.
 
     Results are keyed by all their inputs, so an office with a different ledger or state misses the cache. A run gives
@@ -42,7 +44,7 @@ class SharedExecution:
     """
 
     executions: SharedExecutions = field(default_factory=SharedExecutions)
-    blocks: BuiltBlocks = field(default_factory=dict)
+    blocks: BuiltBlocks = {}
     evicted_below: Height = 0
 
     def evict(self, below: Height) -> None:
@@ -55,8 +57,8 @@ class SharedExecution:
             self.blocks.pop(parts).drop_cached()
 
 
-@dataclass(frozen=True, slots=True)
-class OfficeConfig:
+@replaceable
+class OfficeConfig(Struct, frozen=True):
     """Everything that an office needs to start or restart.
 
     - `roster`: the members before the first block. `next_epoch`: when a change of members takes effect.
@@ -103,7 +105,7 @@ class OfficeConfig:
     unique_references: bool = False
     trusts_members: bool = False
     links: tuple[Link, ...] = ()
-    courts: Mapping[OfficeId, OfficeId] = field(default_factory=dict)
+    courts: Mapping[OfficeId, OfficeId] = {}
 
     def changing_ring(self, role: KeyRole) -> KeyRing:
         """Return the ring of event or consensus keys. The office's keys must be changeable."""

@@ -1,6 +1,5 @@
 """Queries that one office answers from its own copy of the ledger. They are values, so they can cross processes."""
 
-from dataclasses import dataclass
 from datetime import date
 
 from msgspec import Struct
@@ -12,43 +11,44 @@ from ipchain.interop.proofs import Proof
 from ipchain.names import Digest, Height, OfficeId, RightId
 from ipchain.office.disclosure import Disclosure, check_disclosure, read_confidential
 from ipchain.office.office import Office
+from ipchain.structs import replaceable
 
 UNKNOWN_RIGHT = "unknown-right"
 
 
-@dataclass(frozen=True, slots=True)
-class CertificateQuery:
+@replaceable
+class CertificateQuery(Struct, frozen=True):
     """Asks for a certificate of the newest entry on a right, as of the legal date `on`."""
 
     right: RightId
     on: date
 
 
-@dataclass(frozen=True, slots=True)
-class CertificateCheck:
+@replaceable
+class CertificateCheck(Struct, frozen=True):
     """Asks whether a certificate is valid."""
 
     certificate: Certificate
 
 
-@dataclass(frozen=True, slots=True)
-class RightQuery:
+@replaceable
+class RightQuery(Struct, frozen=True):
     """Asks for the state of a right on a legal date."""
 
     right: RightId
     on: date
 
 
-@dataclass(frozen=True, slots=True)
-class ContentsQuery:
+@replaceable
+class ContentsQuery(Struct, frozen=True):
     """Asks for the confidential contents of the entry that an office made under this reference."""
 
     entered_by: OfficeId
     reference: str
 
 
-@dataclass(frozen=True, slots=True)
-class ContentsCheck:
+@replaceable
+class ContentsCheck(Struct, frozen=True):
     """Asks whether disclosed contents match the ledger."""
 
     shown: Disclosure
@@ -84,8 +84,8 @@ Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | Co
 """Any query. None of them changes the ledger."""
 
 
-@dataclass(frozen=True, slots=True)
-class Answer:
+@replaceable
+class Answer(Struct, frozen=True):
     """`reason` is the code of a refusal, empty for a good answer.
 
     `certificate` is there when one was issued, `disclosed` when confidential contents were asked for and could be read.

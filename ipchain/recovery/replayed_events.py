@@ -5,7 +5,8 @@ deterministic, so executing the stored blocks again yields the missing events.
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
+
+from msgspec.structs import replace
 
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Effect, Message, Observe
 from ipchain.names import Height, Micros, OfficeId

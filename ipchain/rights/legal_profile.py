@@ -6,7 +6,7 @@ Not here: their effect on an act (`legal_effect`), and their use by the register
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
 from enum import Enum
 from typing import Generic, TypeVar
@@ -169,8 +169,8 @@ class Protection(Struct, frozen=True):
     term_from: Fact[TermStart] | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class LegalProfile:
+@replaceable
+class LegalProfile(Struct, frozen=True):
     """One office's law. Mappings are by kind of right; a kind the office does not keep is absent.
 
     `earlier_marks`: the office refuses a mark for an earlier one of its own motion.
@@ -182,5 +182,5 @@ class LegalProfile:
     protection: Mapping[Kind, Protection]
     licence: LicenceRules
     transfer: TransferRules
-    madrid: MadridRules = field(default_factory=MadridRules)
+    madrid: MadridRules = MadridRules()
     earlier_marks: Fact[bool] | None = None

@@ -1,6 +1,5 @@
 """A right as of one legal date, as plain values for queries, traces and reports."""
 
-from dataclasses import dataclass
 from datetime import date
 from typing import Literal
 
@@ -43,8 +42,8 @@ class LicenceView(Struct, frozen=True):
     conflicts: tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class RightView:
+@replaceable
+class RightView(Struct, frozen=True):
     """One right on one legal date.
 
     `owners` are (party, numerator, denominator) in the order of their shares' numbers, adding up to one.

@@ -5,7 +5,7 @@ profile's fixed delay, the distance between the cities.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from fractions import Fraction
 from functools import cache
 from itertools import permutations
@@ -70,8 +70,8 @@ class Link(Struct, frozen=True):
     one_way: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Network:
+@replaceable
+class Network(Struct, frozen=True):
     """The network model. `topology` is `mesh` (all pairs) or `links` (only the listed links).
 
     `delay_us` None derives delays from distance. `bandwidth_bps` limits each directed link and `uplink_bps` all links
@@ -92,11 +92,11 @@ class Network:
     uplink_bps: int | None = None
     processing_us: Micros = 0
     links: tuple[Link, ...] = ()
-    delays_us: Mapping[tuple[OfficeId, OfficeId], Micros] = field(default_factory=dict)
+    delays_us: Mapping[tuple[OfficeId, OfficeId], Micros] = {}
     delays_file: str = ""
     delay_model: Plugin | None = None
     """The plugin that `shape` names."""
-    samples: Mapping[tuple[OfficeId, OfficeId], Samples] = field(default_factory=dict)
+    samples: Mapping[tuple[OfficeId, OfficeId], Samples] = {}
     """For the shape `measured`. `delays_us` then has their medians."""
 
     def samples_of(self, sender: OfficeId, receiver: OfficeId) -> Samples | None:

@@ -11,13 +11,13 @@ Not here: the legal groups (`office_law`), and how far apart the offices are (`d
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import cache
 from importlib.resources.abc import Traversable
 from string import ascii_uppercase, digits
 from typing import Final, NamedTuple
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId, PartyId

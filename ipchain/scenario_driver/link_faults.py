@@ -5,9 +5,10 @@ another. A partition also drops the messages in flight between its groups.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 from itertools import permutations
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.random_streams import RandomStream
@@ -23,15 +24,14 @@ WAIT_AT_SLOW_BROKER_US: Final[Micros] = SECOND
 LinkFault = Partition | Slow | MessageFault | Clog | Broker
 
 
-@dataclass(slots=True)
-class ActiveFault:
+class ActiveFault(Struct):
     """An active fault. `times` counts its hits on links that have since been replaced."""
 
     fault: Fault
     what: LinkFault
     targets: tuple[OfficeId, ...]
     since: Micros
-    stops: dict[OfficeId, tuple[Micros, Micros]] = field(default_factory=dict)
+    stops: dict[OfficeId, tuple[Micros, Micros]] = {}
     """The interval in which the links of each office are clogged (`Clog.in_turns`)."""
     times: int = 0
 

@@ -4,13 +4,14 @@ A model sees no clock, so every world gets the same requests, even if it runs la
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
 from functools import partial
 from itertools import groupby, islice
 from numbers import Integral
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.state import Request
@@ -24,6 +25,7 @@ from ipchain.scenario_driver.distributions import UNIT, exponential_at
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load_acts import Acts
 from ipchain.scenario_driver.run_calendar import RunCalendar
+from ipchain.structs import replaceable
 from ipchain.trace import CalendarJumped, Requested
 
 Submit = Callable[[Micros, OfficeId, str, Request], None]
@@ -33,8 +35,8 @@ Waiting = dict[str, Callable[[Micros], None]]
 """What to call when the request of this reference has been executed at its office."""
 
 
-@dataclass(frozen=True, slots=True)
-class LoadContext:
+@replaceable
+class LoadContext(Struct, frozen=True):
     """What a load model knows: one entry of `load` at one office. `rate` is per second at this office."""
 
     id: str
@@ -46,8 +48,8 @@ class LoadContext:
     random: RandomStream
 
 
-@dataclass(frozen=True, slots=True)
-class Arrival:
+@replaceable
+class Arrival(Struct, frozen=True):
     """A request and when it is due. Without an action it is a new filing, or an act of the load's mix."""
 
     at_us: Micros

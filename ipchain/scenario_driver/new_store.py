@@ -5,8 +5,9 @@ Otherwise all offices stop at the same height, and the key changes in the consor
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.key_changes import KeyRotation, change_of_act
@@ -20,8 +21,7 @@ from ipchain.scenario_driver.office_keys import KeyAdministrator, OfficeKeys
 _POLL_US: Final[Micros] = 100 * MILLISECOND
 
 
-@dataclass(slots=True)
-class StoreReplacement:
+class StoreReplacement(Struct):
     """One such step in progress. `restart` starts an office that is down, unless a fault keeps it down."""
 
     world: DriverHost

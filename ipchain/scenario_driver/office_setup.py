@@ -1,10 +1,11 @@
 """Builds the configuration of each office from a scenario, and the wrappers for Byzantine runs."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import Literal
+
+from msgspec.structs import replace
 
 from ipchain.adversary.attack_context import AttackContext
 from ipchain.adversary.byzantine_office import ByzantineOffice

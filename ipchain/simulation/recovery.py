@@ -4,10 +4,12 @@ Not here: the disks (`faulty_disk`); the same for real processes (`ipchain.node.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
 from functools import partial
 from typing import Final
+
+from msgspec.structs import replace
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import NOTHING, Broadcast, Effect, Message, Persist, Record, Send

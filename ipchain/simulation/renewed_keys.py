@@ -1,7 +1,9 @@
 """A consensus key that the consortium file replaces while the simulated offices are stopped."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+
+from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.identity.key_changes import RotateKey
 from ipchain.identity.key_history import Renewal
@@ -25,8 +27,7 @@ def with_renewal(config: OfficeConfig, renewal: Renewal) -> OfficeConfig:
     return replace(config, verifier=verifier, consensus_ring=ring, renewals=(*config.renewals, renewal))
 
 
-@dataclass(frozen=True, slots=True)
-class _RenewedVerifier:
+class _RenewedVerifier(Struct, frozen=True):
     """Like `HistoricalVerifier`, but over ideal signatures too: the old key counts only up to block `after`."""
 
     before: Verifier

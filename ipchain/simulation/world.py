@@ -6,9 +6,10 @@ trace; the checkers judge it.
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
 from typing import Final
+
+from msgspec.structs import replace
 
 from ipchain.adversary.byzantine_office import ByzantineOffice
 from ipchain.consensus.core import CoreStatus, Effect, Message

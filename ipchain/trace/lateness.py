@@ -1,17 +1,19 @@
 """How late a live run was. A world measures it, and the checkers take it into account."""
 
-from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final
 
+from msgspec import Struct
+
 from ipchain.names import SECOND, Micros
+from ipchain.structs import replaceable
 
 BEYOND_REPAIR_US: Final = 5 * SECOND
 """In real time. A computer recovers from a short stall; one that is this late is overloaded."""
 
 
-@dataclass(frozen=True, slots=True)
-class Lateness:
+@replaceable
+class Lateness(Struct, frozen=True):
     """The worst lateness of a live run, the moment at which it occurred, and the allowed lateness."""
 
     worst_us: Micros

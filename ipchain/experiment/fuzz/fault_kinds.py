@@ -8,9 +8,11 @@ Not here: the faults that remain afterwards (`schedule`).
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final, get_args
+
+from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.experiment.fuzz.tuning import Pace
 from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
@@ -32,6 +34,7 @@ from ipchain.scenario.faults import (
     TargetRole,
 )
 from ipchain.scenario_driver.random_faults import DRAWN
+from ipchain.structs import replaceable
 
 _MOST: Final = 30
 _MOST_SILENCES: Final = 40
@@ -39,8 +42,8 @@ _SHORTEST_US: Final[Micros] = 20 * MILLISECOND
 _LONGEST_US: Final[Micros] = 2 * SECOND
 
 
-@dataclass(frozen=True, slots=True)
-class FaultTargets:
+@replaceable
+class FaultTargets(Struct, frozen=True):
     """The offices that faults can hit, how many may be down at once, and the consortium's timing."""
 
     offices: tuple[OfficeId, ...]

@@ -6,9 +6,11 @@ reach rarely used code. FoundationDB calls this "buggify".
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from typing import Final, Literal
+
+from msgspec import Struct
 
 from ipchain.consensus.authority.rotation import in_a_row
 from ipchain.consensus.authority.settings import AuthoritySettings
@@ -20,12 +22,13 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.names import MILLISECOND, Micros
 from ipchain.random_streams import RandomStream
+from ipchain.structs import replaceable
 
 ModelName = Literal["raft", "pbft", "hotstuff", "tendermint", "authority", "hub"]
 
 
-@dataclass(frozen=True, slots=True)
-class Pace:
+@replaceable
+class Pace(Struct, frozen=True):
     """The timing of a consortium: message delay, initial leader timeout, block interval and block size.
 
     With `tiny`, all other limits are minimal.

@@ -4,10 +4,12 @@ The same check must fail with the same kind of sentence. The scenario must also 
 ("fair"): with too many liars or too few healthy offices, checks fail without any bug.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 from traceback import extract_tb
 from typing import Final
+
+from msgspec import Struct
 
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
@@ -22,6 +24,7 @@ from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import ScenarioError
 from ipchain.sentences.sentence import Sentence
+from ipchain.structs import replaceable
 
 CRASH: Final = "fault-in-ipchain"
 """The check name of a run that ended with an exception."""
@@ -30,8 +33,8 @@ PLUGIN_CRASH: Final = "fault-in-plugin"
 """The same for a mistake in the user's code."""
 
 
-@dataclass(frozen=True, slots=True)
-class Goal:
+@replaceable
+class Goal(Struct, frozen=True):
     """The failure to reproduce. `text` supplies the name and neighbouring files of the original.
 
     `is_fair`: the original is within the fault bound, so candidates must be too. `is_timed`: the check has a deadline,
@@ -46,8 +49,8 @@ class Goal:
     is_timed: bool
 
 
-@dataclass(frozen=True, slots=True)
-class Broken:
+@replaceable
+class Broken(Struct, frozen=True):
     """A failure: the check, its observation and kind of sentence, its first time, and the trace hash."""
 
     check: str
