@@ -40,7 +40,7 @@ def translate_units(notation: str, language: Language) -> str:
         text = (more and units.get(f"{unit}+")) or units.get(unit)
         return text.replace("{count}", found["count"]) + more if text else found[0]
 
-    return _QUANTITY.sub(replace, notation)
+    return _QUANTITY.sub(replace, notation) if units else notation
 
 
 def readable(time_us: Micros) -> str:

@@ -6,6 +6,7 @@ The head of `en.toml` lists the formats that a template can ask for.
 import re
 from collections.abc import Mapping
 from fractions import Fraction
+from functools import lru_cache
 from typing import Any, Final, Self
 
 from ipchain.errors import InvariantViolation
@@ -65,34 +66,44 @@ def translate(value: object, language: Language) -> str:
 
 def format_fact(value: object, spec: str, language: Language) -> str:
     """Write one fact in the format that its placeholder asks for."""
-    match spec, value:
-        case "", _:
+    match spec:
+        case "":
             return translate(value, language)
-        case "capital", _:
+        case "capital":
             text = translate(value, language)
             return text[:1].upper() + text[1:]
-        case "t", int():
+        case "t" if isinstance(value, int):
             return translate_units(readable(value), language)
-        case "u", str():
+        case "u" if isinstance(value, str):
             return translate_units(value, language)
-        case "c", int():
+        case "c" if isinstance(value, int):
             return translate(sentence("language", "checks", count=value), language)
-        case "l", tuple():
+        case "l" if isinstance(value, tuple):
             return _list(value, "comma", language) or template(language, "language", "empty-list")
-        case "o", tuple():
+        case "o" if isinstance(value, tuple):
             return format_fact(tuple(f"{party} {part}/{whole}" for party, part, whole in value), "l", language)
-        case _, tuple() if spec in _LIST_FORMATS:
+        case _ if spec in _LIST_FORMATS and isinstance(value, tuple):
             return _list(value, spec, language)
-        case _, int() if "|" in spec:
+        case _ if "|" in spec and isinstance(value, int):
             singular, plural = spec.split("|")
             return singular if value == 1 else plural
-        case _, str() | int():
+        case _ if isinstance(value, str | int):
             return word(language, spec, str(value))
     raise InvariantViolation("sentences.format-fits", format=spec, fact=value)
 
 
 def _fill(text: str, facts: Mapping[str, object], language: Language) -> str:
-    return PLACEHOLDER.sub(lambda place: format_fact(facts[place[1]], place[2] or "", language), text)
+    filled, places = _split(text)
+    for name, spec, after in places:
+        filled += format_fact(facts[name], spec or "", language) + after
+    return filled
+
+
+@lru_cache(maxsize=4096)
+def _split(text: str) -> tuple[str, tuple[tuple[str, str | None, str], ...]]:
+    """The start of a template, then each placeholder's fact and format with the text after it."""
+    start, *rest = PLACEHOLDER.split(text)
+    return start, tuple(zip(rest[::3], rest[1::3], rest[2::3], strict=True))
 
 
 def _list(values: tuple[object, ...], spec: str, language: Language) -> str:
