@@ -15,10 +15,10 @@ Not here: who signed an entry and whether it was executed before (the office), e
 from which block on new members take part in consensus (`ipchain.office.epochs`).
 """
 
-from dataclasses import replace
 from typing import Final, Literal, assert_never
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.encoding import digest_of
 from ipchain.governance.amendment import amended
@@ -172,7 +172,8 @@ class Council:
     def end_block(self, height: Height, at: Micros) -> tuple[Happening, ...]:
         """All entries of the block are executed: close what is due, enact what is due."""
         standing, happened = ended(self._now, height, at)
-        self._become(standing)
+        if standing is not self._now:
+            self._become(standing)
         return happened
 
     def _become(self, standing: Standing) -> None:

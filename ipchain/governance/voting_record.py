@@ -13,11 +13,11 @@ Not here: signatures and entries that carry these acts, and enacting what was ad
 """
 
 from collections.abc import Mapping
-from dataclasses import replace
 from fractions import Fraction
 from typing import Final, Literal, assert_never
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.errors import invariant
 from ipchain.governance.amendment import amended

@@ -29,7 +29,6 @@ def register(act: Register, case: Case) -> Ruling:
         return Refused("kind-not-kept")
     if reason := case.law.refusal_of(kind) or _filing_refusal(act, kind, case):
         return Refused(reason)
-    part = new_office_record(case.office, case.law.kinds[kind], act.number, case.today, case.today)
     right = Right(
         id=interned(act.right),
         kind=kind,
@@ -41,7 +40,7 @@ def register(act: Register, case: Case) -> Ruling:
         documents=act.documents,
         priority_of=act.priority_of,
         title=sole_title(act.owner),
-        parts=interned((part,)),
+        parts=case.ledger.filed_parts(case.office, kind, act.number),
         history=(case.at,),
     )
     return Refused("earlier-mark") if case.ledger.has_earlier_mark(right, case.office) else Entered(right)

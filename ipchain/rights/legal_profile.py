@@ -14,6 +14,7 @@ from typing import Generic, TypeVar
 from msgspec import Struct
 
 from ipchain.names import OfficeId
+from ipchain.rights.quick_enum import QuickEnum
 from ipchain.structs import replaceable
 
 Value_co = TypeVar("Value_co", covariant=True)
@@ -39,7 +40,7 @@ class Fact(Generic[Value_co]):
     note: str = ""
 
 
-class Kind(Enum):
+class Kind(QuickEnum):
     """The kinds of right a register can keep, in the words of scenario files."""
 
     TRADE_MARK = "trade-mark"
@@ -49,10 +50,8 @@ class Kind(Enum):
     GEOGRAPHICAL_INDICATION = "gi"
     PLANT_VARIETY = "variety"
 
-    __hash__ = object.__hash__  # `Enum` hashes in Python code, and every entry looks these up
 
-
-class OppositionMode(Enum):
+class OppositionMode(QuickEnum):
     """When others may oppose: before registration, after it, or never."""
 
     PRE = "pre"

@@ -18,10 +18,11 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.errors import invariant
+from ipchain.rights.quick_enum import QuickEnum
 from ipchain.structs import replaceable
 
 
-class State(Enum):
+class State(QuickEnum):
     """The status of a right in one register, as users see it. NONE: the register does not have the right."""
 
     NONE = ""
@@ -44,8 +45,6 @@ class State(Enum):
     SURRENDERED = "surrendered"
     EXPIRED = "expired"
     CEASED = "ceased"
-
-    __hash__ = object.__hash__  # `Enum` hashes in Python code, and every entry looks these up
 
 
 class Phase(Enum):
@@ -83,7 +82,7 @@ PHASE: Final[Mapping[State, Phase]] = MappingProxyType(
 )
 
 
-class Event(Enum):
+class Event(QuickEnum):
     """What can happen to a right in one register. The last four come from the calendar alone."""
 
     FILE = "file"

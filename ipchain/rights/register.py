@@ -17,11 +17,11 @@ Not here: signatures and admission, which the office checks.
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Mapping, MutableMapping, Sequence
-from dataclasses import dataclass, replace
 from datetime import date
 from typing import Final
 
-from msgspec.structs import replace as with_fields
+from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.encoding import digest_of
 from ipchain.ledger.block import Batch
@@ -39,6 +39,7 @@ from ipchain.rights.judge import judge
 from ipchain.rights.law import TABLES, OfficeLaw, laws_of
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.packed_store import Dealings, PackedRights
+from ipchain.rights.parts import Part, new_office_record
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.recorded_dealings import RECORDED, Act, EffectView, effects_at, life_at
 from ipchain.rights.right import Right, plain, view_of
@@ -50,8 +51,7 @@ ExecutionKey = tuple[Digest, Height, int, Digest, int]
 """(root before, height, index, entry, latest day): everything that an execution depends on."""
 
 
-@dataclass(frozen=True, slots=True)
-class CachedExecution:
+class CachedExecution(Struct, frozen=True):
     """The result of one execution, with the legal date and the root after it."""
 
     parsed: ParsedEntry
@@ -105,6 +105,7 @@ class Registers:
         "_awaiting",
         "_confidential_entries",
         "_courts",
+        "_filed",
         "_laws",
         "_marks",
         "_memory",
@@ -150,6 +151,8 @@ class Registers:
         self._awaiting: dict[OfficeId, dict[RightId, None]] = {}
         self._suspended: tuple[OfficeId, ...] = ()
         self._marks = self._index_marks()
+        self._filed: dict[tuple[OfficeId, Kind], tuple[Part]] = {}
+        """The parts of the newest filing of each office and kind, under the law in force."""
 
     @property
     def root(self) -> Digest:
@@ -238,6 +241,14 @@ class Registers:
         """True when the office has never given this number to a right of the kind."""
         return digest_of((office, kind.value, number)) not in self._right_numbers
 
+    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[Part]:
+        """The parts of a right that is filed at this office today. A day's filings without a number share them."""
+        parts, today = self._filed.get((office, kind)), self._today
+        if parts is None or parts[0].number != number or parts[0].filed_on != today:
+            part = new_office_record(office, self._laws[office].kinds[kind], number, today, today)
+            parts = self._filed[office, kind] = (part,)
+        return parts
+
     def execute(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
         """Execute one entry, using the shared cache if possible."""
         if self._memory is None or entry.digest in self.executed:
@@ -293,7 +304,7 @@ class Registers:
         self, at: EntryAt, entry: SignedTransaction, right: RightId, office: OfficeId, ruling: Ruling | None
     ) -> Receipt:
         """Write what came of an opened entry to this office's register. None: it is final and writes no right."""
-        parsed = with_fields(read(entry), right=right)
+        parsed = replace(read(entry), right=right)
         if ruling is not None:
             return self._conclude(parsed, at, office, ruling)[0]
         receipt = self._receipt(parsed, "final", "", self._status(parsed))
@@ -320,6 +331,7 @@ class Registers:
             for office, law in self._with_courts(laws_of(profiles)).items()
         }
         self._marks = self._index_marks()
+        self._filed.clear()
 
     def mix_into_root(self, root: Digest, suspended: tuple[OfficeId, ...] | None = None) -> None:
         """Mix the digest of other state into the root. `suspended` are the offices whose entries are refused now."""

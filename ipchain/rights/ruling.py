@@ -9,6 +9,7 @@ from msgspec import Struct
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
+from ipchain.rights.parts import Part
 from ipchain.rights.right import Right
 from ipchain.rights.view import EntryAt
 
@@ -30,6 +31,10 @@ class Ledger(Protocol):
 
     def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
         """True when the office has never given this number to a right of the kind."""
+        ...
+
+    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[Part]:
+        """The parts of a right that is filed at this office today."""
         ...
 
 

@@ -375,3 +375,22 @@ def test_a_refusal_of_an_extension_needs_no_law_for_the_kind():
     harness.file(kind="patent")
     harness.must("EM", Extend("mark", ("RU",)))
     assert harness.must("RU", refusal()).status_after == "discontinued"
+
+
+def test_a_filing_shares_its_part_only_with_those_of_the_same_office_kind_number_day_and_law():
+    harness = RightsHarness(profile("EM"), profile("AU"))
+
+    def parts(right, office="EM", **other):
+        harness.file(office, right, **other)
+        return harness.registers.right(right).parts
+
+    first = parts("first")
+    assert parts("second") is first
+    assert parts("abroad", "AU")[0].office == "AU"
+    assert parts("patent", kind="patent")[0].cycle is not first[0].cycle
+    assert parts("numbered", number="7")[0].number == "7"
+    assert parts("third") == first
+    harness.registers.change_law({"EM": profile("EM", term=Term(years=1)), "AU": profile("AU")})
+    assert parts("shorter")[0].expires_on == date(2027, 1, 1)
+    harness.submit(harness.entry("EM", filing("later"), on=date(2026, 1, 2)))
+    assert harness.registers.right("later").parts[0].filed_on == date(2026, 1, 2)
