@@ -11,13 +11,14 @@ Not checked: ballot signatures (see `signatures`), and whether a refused motion 
 
 from bisect import bisect_right
 from collections.abc import Mapping
-from fractions import Fraction
+from operator import itemgetter
 from typing import Final
 
 from msgspec import Struct
+from msgspec.structs import astuple
 
 from ipchain.checkers.title import POSITION_SHIFT, TAKES_EFFECT
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, Handlers, say
 from ipchain.errors import EncodingError
 from ipchain.governance.amendment import amended
 from ipchain.governance.constitution import Constitution, electorate_of
@@ -101,8 +102,7 @@ def _is_enough(electorate: Electorate, chamber: Chamber, yes: int, base: int) ->
     own = chamber.quota is not None
     quota = chamber.quota if chamber.quota is not None else electorate.rule.quota
     strictly = chamber.more_than if own else electorate.rule.more_than
-    needed = quota * base
-    return yes > 0 and (Fraction(yes) > needed if strictly else Fraction(yes) >= needed)
+    return yes > 0 and (yes > quota * base if strictly else yes >= quota * base)
 
 
 Fact = tuple[object, ...]
@@ -128,27 +128,22 @@ class Open(Struct):
 class Recount:
     """The consortium's decisions, from the entries of a ledger in their order."""
 
-    __slots__ = ("_adopted", "_constitution", "_motions", "_suspended", "facts")
+    __slots__ = ("_adopted", "_constitution", "_motions", "facts", "suspended")
 
     def __init__(self, constitution: Constitution) -> None:
         self._constitution = constitution
         self._motions: dict[str, Open] = {}
         self._adopted: list[tuple[str, Content]] = []
-        # An observer may not write, like a suspended member.
-        self._suspended: dict[OfficeId, list[tuple[Height, Height | None]]] = {
+        self.suspended: dict[OfficeId, list[tuple[Height, Height | None]]] = {
             office: [(0, None)] for office in constitution.observers
         }
+        """From and until which height an office may not write. Observers are among them."""
         self.facts: list[tuple[Height, Fact]] = []
         """The events that the blocks so far imply, each with the height of its block."""
 
-    @property
-    def has_no_suspensions(self) -> bool:
-        """True while no office was ever suspended."""
-        return not self._suspended
-
     def suspended_since(self, office: OfficeId, height: Height) -> Height | None:
         """From which height on the office may not write, if it may not at this one."""
-        for since, until in self._suspended.get(office, ()):
+        for since, until in self.suspended.get(office, ()):
             if since <= height and (until is None or height < until):
                 return since
         return None
@@ -232,8 +227,7 @@ class Recount:
         motion = self._motions[ballot.motion]
         motion.cast[event.signer] = ballot.choice
         self._follows(event.height, "BallotTaken", event.height, ballot.motion, event.signer, ballot.choice)
-        certain = settled(motion.electorate, motion.cast)
-        if certain and not motion.result:
+        if not motion.result and (certain := settled(motion.electorate, motion.cast)):
             self._decide(ballot.motion, certain, event.height, at, "ballots")
 
     # ---- results ---------------------------------------------------------------------------------
@@ -281,12 +275,12 @@ class Recount:
         self._follows(height, "DecisionEnacted", since, name, kind, concerns, obstacle)
 
     def _suspend(self, office: OfficeId, since: Height) -> None:
-        spells = self._suspended.setdefault(office, [])
+        spells = self.suspended.setdefault(office, [])
         if not spells or spells[-1][1] is not None:
             spells.append((since, None))
 
     def _readmit(self, office: OfficeId, since: Height) -> None:
-        spells = self._suspended.get(office)
+        spells = self.suspended.get(office)
         if spells and spells[-1][1] is None:
             spells[-1] = (spells[-1][0], since)
 
@@ -317,17 +311,11 @@ class DecisionsFollowFromBallots:
       because it counts for its signer.
     """
 
-    __slots__ = ("_entered", "_height", "_held", "_is_open", "_recount", "_seen", "_time", "_unseen", "tally")
+    __slots__ = (
+        "_entered", "_height", "_held", "_is_open", "_recount", "_seen", "_time", "_unseen", "handlers", "tally",
+        "watches",
+    )  # fmt: skip
     name: Final = "decisions-follow-from-ballots"
-    watches: Final[tuple[type[Event], ...]] = (
-        BlockCommitted,
-        EntryExecuted,
-        OfficeStarted,
-        MotionOpened,
-        BallotTaken,
-        MotionDecided,
-        DecisionEnacted,
-    )
 
     def __init__(self, constitution: Constitution) -> None:
         self.tally = CheckCount()
@@ -343,28 +331,17 @@ class DecisionsFollowFromBallots:
         """How many of the facts each office has shown, or passed over while it was down."""
         self._unseen: Height | None = None
         """A block that no office has shown, so its consequences are unknown."""
+        self.handlers: Handlers = {
+            BlockCommitted: self._on_block,
+            EntryExecuted: self._on_entry,
+            OfficeStarted: self._on_start,
+            **dict.fromkeys((MotionOpened, BallotTaken, MotionDecided, DecisionEnacted), self._shows),
+        }
+        self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Handle a block, an executed entry or a governance event."""
-        if type(event) is EntryExecuted:
-            if event.verb in VERBS:
-                self._on_governance_entry(now, event)
-            elif event.verb == "take" and event.outcome == "final" and not event.right:
-                self._on_governance_entry(now, event)
-                self._writes(now, event)
-            elif self._recount.has_no_suspensions or event.verb in KEY_VERBS:
-                return
-            elif event.outcome in TAKES_EFFECT:
-                self._writes(now, event)
-        elif type(event) is BlockCommitted:
-            self._on_block(now, event)
-        elif type(event) is OfficeStarted:
-            self._end_block_by(event.height)
-            self._see_height(event.height)
-            self._held[event.office] = event.height
-            self._seen[event.office] = self._facts_by(event.height)
-        elif isinstance(event, MotionOpened | BallotTaken | MotionDecided | DecisionEnacted):
-            self._shows(now, event)
+        self.handlers[type(event)](now, event)
 
     def close(self, end: Micros) -> None:
         """Check that each office also showed the events of its last block."""
@@ -379,12 +356,27 @@ class DecisionsFollowFromBallots:
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         office, height = event.office, event.height
-        self._end_block_by(height - 1)
-        self._has_shown_all(now, office, height - 1)
         if height > self._height:
+            self._end_block_by(height - 1)
             self._see_height(height - 1)
             self._height, self._time, self._is_open = height, event.ledger_time, True
+        self._has_shown_all(now, office, height - 1)
         self._held[office] = height
+
+    def _on_start(self, _now: Micros, event: OfficeStarted) -> None:
+        self._end_block_by(event.height)
+        self._see_height(event.height)
+        self._held[event.office] = event.height
+        self._seen[event.office] = self._facts_by(event.height)
+
+    def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
+        if event.verb in VERBS:
+            self._on_governance_entry(now, event)
+        elif event.verb == "take" and event.outcome == "final" and not event.right:
+            self._on_governance_entry(now, event)
+            self._writes(now, event)
+        elif self._recount.suspended and event.verb not in KEY_VERBS and event.outcome in TAKES_EFFECT:
+            self._writes(now, event)
 
     def _on_governance_entry(self, now: Micros, event: EntryExecuted) -> None:
         """Recount a governance entry when the first office executes it."""
@@ -431,7 +423,7 @@ class DecisionsFollowFromBallots:
         self.tally.checks += 1
         seen = self._seen.get(office, 0)
         self._seen[office] = seen + 1
-        shown: Fact = (type(event).__name__, *(getattr(event, name) for name in event.__struct_fields__[1:]))
+        shown: Fact = (type(event).__name__, *astuple(event)[1:])
         facts = self._recount.facts
         if seen < len(facts) and facts[seen] == (block, shown):
             return
@@ -441,9 +433,9 @@ class DecisionsFollowFromBallots:
 
     def _has_shown_all(self, now: Micros, office: OfficeId, height: Height) -> None:
         """Check that the office showed all expected events up to this block."""
-        seen = self._seen.setdefault(office, 0)
-        if seen < self._facts_by(height):
-            block, fact = self._recount.facts[seen]
+        seen, facts = self._seen.get(office, 0), self._recount.facts
+        if seen < len(facts) and seen < self._facts_by(height):
+            block, fact = facts[seen]
             self.tally.break_(
                 now,
                 "decisions.not-shown",
@@ -461,7 +453,7 @@ class DecisionsFollowFromBallots:
         facts = self._recount.facts
         if not facts or facts[-1][0] <= height:
             return len(facts)
-        return bisect_right(facts, height, key=lambda fact: fact[0])
+        return bisect_right(facts, height, key=itemgetter(0))
 
     def _end_block_by(self, height: Height) -> None:
         """The newest block is complete, if it is not above this height."""

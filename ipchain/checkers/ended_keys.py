@@ -8,6 +8,7 @@ Votes are checked against consensus keys in the same way: each office has one va
 Not here: signature checks (`signatures`), and who may change a key (`ipchain.identity.key_history`).
 """
 
+from collections import defaultdict
 from typing import Final
 
 from msgspec import Struct
@@ -62,19 +63,19 @@ class KeysEndInTime:
     def __init__(self) -> None:
         self.tally = CheckCount()
         self.tally.untested = say("keys.none-ended")
-        self._copies: dict[OfficeId, _Copy] = {}
+        self._copies: defaultdict[OfficeId, _Copy] = defaultdict(_Copy)
 
     def observe(self, now: Micros, event: Event) -> None:
         """One entry executed at one office, or one decision with its votes."""
         if isinstance(event, KeyChanged):
             if event.role == KeyRole.CONSENSUS.value:
-                self._copies.setdefault(event.office, _Copy()).turn(event)
+                self._copies[event.office].turn(event)
             return
         if isinstance(event, VotesCounted):
             self._count(now, event)
             return
         assert isinstance(event, EntryExecuted)
-        copy = self._copies.setdefault(event.office, _Copy())
+        copy = self._copies[event.office]
         try:
             content = transaction_of(event.body)
         except EncodingError:
@@ -105,7 +106,7 @@ class KeysEndInTime:
             )
 
     def _count(self, now: Micros, event: VotesCounted) -> None:
-        copy = self._copies.setdefault(event.office, _Copy())
+        copy = self._copies[event.office]
         for voter, key in event.keys:
             if voter not in copy.seats:
                 continue

@@ -25,7 +25,7 @@ from ipchain.metrics.leadership import Leadership
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.expectations import Eventually, Expectation
 from ipchain.sentences.sentence import Sentence
-from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, FaultEnded, StoreOpened
+from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, FaultEnded, OfficeStarted, StoreOpened
 from ipchain.trace.events import NEW_STORE, EvidenceHeld
 
 Reached = tuple[Micros | None, tuple[OfficeId, ...]]
@@ -70,38 +70,43 @@ class EventuallyChecker:
         self._hit: tuple[OfficeId, ...] = ()
         self._disturbed_at: list[Micros] = []
         self._healed_at: list[Micros] = []
-        wanted: dict[str, tuple[type[Event], ...]] = {
-            "same_ledger": Heights.watches,
-            "entry": (*Heights.watches, EntryExecuted),
-            "leader": Leadership.watches,
-            "evidence": (EvidenceHeld,),
+        ledgers: Handlers = {BlockCommitted: self._on_block, OfficeStarted: self._heights.observe}
+        wanted: dict[str, Handlers] = {
+            "same_ledger": ledgers,
+            "entry": {**ledgers, EntryExecuted: self._on_entry},
+            "leader": dict.fromkeys(Leadership.watches, self._leadership.observe),
+            "evidence": {EvidenceHeld: self._on_evidence},
         }
-        self.watches: tuple[type[Event], ...] = tuple(
-            dict.fromkeys((*Timeline.watches, StoreOpened, *wanted[self._check.what]))
-        )
-        self.handlers: Handlers = {BlockCommitted: self._on_block, EntryExecuted: self._on_entry}
+        self.handlers: Handlers = {
+            **dict.fromkeys(Timeline.watches, self._timeline.observe),
+            FaultBegan: self._on_fault,
+            FaultEnded: self._on_healed,
+            StoreOpened: self._on_store,
+            **wanted[self._check.what],
+        }
+        self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the events that the condition depends on."""
-        if type(event) is FaultBegan or (type(event) is StoreOpened and event.row == NEW_STORE):
+        self.handlers[type(event)](now, event)
+
+    def _on_fault(self, now: Micros, event: FaultBegan) -> None:
+        self._timeline.observe(now, event)
+        self._disturbed_at.append(now)
+        if event.fault == self._when.after:
+            self._hit = event.targets if self._when.after_edge == "starts" else ()
+
+    def _on_healed(self, now: Micros, event: FaultEnded) -> None:
+        self._timeline.observe(now, event)
+        self._healed_at.append(now)
+
+    def _on_store(self, now: Micros, event: StoreOpened) -> None:
+        if event.row == NEW_STORE:
             self._disturbed_at.append(now)
-        elif type(event) is FaultEnded:
-            self._healed_at.append(now)
-        if type(event) in Timeline.watches:
-            self._timeline.observe(now, event)
-            if type(event) is FaultBegan and event.fault == self._when.after:
-                self._hit = event.targets if self._when.after_edge == "starts" else ()
-        elif type(event) is EntryExecuted:
-            self._on_entry(now, event)
-        elif type(event) is EvidenceHeld:
-            if event.against == self._check.against and self._check.offence in {"equivocation", event.offence}:
-                self._holds_proof.setdefault(event.office, now)
-        elif type(event) is BlockCommitted:
-            self._on_block(now, event)
-        elif type(event) in Heights.watches:
-            self._heights.observe(now, event)
-        elif type(event) in Leadership.watches:
-            self._leadership.observe(now, event)
+
+    def _on_evidence(self, now: Micros, event: EvidenceHeld) -> None:
+        if event.against == self._check.against and self._check.offence in {"equivocation", event.offence}:
+            self._holds_proof.setdefault(event.office, now)
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.reference == self._check.entry and self._entry is None:

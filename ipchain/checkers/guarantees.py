@@ -4,6 +4,7 @@ With a window (`during`, `after`, `outside_faults`) the guarantee still sees the
 events inside the window count.
 """
 
+from functools import lru_cache
 from typing import Final, Literal
 
 from ipchain.checkers.timeline import Timeline, When
@@ -11,6 +12,7 @@ from ipchain.checkers.verdict import CheckResult, Finding, Guarantee, Handlers, 
 from ipchain.names import Micros
 from ipchain.scenario.expectations import Expectation
 from ipchain.scenario.requirements import promise_of
+from ipchain.sentences.sentence import Sentence
 from ipchain.trace import Event, RunEnded
 
 _WHOLE_RUN: Final = When()
@@ -30,11 +32,12 @@ class GuaranteeChecker:
         self._expectation = expectation
         self._when = _WHOLE_RUN if expectation is None else when_of(expectation)
         self._timeline = Timeline()
-        moments = (RunEnded,) if self._when.is_always else Timeline.watches
-        self.watches: tuple[type[Event], ...] = tuple(dict.fromkeys((*guarantee.watches, *moments)))
-        self.handlers: Handlers = {
-            kind: handler_of(guarantee, kind) if self._when.is_always else self._show_inside for kind in self.watches
-        } | {RunEnded: self._timeline.observe}
+        if self._when.is_always:
+            handlers = {kind: handler_of(guarantee, kind) for kind in guarantee.watches}
+        else:
+            handlers = dict.fromkeys((*guarantee.watches, *Timeline.watches), self._show_inside)
+        self.handlers: Handlers = handlers | {RunEnded: self._timeline.observe}
+        self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Pass the event to the guarantee. Events outside the window are not counted."""
@@ -60,7 +63,6 @@ class GuaranteeChecker:
         tally = self._guarantee.tally
         breach = tally.breach
         expects_breach = self._expectation is not None and self._expectation.kind == "violates"
-        missing = self._timeline.missing(self._when)
         if breach is not None:
             finding = Finding.HOLDS if expects_breach else Finding.DOES_NOT_HOLD
             observed = breach.observed
@@ -69,13 +71,14 @@ class GuaranteeChecker:
             observed = say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
         elif tally.checks == 0:
             finding = Finding.NOT_TESTED
+            missing = self._timeline.missing(self._when)
             observed = say("never-happened", name=missing) if missing else tally.untested or say("never-checked")
         elif tally.missed:
             finding = Finding.NOT_TESTED
             observed = tally.missed
         else:
             finding = Finding.DOES_NOT_HOLD if expects_breach else Finding.HOLDS
-            observed = tally.held or say("held", checks=tally.checks)
+            observed = tally.held or _held(tally.checks)
         return self._verdict(finding, observed)
 
     def _verdict(self, finding: Finding, observed: str) -> Verdict:
@@ -88,7 +91,7 @@ class GuaranteeChecker:
                 kind="always",
                 severity=self._severity,
                 finding=finding,
-                required=str(promise_of(self._guarantee.name)),
+                required=_promise(self._guarantee.name),
                 observed=observed,
                 checks=tally.checks,
                 first_bad_at=breach.at if breach else None,
@@ -107,6 +110,16 @@ class GuaranteeChecker:
                 evidence=breach.evidence if breach else (),
             ),
         )
+
+
+@lru_cache(maxsize=1024)  # a campaign says the same in every schedule
+def _held(checks: int) -> Sentence:
+    return say("held", checks=checks)
+
+
+@lru_cache(maxsize=64)
+def _promise(built_in: str) -> str:
+    return str(promise_of(built_in))
 
 
 def when_of(expectation: Expectation) -> When:

@@ -10,6 +10,7 @@ Due dates and entitlement are not checked here.
 
 from collections import defaultdict
 from collections.abc import Mapping
+from functools import lru_cache
 from typing import Final
 
 from ipchain.checkers.first_shown import FirstShown
@@ -86,14 +87,13 @@ class LifeCycles:
 class LifeCycleRespected:
     """States follow the tables. Built from the offices' legal profiles."""
 
-    __slots__ = ("_cycles", "_divided", "_moves", "_shown", "_states", "tally")
+    __slots__ = ("_cycles", "_divided", "_shown", "_states", "tally")
     name: Final = "life-cycle"
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted, DecisionEnacted)
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
         self.tally = CheckCount()
         self._cycles = LifeCycles(profiles)
-        self._moves: dict[tuple[str, str], frozenset[tuple[str, str]]] = {}
         self._shown: FirstShown[EntryExecuted] = FirstShown()
         self._states: defaultdict[OfficeId, dict[str, str]] = defaultdict(dict)
         """By register, then by right."""
@@ -157,11 +157,7 @@ class LifeCycleRespected:
             return ""  # Of what crosses a link, only a new part changes a state.
         if cycle is None:
             return "life-cycle.no-table"
-        key = (cycle.name, event.verb)
-        moves = self._moves.get(key)
-        if moves is None:
-            moves = self._moves[key] = _moves(cycle, event.verb)
-        if (before, after) in moves:
+        if (before, after) in _moves(cycle, event.verb):
             if event.verb == "assign":
                 self._note_division(event)
             return ""
@@ -201,6 +197,7 @@ class LifeCycleRespected:
         return cycle is not None and event.status_before in by_the_calendar(cycle, left)
 
 
+@lru_cache(maxsize=256)
 def by_the_calendar(cycle: LifeCycle, word: str) -> tuple[str, ...]:
     """This state and those that dates alone lead to. An unknown state leads nowhere."""
     try:
@@ -224,6 +221,7 @@ def _cycle(office: OfficeLaw, kind: Kind) -> LifeCycle:
     return law.cycle if law is not None else TABLES[kind][_TABLE_WHERE_NOT_KEPT]
 
 
+@lru_cache(maxsize=256)
 def _moves(cycle: LifeCycle, verb: str) -> frozenset[tuple[str, str]]:
     """Every (before, after) that an act under this verb may show, dates between the two included."""
     if verb in {"register", "answer", "take", "open"}:

@@ -22,7 +22,7 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.checkers.timeline import Heights, Quarantine
-from ipchain.checkers.verdict import CheckCount, Record, say
+from ipchain.checkers.verdict import CheckCount, Handlers, Record, say
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import MINUTE, SECOND, Height, Micros, OfficeId
 from ipchain.trace import (
@@ -59,7 +59,8 @@ class RegistersAgreeAfterFaults:
 
     __slots__ = (
         "_apart", "_asked", "_blocks", "_bound_us", "_decided_at", "_done", "_entry_us", "_faults", "_forged",
-        "_halted", "_heights", "_on_ledger", "_quarantine", "_quiet_since", "_refused", "_stopped", "tally",
+        "_halted", "_heights", "_on_ledger", "_quarantine", "_quiet_since", "_refused", "_stopped", "handlers",
+        "tally",
     )  # fmt: skip
     name: Final = "registers-agree-after-faults"
     watches: Final[tuple[type[Event], ...]] = (
@@ -100,23 +101,12 @@ class RegistersAgreeAfterFaults:
         """Like `_done`, by the office that received the request, then by its reference."""
         self._refused: dict[str, Micros] = {}
         """Refused steps. A thief's refused step need not reach the ledger."""
+        self.handlers: Handlers = {EntryExecuted: self._on_entry, BlockCommitted: self._on_block}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the progress of each office; `close` judges it."""
-        if type(event) is EntryExecuted:
-            if event.reason in KEY_FAULTS:
-                return  # its office signs it again; a thief cannot
-            if event.office == event.signer:
-                self._done[event.signer].setdefault(event.reference, now)
-            on_ledger = self._on_ledger[event.signer]
-            if event.reference not in on_ledger:
-                on_ledger[event.reference] = event.height
-                self._decided_at.append(now)
-        elif type(event) is BlockCommitted:
-            self._heights.observe(now, event)
-            first = self._blocks.setdefault(event.height, event)
-            if first.block != event.block and self._apart is None:
-                self._apart = (first, event)
+        if type(event) in self.handlers:
+            self.handlers[type(event)](now, event)
         elif type(event) is Requested:
             if event.verb not in ENTERS_NOTHING:
                 self._asked[event.office, event.request] = (now, event)
@@ -140,6 +130,22 @@ class RegistersAgreeAfterFaults:
             self._stopped[event.office] = now
         elif type(event) is OfficeHalted:
             self._halted.setdefault(event.office, (now, event))
+
+    def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
+        if event.reason in KEY_FAULTS:
+            return  # its office signs it again; a thief cannot
+        if event.office == event.signer:
+            self._done[event.signer].setdefault(event.reference, now)
+        on_ledger = self._on_ledger[event.signer]
+        if event.reference not in on_ledger:
+            on_ledger[event.reference] = event.height
+            self._decided_at.append(now)
+
+    def _on_block(self, now: Micros, event: BlockCommitted) -> None:
+        self._heights.observe(now, event)
+        first = self._blocks.setdefault(event.height, event)
+        if first.block != event.block and self._apart is None:
+            self._apart = (first, event)
 
     def close(self, end: Micros) -> None:
         """Judge heights and requests at the bound."""

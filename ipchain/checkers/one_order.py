@@ -70,7 +70,7 @@ class OneOrder:
             told = _Reply((now, event), read=event.newest_entry)
             self._reads.setdefault(event.right, []).append(Operation(asked, now, told, changes=False))
             return
-        assert isinstance(event, Requested | EntryExecuted)
+        assert type(event) is EntryExecuted or type(event) is Requested
         if event.right.partition("/")[0] not in self._rights and not (self._rights and event.verb == IMPORT):
             return
         if type(event) is Requested:

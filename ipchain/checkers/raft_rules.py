@@ -36,16 +36,16 @@ class RaftRules:
     def observe(self, now: Micros, event: Event) -> None:
         """Handle a vote, an election, a quorum or a change of voters."""
         match event:
+            case QuorumReached():
+                self._final[event.round] = (now, event)
+                if max(self._elected, default=event.round) > event.round:
+                    later = min(term for term in self._elected if term > event.round)
+                    self._check_overlap((now, event), self._elected[later], now)
             case VoteCast(phase="election"):
                 self._votes.setdefault((event.round, event.choice), set()).add(event.office)
             case LeaderChosen():
                 self.tally.checks += 1
                 self._on_elected(now, event)
-            case QuorumReached():
-                self._final[event.round] = (now, event)
-                later = min((term for term in self._elected if term > event.round), default=None)
-                if later is not None:
-                    self._check_overlap((now, event), self._elected[later], now)
             case VotersChanged():
                 self._counts[event.office] = tuple(
                     frozenset(group) for group in (event.voters, event.outgoing) if group

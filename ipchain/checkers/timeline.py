@@ -4,6 +4,7 @@ A step lasts from its due time to its decision. Windows are half-open: they incl
 """
 
 from bisect import bisect_right
+from collections import defaultdict
 from typing import Final, Literal
 
 from msgspec import Struct
@@ -37,21 +38,15 @@ class Heights:
 
     def __init__(self) -> None:
         self._first: list[Micros] = []
-        self._reached: dict[OfficeId, tuple[list[Micros], list[Height]]] = {}
+        self._reached: defaultdict[OfficeId, tuple[list[Micros], list[Height]]] = defaultdict(lambda: ([], []))
 
-    def observe(self, now: Micros, event: Event) -> None:
+    def observe(self, now: Micros, event: BlockCommitted | OfficeStarted) -> None:
         """An office committed, or started with what it had."""
-        if type(event) is BlockCommitted:
-            while len(self._first) < event.height:
-                self._first.append(now)
-        elif type(event) is not OfficeStarted:
-            return
-        reached = self._reached.get(event.office)
-        if reached is None:
-            self._reached[event.office] = ([now], [event.height])
-        elif event.height != reached[1][-1]:
-            reached[0].append(now)
-            reached[1].append(event.height)
+        times, heights = self._reached[event.office]
+        times.append(now)
+        heights.append(event.height)
+        while len(self._first) < event.height and type(event) is BlockCommitted:
+            self._first.append(now)
 
     @property
     def offices(self) -> tuple[OfficeId, ...]:
@@ -70,15 +65,11 @@ class Heights:
 
     def reached_at(self, office: OfficeId, height: Height, since: Micros = 0) -> Micros | None:
         """When the office got this height (>= 1), unless it lost it again by `since`; None if it never did."""
-        reached = None
-        for at, held in zip(*self._reached.get(office, ((), ())), strict=True):
-            if reached is not None and at > since:
-                break
-            if held < height:
-                reached = None
-            elif reached is None:
-                reached = at
-        return reached
+        times, heights = self._reached.get(office, ((), ()))
+        place = bisect_right(times, since)
+        while place and heights[place - 1] >= height:
+            place -= 1
+        return next((times[later] for later in range(place, len(times)) if heights[later] >= height), None)
 
 
 class Quarantine:
