@@ -2,8 +2,10 @@
 
 import asyncio
 import json
+import socket
 import urllib.error
 import urllib.request
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -14,6 +16,7 @@ from ipchain.node import log as log_module
 from ipchain.node.clock import RunClock
 from ipchain.node.log import MOST_LINES, REASONS, WITHIN_S, Log
 from ipchain.node.status_page import Figure, StatusPage, exposition
+from ipchain.scenario_driver.gc_pause import gc_paused
 
 ROOT = Path(__file__).parents[2]
 
@@ -40,6 +43,23 @@ PAGE = StatusPage(lambda: "figures\n", lambda: "", print)
 )
 def test_the_page_is_read_only_and_only_for_this_computer(asked, status):
     assert PAGE.answer(asked)[0] == status
+
+
+@pytest.mark.parametrize("turns", range(5))
+def test_a_client_that_comes_as_the_page_closes_is_not_left_waiting(turns):
+    async def play(client):
+        page, loop = StatusPage(lambda: "figures\n", lambda: "", pytest.fail), asyncio.get_running_loop()
+        client.connect(("127.0.0.1", await page.open(0)))
+        client.sendall(head("GET /metrics HTTP/1.1").encode())
+        client.setblocking(False)
+        for _ in range(turns):
+            await asyncio.sleep(0)
+        page.close()
+        with suppress(ConnectionResetError):
+            assert await asyncio.wait_for(loop.sock_recv(client, 12), 60) == b"HTTP/1.1 200"
+
+    with socket.socket() as client, gc_paused():
+        asyncio.run(play(client))
 
 
 def test_a_running_office_shows_its_figures_and_whether_it_is_well(tmp_path):
