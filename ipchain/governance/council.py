@@ -111,24 +111,20 @@ CouncilMemory = dict[Question, Outcome]
 class Council:
     """One office's replica of the consortium's decisions."""
 
-    __slots__ = ("_memory", "_now", "_rests")
+    __slots__ = ("_memory", "_now", "is_idle")
 
     def __init__(self, constitution: Constitution, memory: CouncilMemory | None = None) -> None:
         self._now = Standing(
             VotingRecord(constitution), digest_of(("ipchain", "governance")), tuple(sorted(constitution.observers))
         )
         self._memory = memory
-        self._rests = True
+        self.is_idle = True
+        """True when no vote is open and no decision waits, so the end of a block has no effect. Read-only."""
 
     @property
     def root(self) -> Digest:
         """Digest over all entries so far and what came of them."""
         return self._now.root
-
-    @property
-    def is_idle(self) -> bool:
-        """True when no vote is open and no decision waits, so the end of a block has no effect."""
-        return self._rests
 
     @property
     def constitution(self) -> Constitution:
@@ -178,7 +174,7 @@ class Council:
 
     def _become(self, standing: Standing) -> None:
         self._now = standing
-        self._rests = not standing.adopted and all(poll.closed for poll in standing.record.polls)
+        self.is_idle = not standing.adopted and all(poll.closed for poll in standing.record.polls)
 
 
 def entered(

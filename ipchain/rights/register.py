@@ -51,12 +51,21 @@ ExecutionKey = tuple[Digest, Height, int, Digest, int]
 """(root before, height, index, entry, latest day): everything that an execution depends on."""
 
 
+class Indexed(Struct, frozen=True):
+    """What an entry adds to the indexes: the numbers that it gives to rights, a dealing, its place if confidential."""
+
+    numbers: tuple[Digest, ...]
+    act: Act | None
+    confidential_at: EntryAt | None
+
+
 class CachedExecution(Struct, frozen=True):
     """The result of one execution, with the legal date and the root after it."""
 
     parsed: ParsedEntry
     receipt: Receipt
     written: Sequence[Right]
+    indexed: Indexed | None
     today: date
     root: Digest
 
@@ -251,16 +260,17 @@ class Registers:
 
     def execute(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
         """Execute one entry, using the shared cache if possible."""
-        if self._memory is None or entry.digest in self.executed:
-            return self._judge_and_write(height, index, read(entry))[0]
+        if entry.digest in self.executed:
+            return self.repeated(entry)
+        if self._memory is None:
+            return self._judge_and_write(height, index, read(entry)).receipt
         key = (self._root, height, index, entry.digest, self.latest_day)
         known = self._memory.get(key)
-        if known is not None:
-            return self._apply_cached(known, height, index)
-        parsed = read(entry)
-        receipt, written = self._judge_and_write(height, index, parsed)
-        self._memory[key] = CachedExecution(parsed, receipt, written, self._today, self._root)
-        return receipt
+        if known is None:
+            known = self._memory[key] = self._judge_and_write(height, index, read(entry))
+        else:
+            self._apply_cached(known)
+        return known.receipt
 
     # ---- other entries of the same ledger --------------------------------------------------------
 
@@ -341,22 +351,20 @@ class Registers:
 
     # ---- execution ------------------------------------------------------------------------------
 
-    def _apply_cached(self, known: CachedExecution, height: Height, index: int) -> Receipt:
+    def _apply_cached(self, known: CachedExecution) -> None:
         """Apply a cached execution."""
         parsed = known.parsed
         self.executed.add(parsed.entry)
         if parsed.signer in self._laws:
             self._numbers[parsed.signer].use(parsed.number)
-        self._write(known.written, parsed)
+        self._write(known.written)
+        if known.indexed is not None:
+            self._index(parsed, known.indexed)
         self._today = known.today
         self._root = known.root
-        self._index_act(parsed, known.receipt, height, index)
-        return known.receipt
 
-    def _judge_and_write(self, height: Height, index: int, parsed: ParsedEntry) -> tuple[Receipt, Sequence[Right]]:
-        """The receipt, and the rights that were written."""
-        if parsed.entry in self.executed:
-            return self._receipt(parsed, "repeated", "", self._status(parsed)), ()
+    def _judge_and_write(self, height: Height, index: int, parsed: ParsedEntry) -> CachedExecution:
+        """Execute an entry that was not executed before."""
         self.executed.add(parsed.entry)
         at = EntryAt(height, index, parsed.entry, parsed.signer)
         refusal = self._refusal_of_envelope(parsed)
@@ -366,8 +374,10 @@ class Registers:
             refusal = refusal or ("" if office in self._laws else "unknown-office")
         ruling = Refused(refusal or "unreadable") if refusal or action is None else judge(action, self.case(office, at))
         receipt, written = self._conclude(parsed, at, office, ruling)
-        self._index_act(parsed, receipt, height, index)
-        return receipt, written
+        indexed = self._to_index(parsed, at, receipt, written)
+        if indexed is not None:
+            self._index(parsed, indexed)
+        return CachedExecution(parsed, receipt, written, indexed, self._today, self._root)
 
     def _conclude(
         self, parsed: ParsedEntry, at: EntryAt, office: OfficeId, ruling: Ruling | Imported
@@ -378,12 +388,12 @@ class Registers:
             receipt = self._receipt(parsed, "refused", ruling.reason, self._status(parsed))
         elif isinstance(ruling, Imported):
             written = ruling.rights
-            self._write(written, parsed)
+            self._write(written)
             receipt = self._receipt(parsed, "final", "", "", written[:1], office)
         else:
             before = self._status(parsed, office)
             written = (ruling.right,) if ruling.divided is None else (ruling.right, ruling.divided)
-            self._write(written, parsed)
+            self._write(written)
             receipt = self._receipt(parsed, ruling.outcome, "", before, written, office)
         self._update_root(at, receipt, written)
         return receipt, written
@@ -418,7 +428,7 @@ class Registers:
             return laws
         return {code: replace(law, kept=frozenset()) if code in self._courts else law for code, law in laws.items()}
 
-    def _write(self, written: Sequence[Right], parsed: ParsedEntry) -> None:
+    def _write(self, written: Sequence[Right]) -> None:
         """Store the rights and update the indexes. No other method writes rights."""
         for right in written:
             before = self._rights.get(right.id)
@@ -426,12 +436,6 @@ class Registers:
             self._marks.add(right)
             if right.awaiting or (before is not None and before.awaiting):
                 self._index_designations(right)
-        action = parsed.action
-        if written and type(action) is Register and action.number:
-            self._right_numbers.add(digest_of((parsed.signer, written[0].kind.value, action.number)))
-        elif written and type(action) is Import:
-            for holding in action.holdings:
-                self._right_numbers.add(digest_of((parsed.signer, holding.kind, holding.number)))
 
     def _index_marks(self) -> MarkIndex:
         index = MarkIndex({code for code, law in self._laws.items() if law.examines_earlier_marks}, self._rights.get)
@@ -439,23 +443,27 @@ class Registers:
             index.add(right)
         return index
 
-    def _index_act(self, parsed: ParsedEntry, receipt: Receipt, height: Height, index: int) -> None:
-        """Index dealings and confidential entries for queries. Execution does not read these indexes."""
-        if parsed.is_confidential:
-            at = EntryAt(height, index, parsed.entry, parsed.signer)
-            self._confidential_entries.setdefault((parsed.signer, parsed.reference), at)
-        if (
-            type(parsed.action) is not Register
-            and isinstance(parsed.action, RECORDED)
-            and is_ordinal(parsed.legal_date)
-        ):
-            self._acts.append(
-                Act(
-                    parsed.reference, parsed.signer, parsed.entry, parsed.action, self._capped_date(parsed),
-                    self._today,
-                    receipt.reason,
-                )
-            )  # fmt: skip
+    def _to_index(self, parsed: ParsedEntry, at: EntryAt, receipt: Receipt, written: Sequence[Right]) -> Indexed | None:
+        """What an executed entry adds to the indexes; None for nothing."""
+        signer, action, act = parsed.signer, parsed.action, None
+        numbers: tuple[Digest, ...] = ()
+        if written and type(action) is Register and action.number:
+            numbers = (digest_of((signer, written[0].kind.value, action.number)),)
+        elif written and type(action) is Import:
+            numbers = tuple(digest_of((signer, holding.kind, holding.number)) for holding in action.holdings)
+        elif type(action) is not Register and isinstance(action, RECORDED) and is_ordinal(parsed.legal_date):
+            asked_on = self._capped_date(parsed)
+            act = Act(parsed.reference, signer, parsed.entry, action, asked_on, self._today, receipt.reason)
+        confidential_at = at if parsed.is_confidential else None
+        return Indexed(numbers, act, confidential_at) if numbers or act or confidential_at else None
+
+    def _index(self, parsed: ParsedEntry, indexed: Indexed) -> None:
+        for number in indexed.numbers:
+            self._right_numbers.add(number)
+        if indexed.act is not None:
+            self._acts.append(indexed.act)
+        if indexed.confidential_at is not None:
+            self._confidential_entries.setdefault((parsed.signer, parsed.reference), indexed.confidential_at)
 
     def _index_designations(self, right: Right) -> None:
         """Keep the offices' lists of unanswered designations in step with the right."""
