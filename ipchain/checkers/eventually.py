@@ -15,13 +15,27 @@ from when it has them again. Under `same_ledger`, no office may by then lag by m
 new leader must stay until `within` is over or its turn ends.
 """
 
+from collections.abc import Collection, Sequence
+from typing import Final
+
 from ipchain.checkers.guarantees import when_of
 from ipchain.checkers.ledgers import SameLedger
 from ipchain.checkers.liveness import BOUND_US
 from ipchain.checkers.timeline import Heights, Timeline
 from ipchain.checkers.title import TAKES_EFFECT
-from ipchain.checkers.verdict import CheckResult, Finding, Handlers, Record, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import (
+    CheckResult,
+    Finding,
+    FirstBreak,
+    Handlers,
+    Record,
+    Verdict,
+    say,
+    untested,
+    verdict_on,
+)
 from ipchain.metrics.leadership import Leadership
+from ipchain.metrics.metric import BulkFold, Folds
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.expectations import Eventually, Expectation
 from ipchain.sentences.sentence import Sentence
@@ -32,77 +46,98 @@ Reached = tuple[Micros | None, tuple[OfficeId, ...]]
 """When it became true, None for never; and the offices that were last, or that still lack it."""
 
 
+class Course(Timeline):
+    """A timeline that also has each moment at which the offices were disturbed, or a fault ended."""
+
+    __slots__ = ("disturbed_at", "healed_at", "targets")
+    watches = (*Timeline.watches, StoreOpened)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.disturbed_at: list[Micros] = []
+        self.healed_at: list[Micros] = []
+        self.targets: dict[str | None, tuple[OfficeId, ...]] = {}
+        """By fault."""
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Note what begins and ends."""
+        super().observe(now, event)
+        if type(event) is FaultBegan:
+            self.disturbed_at.append(now)
+            self.targets[event.fault] = event.targets
+        elif type(event) is FaultEnded:
+            self.healed_at.append(now)
+        elif type(event) is StoreOpened and event.row == NEW_STORE:
+            self.disturbed_at.append(now)
+
+
+class Ledgers(BulkFold):
+    """The heights and blocks of all offices."""
+
+    __slots__ = ("_forks", "_records", "heights")
+    watches: Final = Heights.watches
+
+    def __init__(self) -> None:
+        self.heights = Heights()
+        self._records: list[Record] = []
+        self._forks: dict[frozenset[OfficeId], FirstBreak | None] = {}
+
+    def read(self, records: Sequence[Record]) -> None:
+        """Offices committed or started."""
+        self._records += records
+        self._forks.clear()
+        for now, event in records:
+            assert type(event) is BlockCommitted or type(event) is OfficeStarted
+            self.heights.observe(now, event)
+
+    def fork(self, offices: Collection[OfficeId]) -> FirstBreak | None:
+        """The first two blocks of these offices that differ at one height."""
+        among = frozenset(offices)
+        if among not in self._forks:
+            same = SameLedger()
+            for now, event in self._records:
+                if type(event) is BlockCommitted and event.office in among:
+                    same.observe(now, event)
+            self._forks[among] = same.tally.breach
+        return self._forks[among]
+
+
 class EventuallyChecker:
-    """Finds the time from which the condition stays true."""
+    """Finds the time from which the condition stays true. Without shared `folds` it feeds its own."""
 
     __slots__ = (
-        "_check",
-        "_disturbed_at",
-        "_entry",
-        "_expectation",
-        "_fork",
-        "_healed_at",
-        "_heights",
-        "_hit",
-        "_holds_proof",
-        "_leadership",
-        "_refused",
-        "_timeline",
-        "_when",
-        "handlers",
-        "id",
-        "watches",
+        "_check", "_entry", "_expectation", "_heights", "_holds_proof", "_leadership", "_ledgers", "_refused",
+        "_timeline", "_when", "handlers", "id", "watches",
     )  # fmt: skip
 
-    def __init__(self, expectation: Expectation) -> None:
+    def __init__(self, expectation: Expectation, folds: Folds | None = None) -> None:
         assert isinstance(expectation.check, Eventually)
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
         self._when = when_of(expectation)
-        self._timeline = Timeline()
-        self._heights = Heights()
-        self._fork = SameLedger()
-        self._leadership = Leadership()
+        own, what = Folds(), self._check.what
+        folds = folds or own
+        self._timeline = folds.of(Course)
+        self._ledgers = folds.of(Ledgers) if what in {"same_ledger", "entry"} else Ledgers()
+        self._heights = self._ledgers.heights
+        self._leadership = folds.of(Leadership) if what == "leader" else Leadership()
         self._holds_proof: dict[OfficeId, Micros] = {}
         self._entry: Record | None = None
         self._refused: Record | None = None
-        self._hit: tuple[OfficeId, ...] = ()
-        self._disturbed_at: list[Micros] = []
-        self._healed_at: list[Micros] = []
-        ledgers: Handlers = {BlockCommitted: self._on_block, OfficeStarted: self._heights.observe}
         wanted: dict[str, Handlers] = {
-            "same_ledger": ledgers,
-            "entry": {**ledgers, EntryExecuted: self._on_entry},
-            "leader": dict.fromkeys(Leadership.watches, self._leadership.observe),
+            "entry": {EntryExecuted: self._on_entry},
             "evidence": {EvidenceHeld: self._on_evidence},
         }
         self.handlers: Handlers = {
-            **dict.fromkeys(Timeline.watches, self._timeline.observe),
-            FaultBegan: self._on_fault,
-            FaultEnded: self._on_healed,
-            StoreOpened: self._on_store,
-            **wanted[self._check.what],
+            **{kind: fold.observe for fold in own for kind in fold.watches},
+            **wanted.get(what, {}),
         }
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the events that the condition depends on."""
         self.handlers[type(event)](now, event)
-
-    def _on_fault(self, now: Micros, event: FaultBegan) -> None:
-        self._timeline.observe(now, event)
-        self._disturbed_at.append(now)
-        if event.fault == self._when.after:
-            self._hit = event.targets if self._when.after_edge == "starts" else ()
-
-    def _on_healed(self, now: Micros, event: FaultEnded) -> None:
-        self._timeline.observe(now, event)
-        self._healed_at.append(now)
-
-    def _on_store(self, now: Micros, event: StoreOpened) -> None:
-        if event.row == NEW_STORE:
-            self._disturbed_at.append(now)
 
     def _on_evidence(self, now: Micros, event: EvidenceHeld) -> None:
         if event.against == self._check.against and self._check.offence in {"equivocation", event.offence}:
@@ -115,11 +150,6 @@ class EventuallyChecker:
             elif self._refused is None and event.outcome != "repeated":
                 self._refused = (now, event)
 
-    def _on_block(self, now: Micros, event: BlockCommitted) -> None:
-        self._heights.observe(now, event)
-        if event.office in self._check.offices:
-            self._fork.observe(now, event)
-
     def verdict(self, end: Micros) -> Verdict:
         """Compare that time with the deadline."""
         return verdict_on(self._expectation, self._result(end))
@@ -129,8 +159,7 @@ class EventuallyChecker:
         since = None if missing else self._since()
         if since is None:
             return untested(say("never-happened", name=missing or self._check.entry))
-        if self._fork.tally.breach is not None:
-            fork = self._fork.tally.breach
+        if fork := self._ledgers.fork(self._check.offices):
             return CheckResult(Finding.DOES_NOT_HOLD, fork.observed, 1, fork.at, fork.offices, fork.evidence)
         if self._check.what == "entry" and self._entry is None and self._refused is not None:
             at, refused = self._refused
@@ -189,7 +218,8 @@ class EventuallyChecker:
     def _lasts_until(self, since: Micros, reached: Micros, end: Micros) -> Micros:
         """The last moment before the next fault. After the deadline its end counts too: that may restart an office."""
         deadline = max(reached, since + (self._expectation.within_us or 0))
-        later = [at for at in self._disturbed_at if at > reached] + [at for at in self._healed_at if at > deadline]
+        later = [at for at in self._timeline.disturbed_at if at > reached]
+        later += [at for at in self._timeline.healed_at if at > deadline]
         return min(later, default=end + 1) - 1
 
     def _fell_behind(self, since: Micros, reached: Micros, end: Micros) -> CheckResult | None:
@@ -225,6 +255,7 @@ class EventuallyChecker:
 
     def _leads(self, since: Micros, end: Micros) -> Reached:
         bound = since + (self._expectation.within_us or 0)
+        hit = self._timeline.targets.get(self._when.after, ()) if self._when.after_edge == "starts" else ()
         for reign in self._leadership.reigns:
             if reign.until is not None and reign.until <= since:
                 continue
@@ -233,7 +264,7 @@ class EventuallyChecker:
                 stays = reign.until is None or reign.until > self._lasts_until(since, reign.since, end)
                 counts = stays or reign.is_over or (leads_on and bound > since)
             else:
-                counts = leads_on and reign.office not in self._hit
+                counts = leads_on and reign.office not in hit
             if counts and reign.office in self._check.offices:
                 return max(reign.since, since), (reign.office,)
         return None, ()

@@ -8,7 +8,17 @@ from functools import lru_cache
 from typing import Final, Literal
 
 from ipchain.checkers.timeline import Timeline, When
-from ipchain.checkers.verdict import CheckResult, Finding, Guarantee, Handlers, Verdict, handler_of, say, verdict_on
+from ipchain.checkers.verdict import (
+    CheckCount,
+    CheckResult,
+    Finding,
+    Guarantee,
+    Handlers,
+    Verdict,
+    handler_of,
+    say,
+    verdict_on,
+)
 from ipchain.names import Micros
 from ipchain.scenario.expectations import Expectation
 from ipchain.scenario.requirements import promise_of
@@ -38,6 +48,16 @@ class GuaranteeChecker:
             handlers = dict.fromkeys((*guarantee.watches, *Timeline.watches), self._show_inside)
         self.handlers: Handlers = handlers | {RunEnded: self._timeline.observe}
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
+
+    @property
+    def tally(self) -> CheckCount:
+        """What the guarantee found so far."""
+        return self._guarantee.tally
+
+    @property
+    def counts_copies(self) -> bool:
+        """True if it needs only the number of an entry's copies (`entry_copies`). A window also needs their times."""
+        return getattr(self._guarantee, "counts_copies", False) and self._when.is_always
 
     def observe(self, now: Micros, event: Event) -> None:
         """Pass the event to the guarantee. Events outside the window are not counted."""

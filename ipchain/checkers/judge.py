@@ -4,6 +4,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, Literal, assert_never
 
+from msgspec.structs import replace as with_fields
+
 from ipchain.checkers.accusations import HonestProofsHold, OnlyLiarsAccused
 from ipchain.checkers.at_end import AtEndChecker
 from ipchain.checkers.audits import MessagesKeepRules
@@ -12,6 +14,7 @@ from ipchain.checkers.counted_votes import votes_under
 from ipchain.checkers.decision import DecisionChecker
 from ipchain.checkers.due_dates import DueDates
 from ipchain.checkers.ended_keys import KeysEndInTime
+from ipchain.checkers.entry_copies import without_copies
 from ipchain.checkers.eventually import EventuallyChecker
 from ipchain.checkers.faults_strike import FaultsStrike
 from ipchain.checkers.following import FitsChecker
@@ -193,12 +196,12 @@ def checkers_for(scenario: Scenario, verifier: Verifier, folds: Folds | None = N
     """One checker per expectation in file order, then the remaining built-in guarantees.
 
     A guarantee that the file names for the whole run is judged once, with the author's wording. `verifier` has the
-    offices' keys. With `folds`, limits take their figures from them, so show them the run before any verdict.
+    offices' keys. With `folds`, limits and `eventually` read from them, so show them the run before any verdict.
     """
     names = Names(
         {office.code: office.name for office in scenario.offices}, {party.id: party.name for party in scenario.parties}
     )
-    worded = (replace(one, required=one.say or one.required or requirement(one, names)) for one in scenario.expect)
+    worded = (with_fields(one, required=one.say or one.required or requirement(one, names)) for one in scenario.expect)
     written = tuple(_checker(one, scenario, verifier, names, folds) for one in worded)
     named = {
         expectation.check.guarantee
@@ -207,9 +210,10 @@ def checkers_for(scenario: Scenario, verifier: Verifier, folds: Folds | None = N
     }
     # The model guarantees nothing if too many offices lie.
     severity: Literal["must", "should"] = "must" if promises(scenario) else "should"
+    liars = byzantine_offices(scenario)
     built_in = tuple(
         GuaranteeChecker(
-            _guarantee(name, scenario, verifier),
+            _guarantee(name, scenario, verifier, liars),
             # Whether a lie was told does not depend on the model's guarantees.
             severity="must" if name == ON_STRIKES else severity,
         )
@@ -247,9 +251,10 @@ def overall(verdicts: Iterable[Verdict], *, strict: bool = False) -> Finding:
 
 def show_events(checkers: Sequence[Checker], records: Iterable[Record], folds: Folds | None = None) -> None:
     """Show a finished run to checkers that did not watch it, and to their folds. It takes half the time of watching."""
-    handlers = [{kind: handler_of(checker, kind) for kind in checker.watches} for checker in checkers]
+    counting = [one for one in checkers if isinstance(one, GuaranteeChecker) and one.counts_copies]
+    handlers = [{kind: handler_of(one, kind) for kind in one.watches} for one in checkers if one not in counting]
     readers = [one_by_one({**one, PackedMessages: one[Sent]} if Sent in one else one) for one in handlers]
-    (folds or Folds()).show(records, *readers)
+    (folds or Folds()).show(records, without_copies(counting), *readers)
 
 
 def show_messages(checkers: Sequence[Checker], records: Iterable[Record], folds: Folds | None = None) -> None:
@@ -261,11 +266,11 @@ def show_messages(checkers: Sequence[Checker], records: Iterable[Record], folds:
     (folds or Folds()).show(records, *(one_by_one({Sent: one, PackedMessages: one}) for one in wanted))
 
 
-def _guarantee(name: str, scenario: Scenario, verifier: Verifier) -> Guarantee:
+def _guarantee(name: str, scenario: Scenario, verifier: Verifier, liars: frozenset[OfficeId]) -> Guarantee:
     """The guarantee, applied to honest offices only."""
     if name == ON_QUORUMS and not reports_quorums(scenario):
         return NotJudged(scenario.consensus.model)
-    plugin, liars = None if name in GUARANTEES else scenario.plugin(name), byzantine_offices(scenario)
+    plugin = None if name in GUARANTEES else scenario.plugin(name)
     guarantee = PluginCheck(plugin) if plugin else GUARANTEES[name](scenario, verifier)
     return HonestOnly(guarantee, liars) if liars and name not in {PROTOCOL_RULES, ON_SIGNATURES} else guarantee
 
@@ -289,11 +294,11 @@ def _checker(
             agreement = RegistersAgreeAfterFaults(expectation.within_us, backlog_entry_us(scenario), _forged(scenario))
             return GuaranteeChecker(agreement, expectation)
         case Always(guarantee):
-            return GuaranteeChecker(_guarantee(guarantee, scenario, verifier), expectation)
+            return GuaranteeChecker(_guarantee(guarantee, scenario, verifier, byzantine_offices(scenario)), expectation)
         case Outcome():
             return OutcomeChecker(expectation)
         case Eventually():
-            return EventuallyChecker(expectation)
+            return EventuallyChecker(expectation, folds)
         case AtEnd():
             return AtEndChecker(expectation, names)
         case Limit(metric=metric) if (plugin := scenario.plugin(metric)) and plugin.kind == "metric":

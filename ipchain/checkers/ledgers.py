@@ -7,6 +7,7 @@ once. A restart restores all committed blocks, and they are still there at the e
 Not here: how soon an office must catch up (`liveness`).
 """
 
+from collections import defaultdict
 from typing import Final
 
 from ipchain.checkers.first_shown import FirstShown
@@ -80,6 +81,20 @@ class SameLedger:
         )
 
 
+class _Ledger:
+    """What one office has shown of its ledger."""
+
+    __slots__ = ("executed", "head", "height", "waiting")
+
+    def __init__(self) -> None:
+        self.height: Height = 0
+        self.head: str | None = None
+        self.executed = -1
+        """The position of the last entry that it executed."""
+        self.waiting: list[str] | None = None
+        """Entries of its newest block that it has not executed yet, the next one last."""
+
+
 class NothingLost:
     """Committed blocks survive crashes until the end of the run, and each entry takes effect once.
 
@@ -91,15 +106,12 @@ class NothingLost:
     __slots__ = (
         "_asked",
         "_effective",
-        "_executed",
         "_fell_back",
         "_final",
-        "_head",
-        "_height",
+        "_ledgers",
         "_owed",
         "_quarantine",
         "_shown",
-        "_waiting",
         "handlers",
         "tally",
         "watches",
@@ -110,11 +122,7 @@ class NothingLost:
         self.tally = CheckCount()
         self._asked: dict[tuple[OfficeId, str], Height] = {}
         """By query: the greatest height that was final anywhere when it was made."""
-        self._height: dict[OfficeId, Height] = {}
-        self._head: dict[OfficeId, str] = {}
-        self._executed: dict[OfficeId, int] = {}
-        self._waiting: dict[OfficeId, list[str]] = {}
-        """Entries of the office's newest block that it has not executed yet, the next one last."""
+        self._ledgers: defaultdict[OfficeId, _Ledger] = defaultdict(_Ledger)
         self._effective: dict[str, int] = {}
         self._final: Height = 0
         """The greatest height that was made final anywhere."""
@@ -164,7 +172,7 @@ class NothingLost:
     def _on_read(self, now: Micros, event: CopyConfirmed) -> None:
         self.tally.checks += 1
         office, final = event.office, self._asked.get((event.office, event.reference), 0)
-        held = self._height.get(office, 0)
+        held = self._ledgers[office].height
         if held < final:
             self.tally.break_(
                 now, "nothing-lost.old-copy", (office,), ((now, event),), office=office, held=held, final=final, at=now
@@ -173,49 +181,45 @@ class NothingLost:
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         office, height = event.office, event.height
         self.tally.checks += 1
-        held = self._height.get(office, 0)
-        head = self._head.get(office, event.previous)
-        key = ""
-        if height != held + 1:
+        ledger, key = self._ledgers[office], ""
+        if height != ledger.height + 1:
             key = "nothing-lost.not-next"
-        elif event.previous != head:
+        elif event.previous != ledger.head and ledger.head is not None:
             key = "nothing-lost.not-following"
-        elif self._waiting.get(office):
+        elif ledger.waiting:
             key = "nothing-lost.not-executed"
-        self._waiting[office] = [*event.entries[::-1]]
         if key:
+            held = ledger.height
             self.tally.break_(now, key, (office,), ((now, event),), office=office, height=height, held=held, at=now)
-        self._height[office] = height
-        self._head[office] = event.block
+        ledger.height, ledger.head, ledger.waiting = height, event.block, [*event.entries[::-1]]
         self._final = max(self._final, height)
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         self.tally.checks += 1
         position = event.height << POSITION_SHIFT | event.index
-        office = event.office
-        if position <= self._executed.get(office, -1):
+        ledger = self._ledgers[event.office]
+        if position <= ledger.executed:
             self._entry_violation(now, event, "nothing-lost.executed-again")
-        waiting = self._waiting.get(office)
-        if waiting is not None and (
-            event.height != self._height[office] or not waiting or waiting.pop() != event.entry
-        ):
+        waiting = ledger.waiting
+        if waiting is not None and (event.height != ledger.height or not waiting or waiting.pop() != event.entry):
             self._entry_violation(now, event, "nothing-lost.not-in-block")
-        self._executed[office] = position
+        ledger.executed = position
         if event.outcome in TAKES_EFFECT and self._effective.setdefault(event.entry, position) != position:
             self._entry_violation(now, event, "nothing-lost.effect-twice")
 
     def _on_restart(self, now: Micros, event: OfficeStarted) -> None:
         office = event.office
-        held, head = self._height.get(office, 0), self._head.get(office, "")
+        ledger = self._ledgers[office]
+        held, head = ledger.height, ledger.head or ""
         self.tally.checks += held > 0
         self._quarantine.observe(event)
         if office in self._quarantine or office in self._owed:
             # It receives the lost blocks again without storing them, so it is checked against its earlier height.
-            self._executed.pop(office, None)
+            ledger.executed = -1
             held, head = self._owed.setdefault(office, (held, head))
         if office in self._fell_back:
             self._fell_back.discard(office)
-            self._executed.pop(office, None)
+            ledger.executed = -1
             if event.height < held:
                 held, head = event.height, event.head
         if office not in self._quarantine:
@@ -225,18 +229,16 @@ class NothingLost:
                 self.tally.break_(
                     now, key, (office,), ((now, event),), office=office, height=event.height, held=held, at=now
                 )
-        self._height[office] = event.height
-        self._head[office] = event.head
-        self._waiting[office] = []
+        ledger.height, ledger.head, ledger.waiting = event.height, event.head, []
 
     def _on_final_ledger(self, now: Micros, event: LedgerShown) -> None:
         self._shown.append((now, event))
         office = event.office
-        held = self._height.get(office, 0)
+        held = self._ledgers[office].height
         self.tally.checks += held > 0
         if office in self._quarantine:
             return
-        if event.height < held or (event.height == held > 0 and event.head != self._head[office]):
+        if event.height < held or (event.height == held > 0 and event.head != self._ledgers[office].head):
             key = "nothing-lost.shown-shorter" if event.height < held else "nothing-lost.shown-other"
             self.tally.break_(
                 now, key, (office,), ((now, event),), office=office, height=event.height, held=held, at=now

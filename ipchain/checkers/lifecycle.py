@@ -44,6 +44,7 @@ TRANSITIONS: Final[Mapping[str, tuple[Transition, ...]]] = {
 """The transitions that each verb may cause. Those that open a part are in `_moves`."""
 
 _STATES: Final = {state.value: state for state in State}
+_KINDS: Final = tuple(Kind)
 
 _TABLE_WHERE_NOT_KEPT: Final = OppositionMode.NONE
 """An office that keeps no such right can only decline it; every table has that row."""
@@ -89,6 +90,7 @@ class LifeCycleRespected:
 
     __slots__ = ("_cycles", "_divided", "_shown", "_states", "tally")
     name: Final = "life-cycle"
+    counts_copies: Final = True
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted, DecisionEnacted)
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
@@ -213,7 +215,7 @@ def by_the_calendar(cycle: LifeCycle, word: str) -> tuple[str, ...]:
 
 
 def _cycles(profiles: Mapping[OfficeId, LegalProfile]) -> dict[tuple[OfficeId, str], LifeCycle]:
-    return {(office, kind.value): _cycle(law, kind) for office, law in laws_of(profiles).items() for kind in Kind}
+    return {(office, kind.value): _cycle(law, kind) for office, law in laws_of(profiles).items() for kind in _KINDS}
 
 
 def _cycle(office: OfficeLaw, kind: Kind) -> LifeCycle:

@@ -43,6 +43,7 @@ class SignedByItsOffice:
 
     __slots__ = ("_courts", "_verified", "_verifier", "tally")
     name: Final = "signed-by-its-office"
+    counts_copies: Final = True
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted,)
 
     def __init__(self, verifier: Verifier, courts: Mapping[OfficeId, OfficeId] | None = None) -> None:

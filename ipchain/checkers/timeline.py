@@ -5,7 +5,7 @@ A step lasts from its due time to its decision. Windows are half-open: they incl
 
 from bisect import bisect_right
 from collections import defaultdict
-from typing import Final, Literal
+from typing import ClassVar, Final, Literal
 
 from msgspec import Struct
 
@@ -130,10 +130,10 @@ class When(Struct, frozen=True):
 
 
 class Timeline:
-    """Beginnings and ends so far. Every checker that needs one keeps its own, fed with its `watches`."""
+    """Beginnings and ends so far. Feed it with its `watches`."""
 
     __slots__ = ("_began", "_ended", "_faults", "completed", "ended_why")
-    watches: Final[tuple[type[Event], ...]] = (
+    watches: ClassVar[tuple[type[Event], ...]] = (
         CalendarJumped,
         FaultBegan,
         FaultEnded,

@@ -48,6 +48,7 @@ class OneOwner:
 
     __slots__ = ("_owners", "_shown", "_split", "tally")
     name: Final = "one-owner"
+    counts_copies: Final = True
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted,)
 
     def __init__(self) -> None:

@@ -3,6 +3,7 @@ from wording import wording
 
 from ipchain.checkers.eventually import EventuallyChecker
 from ipchain.checkers.verdict import Finding
+from ipchain.metrics.metric import Folds
 from ipchain.names import SECOND
 from ipchain.scenario.expectations import Eventually, Expectation
 from ipchain.trace import LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped, SteppedDown
@@ -187,3 +188,16 @@ class TestItMustLast:
         assert judged(brief, "leader", within_us=30 * SECOND).finding is BROKEN
         assert judged(brief, "leader").finding is BROKEN
         assert judged([*brief, (9 * SECOND, LeaderChosen("EM", 2))], "leader", within_us=30 * SECOND).finding is HOLDS
+
+
+def test_checks_that_share_a_run_see_only_the_forks_among_their_own_offices():
+    folds = Folds()
+    both, others = (
+        EventuallyChecker(
+            Expectation("it", "eventually", Eventually("same_ledger", at, ""), "must", "", "", "", 1), folds
+        )
+        for at in (("AU", "EM"), ("EM", "RU"))
+    )
+    assert both.verdict(0).finding is UNTESTED
+    folds.show([(SECOND, block("AU", 1, name="other")), *FIRST[1:], ended(600)])
+    assert [one.verdict(600 * SECOND).finding for one in (both, others)] == [BROKEN, HOLDS]
