@@ -20,11 +20,13 @@ from ipchain.experiment.stalls import has_stalled
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics.decisions import BY_KIND
 from ipchain.metrics.packets import LINK_DEFINITIONS, gauge_of, measure_links
+from ipchain.metrics.requests import Requests
 from ipchain.metrics.table import DEFINITIONS, gauge, measure
 from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, settling_of
 from ipchain.names import Micros
 from ipchain.scenario.comparison import Cell, Choice, Compared
 from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.guarantees import byzantine_offices
 from ipchain.scenario.loader import cell_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.writer import resolved
@@ -118,11 +120,16 @@ def kept(result: Result, task: Task) -> FinishedRun:
         else {name: str(value) for name, value in _figures(result, task.figures, warm_up_us).items()},
         warm_up_us=warm_up_us,
         settled=settling.settled,
-        stalled=any(
-            has_stalled(RunEvents(one.scenario, one.trace.compact, one.ended_at_us))
-            for one in result.parts.values() or (result,)
-        ),
+        stalled=any(map(_has_stalled, result.parts.values() or (result,))),
     )
+
+
+def _has_stalled(result: Result) -> bool:
+    """The trace need not be read again if all offices are honest and every request was executed."""
+    scenario, records = result.scenario, result.trace.compact
+    if not byzantine_offices(scenario) and all(one.outcome for one in result.folds.filled(Requests, records)):
+        return False
+    return has_stalled(RunEvents(scenario, records, result.ended_at_us))
 
 
 def data_of(scenario: Scenario) -> str:

@@ -8,14 +8,14 @@ Not here: how long single requests took (`requests`).
 
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from fractions import Fraction
 from operator import itemgetter, sub
 from typing import Final
 
 from msgspec import Struct
 
-from ipchain.metrics.metric import BulkFold, Cut, Figure, Weighted, Window, length, overlap, statistic
+from ipchain.metrics.metric import BulkFold, Cut, Figure, Window, length, overlap, statistic
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, Sent
@@ -71,8 +71,8 @@ class Entries(BulkFold):
         if (office, end) not in self._lags:
             front, own = self.anywhere, self.moments(office)
             moments = sorted({0, *front, *own, end + 1})
-            behind = [bisect_left(front, last) - bisect_left(own, last) for last in moments[1:]]
-            self._lags[office, end] = moments, [max(lag, 0) for lag in behind]
+            behind = [max(bisect_left(front, last) - bisect_left(own, last), 0) for last in moments[1:]]
+            self._lags[office, end] = moments, behind
         return self._lags[office, end]
 
     def was_up(self, cut: Cut) -> bool:
@@ -112,8 +112,8 @@ def throughput(entries: Entries, stat: str, cut: Cut) -> Figure:
     seconds = sum((last - first) // SECOND for first, last in spans)
     if stat == "mean":
         return Fraction(sum(count_inside(moments, spans)) * SECOND, length(spans)), max(1, seconds)
-    busy = [(count, 1) for span in spans for count in count_per_second(moments, span).values()]
-    return statistic(stat, [*busy, (0, seconds - len(busy))]), seconds
+    busy = [count for span in spans for count in count_per_second(moments, span).values()]
+    return statistic(stat, [0, *busy], [seconds - len(busy)] + [1] * len(busy)), seconds
 
 
 def count_per_second(moments: Sequence[Micros], window: Window) -> Counter[int]:
@@ -129,22 +129,28 @@ def office_lag(entries: Entries, stat: str, cut: Cut) -> Figure:
     `max` is the largest that lasted at all. Without an office, the lags of all offices together.
     """
     offices = tuple(sorted(entries.at)) if cut.office is None else (cut.office,)
-    lags = [lag for name in offices for lag in _lags_inside(*entries.lags(name, cut.end), cut.windows)]
-    return statistic(stat, lags), len(lags)
+    lags: list[int] = []
+    durations: list[Micros] = []
+    for name in offices:
+        for some, lasted in _lags_inside(*entries.lags(name, cut.end), cut.windows):
+            lags += some
+            durations += lasted
+    return statistic(stat, lags, durations), len(lags)
 
 
-def _lags_inside(moments: Sequence[Micros], lags: Sequence[int], windows: Sequence[Window]) -> list[Weighted]:
-    """Each lag that lasted inside the windows, with how long it did."""
-    found: list[Weighted] = []
+def _lags_inside(
+    moments: Sequence[Micros], lags: Sequence[int], windows: Sequence[Window]
+) -> Iterator[tuple[Iterable[int], Iterable[Micros]]]:
+    """The lags that lasted inside the windows, and how long each did; several at a time."""
     at_edges: set[int] = set()
     for first, last in windows:
         low, high = max(0, bisect_right(moments, first) - 1), min(len(lags), bisect_left(moments, last)) - 1
         if low <= high:
             at_edges |= {low, high}
-            durations = map(sub, moments[low + 2 : high + 1], moments[low + 1 : high])
-            found += zip(lags[low + 1 : high], durations, strict=True)
-    edges = ((lags[at], overlap(moments[at], moments[at + 1], windows)) for at in sorted(at_edges))
-    return found + [edge for edge in edges if edge[1]]
+            yield lags[low + 1 : high], map(sub, moments[low + 2 : high + 1], moments[low + 1 : high])
+    for at in sorted(at_edges):
+        if lasted := overlap(moments[at], moments[at + 1], windows):
+            yield (lags[at],), (lasted,)
 
 
 def longest_lag_us(entries: Entries, office: OfficeId, end: Micros) -> Micros:

@@ -10,8 +10,8 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
-from itertools import accumulate, starmap
-from operator import itemgetter, mul
+from itertools import accumulate, compress
+from operator import mul
 from typing import Final, Protocol, TypeVar
 
 from msgspec import Struct
@@ -22,12 +22,6 @@ from ipchain.trace.journal import Reader, one_by_one, show_in_turn
 
 Window = tuple[Micros, Micros]
 """Half-open part of a run: from, until."""
-
-Weighted = tuple[int, int]
-"""A value and its weight: 1 for a sample, or the duration of a state in microseconds."""
-
-_VALUE: Final = itemgetter(0)
-_WEIGHT: Final = itemgetter(1)
 
 Figure = tuple[Fraction | None, int]
 """A statistic and the number of samples it was taken from; None when there was none, or too few for it."""
@@ -92,26 +86,25 @@ class Sample(Struct, frozen=True, gc=False):
     office: OfficeId | None = None
 
 
-def statistic(stat: str, values: Sequence[Weighted]) -> Fraction | None:
-    """A statistic of weighted values; None if the total weight is 0.
+def statistic(stat: str, values: Sequence[int], weights: Sequence[int]) -> Fraction | None:
+    """A statistic of values with weights, such as the microseconds that each lasted; None if the total weight is 0.
 
     Percentiles follow the nearest-rank rule: the smallest value such that values not above it weigh at least
     so many per cent of the whole. It is always a value that was seen, never one in between.
     Source: docs/results.md. Raises KeyError for a word that is no statistic.
     """
-    whole = sum(map(_WEIGHT, values))
+    whole = sum(weights)
     if not whole:
         return None
     if stat == "mean":
-        return Fraction(sum(starmap(mul, values)), whole)
+        return Fraction(sum(map(mul, values, weights)), whole)
     if stat == "total":
-        return Fraction(sum(map(_VALUE, values)))
-    present = filter(_WEIGHT, values)
+        return Fraction(sum(values))
     if stat in {"min", "max"}:
-        return Fraction((min if stat == "min" else max)(map(_VALUE, present)))
-    in_order = sorted(present, key=_VALUE)
+        return Fraction((min if stat == "min" else max)(compress(values, weights)))
+    in_order = sorted(zip(values, weights, strict=True))
     wanted = -(-PERCENTILES[stat] * whole // 100)
-    return Fraction(in_order[bisect_left(list(accumulate(map(_WEIGHT, in_order))), wanted)][0])
+    return Fraction(in_order[bisect_left(list(accumulate(weight for _, weight in in_order)), wanted)][0])
 
 
 def of_samples(stat: str, values: Sequence[int]) -> Figure:
@@ -128,14 +121,15 @@ def of_samples(stat: str, values: Sequence[int]) -> Figure:
 
 def chosen(samples: Sequence[Sample], cut: Cut) -> list[int]:
     """The values of the samples that began inside the windows and fit the rest of the cut."""
+    if cut.verb is not None:
+        samples = [sample for sample in samples if sample.verb == cut.verb]
+    if cut.office is not None:
+        samples = [sample for sample in samples if sample.office == cut.office]
     return [
         sample.value
         for first, last in cut.windows  # windows are disjoint, so no sample counts twice
         for sample in samples
-        if first <= sample.since < last
-        and (not cut.whole or sample.until <= last)
-        and (cut.verb is None or sample.verb == cut.verb)
-        and (cut.office is None or sample.office == cut.office)
+        if first <= sample.since < last and (not cut.whole or sample.until <= last)
     ]
 
 
@@ -211,6 +205,12 @@ class Folds:
         """Show the finished run to the folds that have not read it yet, and in the same pass to `more`."""
         empty, self._empty = self._empty, []
         show_in_turn(records, [*more, *map(reader_of, empty)])
+
+    def filled(self, kind: type[Folded], records: Iterable[tuple[Micros, Event]]) -> Folded:
+        """The fold of this kind, after it has read the finished run."""
+        fold = self.of(kind)
+        self.show(records)
+        return fold
 
 
 class MetricFold:

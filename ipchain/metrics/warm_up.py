@@ -107,9 +107,7 @@ def settling_of(scenario: Scenario, trace: Trace, folds: Folds | None = None) ->
     """
     if not scenario.load:
         return NOTHING_TO_SETTLE
-    folds = folds or Folds()
-    entries = folds.of(Entries)
-    folds.show(trace.compact)
+    entries = (folds or Folds()).filled(Entries, trace.compact)
     first_fault_us = next((now for now, event in trace.compact if type(event) is FaultBegan), scenario.duration_us)
     until = min(scenario.duration_us, first_fault_us, max(load.until_us for load in scenario.load))
     found = _best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
