@@ -20,7 +20,6 @@ from collections.abc import Mapping, MutableMapping, Sequence
 from datetime import date
 from typing import Final
 
-from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.encoding import digest_of
@@ -30,6 +29,7 @@ from ipchain.ledger.interned import interned
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, RightId
 from ipchain.rights.actions import Answer, Freeze, Import, License, Register, Unfreeze
+from ipchain.rights.cached_execution import CachedExecution, Indexed
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
 from ipchain.rights.earlier_marks import MarkIndex
 from ipchain.rights.entry_reader import ParsedEntry, read
@@ -49,26 +49,6 @@ from ipchain.rights.view import EntryAt, RightView
 
 ExecutionKey = tuple[Digest, Height, int, Digest, int]
 """(root before, height, index, entry, latest day): everything that an execution depends on."""
-
-
-class Indexed(Struct, frozen=True):
-    """What an entry adds to the indexes: the numbers that it gives to rights, a dealing, its place if confidential."""
-
-    numbers: tuple[Digest, ...]
-    act: Act | None
-    confidential_at: EntryAt | None
-
-
-class CachedExecution(Struct, frozen=True):
-    """The result of one execution, with the legal date and the root after it."""
-
-    parsed: ParsedEntry
-    receipt: Receipt
-    written: Sequence[Right]
-    indexed: Indexed | None
-    today: date
-    root: Digest
-
 
 ExecutionCache = dict[ExecutionKey, CachedExecution]
 """A cache of executions that the offices of one simulation share.
@@ -160,7 +140,7 @@ class Registers:
         self._awaiting: dict[OfficeId, dict[RightId, None]] = {}
         self._suspended: tuple[OfficeId, ...] = ()
         self._marks = self._index_marks()
-        self._filed: dict[tuple[OfficeId, Kind], tuple[Part]] = {}
+        self._filed: dict[tuple[OfficeId, Kind], tuple[Part, ...]] = {}
         """The parts of the newest filing of each office and kind, under the law in force."""
 
     @property
@@ -250,7 +230,7 @@ class Registers:
         """True when the office has never given this number to a right of the kind."""
         return digest_of((office, kind.value, number)) not in self._right_numbers
 
-    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[Part]:
+    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[Part, ...]:
         """The parts of a right that is filed at this office today. A day's filings without a number share them."""
         parts, today = self._filed.get((office, kind)), self._today
         if parts is None or parts[0].number != number or parts[0].filed_on != today:

@@ -33,7 +33,7 @@ class Ledger(Protocol):
         """True when the office has never given this number to a right of the kind."""
         ...
 
-    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[Part]:
+    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[Part, ...]:
         """The parts of a right that is filed at this office today."""
         ...
 
