@@ -50,8 +50,7 @@ class Replica:
     """
 
     __slots__ = (
-        "_compact_after",
-        "_evict_after",
+        "_compact_at",
         "commit",
         "context",
         "election_timer",
@@ -108,8 +107,6 @@ class Replica:
         # The ledger is never ahead of the log, because an entry is persisted before it is committed.
         self.commit: Height = context.history.height
         invariant(self.commit <= self.log.last, "raft.log-covers-ledger", ledger=self.commit, log=self.log.last)
-        self._compact_after: Final = 2 * settings.kept_entries
-        self._evict_after: Final = _evict_after(settings)
         self._compact_log()
 
     @property
@@ -169,13 +166,12 @@ class Replica:
 
     def commit_up_to(self, effects: list[Effect], index: Height) -> None:
         """Commit everything up to this index, in order. Nothing happens when it is committed already."""
-        log = self.log
-        if index > log.last:
-            raise InvariantViolation("raft.commit-within-log", index=index, last=log.last)
         while self.commit < index:
+            if index > self.log.last:
+                raise InvariantViolation("raft.commit-within-log", index=index, last=self.log.last)
             self.commit += 1
-            effects.append(Commit(self.commit, log.entry_at(self.commit).batch, None))
-        if index - log.first >= self._compact_after or index - log.evicted >= self._evict_after:
+            effects.append(Commit(self.commit, self.log.entry_at(self.commit).batch, None))
+        if index >= self._compact_at:
             self._compact_log()
 
     def rejected(self, sender: OfficeId, message: Message, reason: str) -> Observe:
@@ -199,6 +195,7 @@ class Replica:
         self.log.evict(on_ledger - self.settings.max_in_flight_entries)
         if on_ledger - self.log.first >= 2 * kept:
             self.log.compact(on_ledger - kept)
+        self._compact_at: Height = min(self.log.first + 2 * kept, self.log.evicted + _evict_after(self.settings))
 
     def _recover(self, records: Sequence[Record]) -> None:
         """Replay the durable records in write order."""
