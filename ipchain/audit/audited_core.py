@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
-from typing import Final, cast
+from typing import Final
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, Routine
+from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.consensus.core import (
     NOTHING,
@@ -61,12 +61,14 @@ def audited(make_core: MakeCore, settings: Settings, liars: frozenset[OfficeId],
 class AuditedCore:
     """Implements `Core`. The audit ends with the first broken rule, because later ones may only follow from it."""
 
-    __slots__ = ("_auditor", "_core", "_is_over", "_routine", "_was_passed_on")
+    __slots__ = ("_auditor", "_core", "_is_over", "_shortcuts", "_status", "_was_passed_on")
 
     def __init__(self, core: Core, auditor: Auditor) -> None:
         self._core = core
         self._auditor = auditor
-        self._routine = cast("Routine", auditor) if hasattr(auditor, "passes_message") else None
+        self._shortcuts = auditor.shortcuts()
+        self._status: CoreStatus | None = None
+        """The status after the last full audit."""
         self._is_over = False
         self._was_passed_on = False
 
@@ -79,7 +81,12 @@ class AuditedCore:
 
     def request(self, now: Micros) -> Sequence[Effect]:
         """Audit the handling of new entries."""
-        return self._audit(now, self._core.request(now))
+        effects = self._core.request(now)
+        auditor, passes = self._auditor, self._shortcuts.get(None)
+        if passes and now >= auditor.now and self._core.status == self._status and passes(now, effects):
+            auditor.now = now
+            return effects
+        return self._audit(now, effects)
 
     def confirm(self, now: Micros, reference: str) -> Sequence[Effect]:
         """Audit the start of a read."""
@@ -89,17 +96,26 @@ class AuditedCore:
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Audit the handling of a timer."""
         effects = self._core.timeout(now, timer)
-        if self._routine is not None and self._routine.passes_timer(now, timer, effects, self._core.status):
+        auditor, passes = self._auditor, self._shortcuts.get(timer)
+        if passes and now >= auditor.now and self._core.status == self._status and passes(now, effects):
+            auditor.now = now
             return effects
-        self._auditor.timer_us = self._auditor.timers.pop(timer, 0)
+        auditor.timer_us = auditor.timers.pop(timer, 0)
         return self._audit(now, effects, None, timer)
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Audit the handling of a message."""
         effects = self._core.receive(now, sender, message)
-        if self._routine is not None and self._routine.passes_message(now, sender, message, effects, self._core.status):
+        auditor, passes = self._auditor, self._shortcuts.get(type(message))
+        if (
+            passes
+            and now >= auditor.now
+            and self._core.status == self._status
+            and passes(now, sender, message, effects)
+        ):
+            auditor.now = now
             return effects
-        self._auditor.sender = sender
+        auditor.sender = sender
         return self._audit(now, effects, message)
 
     def fast_path(self, fallback: Receive) -> Receive:
@@ -135,34 +151,30 @@ class AuditedCore:
         auditor.effects, auditor.outbox = effects, []
         try:
             auditor.begin()
-            if effects:
-                self._follow(effects)
-            auditor.finish(self._core.status)
+            for effect in effects:
+                if type(effect) is Send:
+                    auditor.outbox.append((effect.to, effect.message))
+                    auditor.sent(effect.to, effect.message)
+                elif type(effect) is SetTimer:
+                    auditor.timers[effect.timer] = effect.after_us
+                elif type(effect) is Observe:
+                    auditor.observed(effect.event)
+                elif type(effect) is Persist:
+                    auditor.stored(effect.record)
+                    auditor.restore(effect.record)
+                elif type(effect) is Commit:
+                    auditor.height = effect.height
+                    auditor.committed(effect)
+                elif type(effect) is Broadcast:
+                    auditor.outbox.append((None, effect.message))
+                    auditor.sent(None, effect.message)
+                elif type(effect) is CancelTimer:
+                    auditor.timers.pop(effect.timer, None)
+            self._status = self._core.status
+            auditor.finish(self._status)
         except BrokenRule as broken:
             self._is_over = True
             cause = type(message).__name__ if message is not None else f"timer {timer}" if timer else "request"
             # First, because a crash may lose the rest.
             return (Observe(RuleBroken(auditor.me, str(broken), "start" if auditor.is_start else cause)), *effects)
         return effects
-
-    def _follow(self, effects: Sequence[Effect]) -> None:
-        auditor = self._auditor
-        for effect in effects:
-            if type(effect) is Send:
-                auditor.outbox.append((effect.to, effect.message))
-                auditor.sent(effect.to, effect.message)
-            elif type(effect) is Observe:
-                auditor.observed(effect.event)
-            elif type(effect) is SetTimer:
-                auditor.timers[effect.timer] = effect.after_us
-            elif type(effect) is Broadcast:
-                auditor.outbox.append((None, effect.message))
-                auditor.sent(None, effect.message)
-            elif type(effect) is Persist:
-                auditor.stored(effect.record)
-                auditor.restore(effect.record)
-            elif type(effect) is Commit:
-                auditor.height = effect.height
-                auditor.committed(effect)
-            elif type(effect) is CancelTimer:
-                auditor.timers.pop(effect.timer, None)

@@ -3,11 +3,11 @@
 Source: Raft paper, figure 2 and section 6; dissertation 3.10 (transfer), 4.2.3 and 9.6 (pre-votes), 6.2 and 6.4.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Final
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, require
+from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, Shortcuts, require
 from ipchain.consensus.core import Broadcast, Commit, CoreContext, CoreStatus, Effect, Message, Record, Send, SetTimer
 from ipchain.consensus.raft.election_timer import ELECTION
 from ipchain.consensus.raft.messages import (
@@ -39,8 +39,6 @@ from ipchain.trace import CopyConfirmed, Event, LeaderChosen, SteppedDown
 
 Groups = tuple[tuple[OfficeId, ...], ...]
 
-_REQUESTS = frozenset((Heartbeat, AppendEntries, PreVote, RequestVote, ClaimLead))
-
 
 @dataclass(slots=True)
 class Term:
@@ -66,12 +64,12 @@ class Term:
 
 
 class RaftAuditor(Auditor):
-    """Implements `Routine`. `_since` is the last moment at which the election timer had to restart."""
+    """`_since` is the last moment at which the election timer had to restart."""
 
     __slots__ = (
-        "_campaigns", "_fits", "_grants", "_groups", "_heard_at", "_highest_us", "_known", "_leader", "_leads", "_log",
-        "_lowest_us", "_must_campaign", "_must_commit", "_must_enter", "_must_step_down", "_peers", "_pre_votes",
-        "_read_indexes", "_reads", "_settings", "_since", "_term", "_term_before", "_vote",
+        "_campaigns", "_grants", "_groups", "_heard_at", "_highest_us", "_is_own_quorum", "_known", "_leader", "_leads",
+        "_log", "_lowest_us", "_must_answer", "_must_campaign", "_must_commit", "_must_enter", "_must_step_down",
+        "_peers", "_pre_votes", "_read_indexes", "_reads", "_settings", "_since", "_term", "_term_before", "_vote",
     )  # fmt: skip
 
     def __init__(self, context: CoreContext, circumstances: Circumstances, settings: RaftSettings) -> None:
@@ -81,6 +79,7 @@ class RaftAuditor(Auditor):
         members = context.roster.at(0)
         self._peers = {office for office in members.everyone if office != self.me}
         self._groups: list[tuple[int, Groups]] = [(0, (members.offices,))]
+        self._is_own_quorum = self._is_quorum({self.me})
         self._term, self._known = 0, Term()
         self._vote: OfficeId | None = None
         self._log: list[LogEntry] = []
@@ -92,7 +91,7 @@ class RaftAuditor(Auditor):
         """The term and heartbeat at the start of each own read."""
         self._read_indexes: dict[str, int] = {}
         self._term_before = 0
-        self._grants = self._fits = self._must_step_down = self._must_campaign = False
+        self._grants = self._must_answer = self._must_step_down = self._must_campaign = False
         self._must_enter = self._must_commit = 0
 
     def restore(self, record: Record) -> None:
@@ -108,91 +107,115 @@ class RaftAuditor(Auditor):
             self._log[record.previous_index :] = record.entries
             while self._groups[-1][0] > record.previous_index:
                 self._groups.pop()
+                self._is_own_quorum = self._is_quorum({self.me})
             for index, entry in enumerate(record.entries, record.previous_index + 1):
                 if type(entry) is ChangeEntry:
                     self._groups.append((index, tuple(group for group in (entry.voters, entry.outgoing) if group)))
+                    self._is_own_quorum = self._is_quorum({self.me})
 
-    # ---- three of four inputs: heartbeats without news, and timers that run on --------------------
+    # ---- three of four inputs: heartbeats without news, and timers that run on ----------------------
 
-    def passes_message(
-        self, now: Micros, sender: OfficeId, message: Message, effects: Sequence[Effect], status: CoreStatus
-    ) -> bool:
-        """A heartbeat that is only answered, or its reply."""
-        term, known = self._term, self._known
-        if now < self.now or status.round != term or (status.role == "leader") is not self._leads:
-            return False
-        if type(message) is HeartbeatReply and self._leads:
-            if effects or self._reads or message.term != term or message.verified > known.matches.get(sender, 0):
-                return False
-            known.heard.add(sender)
-            if message.beat > known.answered.get(sender, 0):
-                known.answered[sender] = message.beat
-        elif type(message) is Heartbeat and len(effects) == 1 and not self._leads:
-            reply = effect.message if type(effect := effects[0]) is Send else None
-            if type(reply) is not HeartbeatReply or reply.term != term or message.term != term:
-                return False
-            if message.commit > known.told or not message.commit <= reply.verified <= known.verified <= self.height:
-                return False
+    def shortcuts(self) -> Shortcuts:
+        """The inputs of an idle office."""
+        return {
+            Heartbeat: self._passes_heartbeat,
+            HeartbeatReply: self._passes_heartbeat_reply,
+            HEARTBEAT: self._passes_heartbeat_timer,
+            ELECTION: self._passes_election_timer,
+            None: self._passes_request,
+        }
+
+    def _passes_request(self, now: Micros, effects: Sequence[Effect]) -> bool:
+        """New entries in the mempool have no effect."""
+        return not effects
+
+    def _passes_heartbeat(self, now: Micros, sender: OfficeId, beat: Heartbeat, effects: Sequence[Effect]) -> bool:
+        """It commits nothing new, and is only answered."""
+        known = self._known
+        if (
+            len(effects) == 1
+            and type(effect := effects[0]) is Send
+            and type(reply := effect.message) is HeartbeatReply
+            and beat.term == reply.term == self._term
+            and known.told >= beat.commit <= reply.verified <= known.verified <= self.height
+        ):
             self._since = self._heard_at = now
             self._leader, self._pre_votes, self._campaigns = sender, None, False
-        else:
-            return False
-        self.now = now
-        return True
+            return True
+        return False
 
-    def passes_timer(self, now: Micros, timer: str, effects: Sequence[Effect], status: CoreStatus) -> bool:
-        """An election timer that is only set again, or a broadcast heartbeat of a leader without work."""
-        if now < self.now or status.round != self._term or (status.role == "leader") is not self._leads:
-            return False
-        if not effects or type(again := effects[-1]) is not SetTimer or again.timer != timer:
-            return False
-        if timer == HEARTBEAT and len(effects) == 2 and self._leads and again.after_us <= self._settings.heartbeat_us:
-            beat, known = first.message if type(first := effects[0]) is Broadcast else None, self._known
-            if type(beat) is not Heartbeat or beat.term != self._term or beat.commit > self.height or not known.first:
+    def _passes_heartbeat_reply(
+        self, now: Micros, sender: OfficeId, reply: HeartbeatReply, effects: Sequence[Effect]
+    ) -> bool:
+        """It acknowledges nothing new, and no read waits for it."""
+        known = self._known
+        if (
+            self._leads
+            and not effects
+            and not self._reads
+            and reply.term == self._term
+            and reply.verified <= known.matches.get(sender, 0)
+        ):
+            known.heard.add(sender)
+            if reply.beat > known.answered.get(sender, 0):
+                known.answered[sender] = reply.beat
+            return True
+        return False
+
+    def _passes_heartbeat_timer(self, now: Micros, effects: Sequence[Effect]) -> bool:
+        """A leader without work sends the next heartbeat to all, and sets the timer again."""
+        known, reached = self._known, set()
+        for effect in effects[:-1]:
+            if not (
+                (type(effect) is Broadcast or type(effect) is Send)
+                and type(beat := effect.message) is Heartbeat
+                and beat.term == self._term
+                and beat.beat == known.beat + 1
+                and beat.commit <= self.height
+            ):
                 return False
-            for peer in self._peers:
+            peers = {effect.to} if type(effect) is Send else self._peers
+            for peer in peers:
                 if beat.commit > known.matches.get(peer, 0):
                     return False
-            if beat.beat <= known.beat or self.has_work:
-                return False
-            known.beat, known.idle_us = beat.beat, 0
-        elif timer != ELECTION or len(effects) > 1 or self._leads or now - self._since >= self._highest_us:
-            return False
-        self.now, self.timers[timer] = now, again.after_us
-        return True
+            reached |= peers
+        if (
+            self._leads
+            and known.first
+            and reached
+            and reached == self._peers
+            and type(again := effects[-1]) is SetTimer
+            and again.timer == HEARTBEAT
+            and again.after_us <= self._settings.heartbeat_us
+            and not self.has_work
+        ):
+            known.beat, known.idle_us, self.timers[HEARTBEAT] = known.beat + 1, 0, again.after_us
+            return True
+        return False
+
+    def _passes_election_timer(self, now: Micros, effects: Sequence[Effect]) -> bool:
+        """The timeout may still last, and the timer is only set again."""
+        if (
+            len(effects) == 1
+            and type(again := effects[0]) is SetTimer
+            and again.timer == ELECTION
+            and now - self._since < self._highest_us
+        ):
+            self.timers[ELECTION] = again.after_us
+            return True
+        return False
 
     # ---- what the input allows and demands ---------------------------------------------------------
 
     def begin(self) -> None:
         """Work out the answer that figure 2 gives."""
         self._term_before = self._term
-        self._grants = self._fits = self._must_step_down = self._must_campaign = False
+        self._grants = self._must_answer = self._must_step_down = self._must_campaign = False
         self._must_enter = self._must_commit = 0
-        message = self.message
-        if message is None:
-            self._begin_own()
-        elif type(message) is AppendEntries or type(message) is Heartbeat:
-            self._hear_leader(message)
-        elif type(message) is AppendAccepted or type(message) is HeartbeatReply:
-            self._hear_acknowledgement(message)
-        elif type(message) is AppendRefused or type(message) is LedgerWanted:
-            self._hear_refusal(message)
-        elif type(message) is PreVote or type(message) is RequestVote or type(message) is ClaimLead:
-            self._hear_candidate(message)
-        elif type(message) is PreVoteReply or type(message) is RequestVoteReply:
-            self._hear_voter(message)
-        elif type(message) is StandNow:
-            self._must_campaign = (message.term, self.sender) == (self._term, self._leader) and self._is_voter(-1)
-        elif type(message) is ReadIndex and self._leads and message.term == self._term:
-            known = self._known
-            known.reads.setdefault((self.sender, message.number), (known.beat, max(self.height, known.first)))
-        elif type(message) is ReadIndexReply:
-            for reference in self._reads:
-                self._read_indexes[reference] = min(message.index, self._read_indexes.get(reference, message.index))
-
-    def _begin_own(self) -> None:
-        """The input is a read, a timer, new entries or the start."""
-        if self.reference:
+        if self.message is not None:
+            if hear := self._HEARS.get(type(self.message)):
+                hear(self, self.message)
+        elif self.reference:
             self._reads.setdefault(self.reference, (self._term, self._known.beat))
         elif self.timer == QUORUM and self._leads:
             self._must_step_down = not self._is_quorum({self.me, *self._known.heard})
@@ -202,14 +225,15 @@ class RaftAuditor(Auditor):
 
     def _hear_leader(self, message: AppendEntries | Heartbeat) -> None:
         if message.term < self._term:
+            self._must_answer = True
             return
         self._must_enter = message.term
         self._since = self._heard_at = self.now
         self._pre_votes, self._campaigns = None, False
         if not isinstance(message, AppendEntries):
-            self._must_commit = message.commit
+            self._must_answer, self._must_commit = True, message.commit
         elif self._holds(message.previous_index, message.previous_term):
-            self._fits = True
+            self._must_answer = True
             self._must_commit = min(message.commit, message.previous_index + len(message.entries))
         if message.term == self._term:
             self._note_leader(message)
@@ -262,11 +286,12 @@ class RaftAuditor(Auditor):
             type(message) is RequestVote and is_newer and self._settings.check_quorum
         )
         if message.term < self._term or (has_leader and is_guarded):
+            self._must_answer = message.term < self._term
             return
         if type(message) is not PreVote:
             self._must_enter = message.term
         is_free = is_newer or self._vote == self.sender or (self._vote is None and self._leader is None)
-        self._grants = is_free and (message.last_term, message.last_index) >= self._end
+        self._must_answer = self._grants = is_free and (message.last_term, message.last_index) >= self._end
 
     def _hear_voter(self, message: PreVoteReply | RequestVoteReply) -> None:
         if not message.granted:
@@ -278,22 +303,46 @@ class RaftAuditor(Auditor):
             self._pre_votes.add(self.sender)
             self._must_campaign = self._is_quorum(self._pre_votes)
 
+    def _hear_stand_now(self, message: StandNow) -> None:
+        self._must_campaign = (message.term, self.sender) == (self._term, self._leader) and self._is_voter(-1)
+
+    def _hear_read(self, message: ReadIndex) -> None:
+        if self._leads and message.term == self._term:
+            known = self._known
+            known.reads.setdefault((self.sender, message.number), (known.beat, max(self.height, known.first)))
+
+    def _hear_read_index(self, message: ReadIndexReply) -> None:
+        for reference in self._reads:
+            self._read_indexes[reference] = min(message.index, self._read_indexes.get(reference, message.index))
+
+    _HEARS: Final[Mapping[type, Callable[[Any, Any], None]]] = {
+        **dict.fromkeys((AppendEntries, Heartbeat), _hear_leader),
+        **dict.fromkeys((AppendAccepted, HeartbeatReply), _hear_acknowledgement),
+        **dict.fromkeys((AppendRefused, LedgerWanted), _hear_refusal),
+        **dict.fromkeys((PreVote, RequestVote, ClaimLead), _hear_candidate),
+        **dict.fromkeys((PreVoteReply, RequestVoteReply), _hear_voter),
+        StandNow: _hear_stand_now,
+        ReadIndex: _hear_read,
+        ReadIndexReply: _hear_read_index,
+    }
+
     # ---- effects ---------------------------------------------------------------------------------
 
     def stored(self, record: Record) -> None:
         """Check a new term, a vote, or entries."""
-        still_leads = self._leads and self._term == self._term_before  # a newer term may precede `SteppedDown`
-        if type(record) is HardState:
+        if type(record) is LogRecord:
+            still_leads = self._leads and self._term == self._term_before  # a newer term may precede `SteppedDown`
+            if still_leads or self._is_elected:
+                self._stored_as_leader(record)
+            else:
+                self._stored_as_follower(record)
+        elif type(record) is HardState:
             self._stored_vote(record)
-        elif type(record) is LogRecord and (still_leads or self._is_elected):
-            self._stored_as_leader(record)
-        elif type(record) is LogRecord:
-            self._stored_as_follower(record)
 
     def _stored_vote(self, record: HardState) -> None:
         if record.term > self._term and record.voted_for == self.me:
             is_invited = type(self.message) is StandNow and self._may_campaign
-            is_due = self._is_overdue and (not self._settings.pre_vote or self._is_quorum({self.me}))
+            is_due = self._is_overdue and (not self._settings.pre_vote or self._is_own_quorum)
             is_first = self.is_start and (not self._peers or (self._term, self._settings.first_leader) == (0, self.me))
             has_reason = self._must_campaign or is_due or is_first or (is_invited and self.sender == self._leader)
             require(has_reason and record.term == self._term + 1, "raft.campaign-needs-a-reason")
@@ -317,11 +366,12 @@ class RaftAuditor(Auditor):
                 require(is_next, "raft.change-is-joint")
 
     def _stored_as_follower(self, record: LogRecord) -> None:
-        known, previous = self._known, record.previous_index
-        is_sent = all(known.entries.get(index) == one for index, one in enumerate(record.entries, previous + 1))
-        require(is_sent and self._is_leaders(previous), "raft.log-follows-the-leader")
-        is_conflict = previous >= self.height and not self._is_leaders(previous + 1)
-        require(previous == len(self._log) or is_conflict, "raft.truncation-needs-a-conflict")
+        previous = record.previous_index
+        sent = map(self._known.entries.get, range(previous + 1, previous + 1 + len(record.entries)))
+        if list(sent) != list(record.entries) or not self._is_leaders(previous):
+            raise BrokenRule("raft.log-follows-the-leader")
+        if previous != len(self._log):
+            require(previous >= self.height and not self._is_leaders(previous + 1), "raft.truncation-needs-a-conflict")
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
         """Check a message against the durable state. Those of a leader may leave before its entries are durable."""
@@ -329,9 +379,11 @@ class RaftAuditor(Auditor):
             if not self._term_before <= message.term <= self._term:
                 raise BrokenRule("raft.message-has-the-durable-term")
         elif type(message) is AppendAccepted or type(message) is HeartbeatReply:
-            require(self._term_before <= message.term <= self._term, "raft.message-has-the-durable-term")
+            if not self._term_before <= message.term <= self._term:
+                raise BrokenRule("raft.message-has-the-durable-term")
             match = message.match if isinstance(message, AppendAccepted) else message.verified
-            require(self._is_leaders(match), "raft.acknowledges-what-matches")
+            if not self._is_leaders(match):
+                raise BrokenRule("raft.acknowledges-what-matches")
             self._known.verified = max(self._known.verified, match)
         elif type(message) in MESSAGE_KINDS:  # not a plugin's own
             self._sent_other(to, message)
@@ -358,11 +410,10 @@ class RaftAuditor(Auditor):
 
     def committed(self, commit: Commit) -> None:
         """Check a decision against the acknowledgements, or against what the leader said."""
-        if self._leader == self.me or self._is_quorum({self.me}):
+        if self._leader == self.me or self._is_own_quorum:
             require(commit.height <= self._counted(), "raft.commit-needs-a-quorum")
-        else:
-            known = self._known
-            require(commit.height <= min(known.told, known.verified), "raft.follower-commits-what-is-verified")
+        elif commit.height > min(self._known.told, self._known.verified):
+            raise BrokenRule("raft.follower-commits-what-is-verified")
 
     def observed(self, event: Event) -> None:
         """Check the start of a leadership, and the end of a read."""
@@ -392,7 +443,7 @@ class RaftAuditor(Auditor):
             raise BrokenRule("raft.state-is-the-durable-one")
         if self._must_campaign and self._term <= self._term_before:
             raise BrokenRule("raft.campaigns-when-due")
-        if type(self.message) in _REQUESTS:
+        if self._must_answer:
             self._check_answer(self.message)
         if self._leads:
             self._check_leader()
@@ -413,18 +464,18 @@ class RaftAuditor(Auditor):
     def _check_answer(self, message: Any) -> None:
         if message.term < self._term_before:
             require(self.outbox, "raft.old-term-is-answered")
+        elif type(message) is AppendEntries:
+            is_answered = not message.entries or self.has_sent(AppendAccepted)
+            if not is_answered or not self._is_leaders(message.previous_index + len(message.entries)):
+                raise BrokenRule("raft.matching-entries-are-accepted")
         elif type(message) is Heartbeat:
             require(self.has_sent(HeartbeatReply), "raft.heartbeat-is-answered")
-        elif type(message) is AppendEntries and self._fits:
-            end = message.previous_index + len(message.entries)
-            is_answered = self.has_sent(AppendAccepted) or not message.entries
-            require(is_answered and self._is_leaders(end), "raft.matching-entries-are-accepted")
-        elif self._grants:
+        else:
             require(any(getattr(reply, "granted", False) for _, reply in self.outbox), "raft.vote-is-granted")
 
     def _check_leader(self) -> None:
         known, settings = self._known, self._settings
-        if type(self.message) is HeartbeatReply:
+        if self._reads and self.effects and type(self.message) is HeartbeatReply:
             self._confirm_own_reads()  # the reply may have changed the voters
         if self._must_step_down:
             raise BrokenRule("raft.leader-without-quorum-steps-down")
@@ -468,19 +519,21 @@ class RaftAuditor(Auditor):
     def _end(self) -> tuple[int, int]:
         return (self._log[-1].term if self._log else 0), len(self._log)
 
-    def _holds(self, index: int, term: int | None) -> bool:
+    def _holds(self, index: int, term: int) -> bool:
         return index == 0 or (index <= len(self._log) and self._log[index - 1].term == term)
 
     def _is_leaders(self, index: int) -> bool:
         """True if the durable log is known to equal the leader's up to this index."""
-        return index <= self.height or self._holds(index, self._known.terms.get(index))
+        return index <= self.height or (
+            index <= len(self._log) and self._log[index - 1].term == self._known.terms.get(index)
+        )
 
     def _is_quorum(self, offices: set[OfficeId]) -> bool:
         return all(2 * len(offices.intersection(group)) > len(group) for group in self._groups[-1][1])
 
     @property
     def _is_elected(self) -> bool:
-        is_unopposed = self._vote == self.me and self._leader in {None, self.me}
+        is_unopposed = self._vote == self.me and self._leader in (None, self.me)
         return is_unopposed and self._is_quorum({self.me, *self._known.votes})
 
     def _is_voter(self, place: int) -> bool:
@@ -507,4 +560,4 @@ class RaftAuditor(Auditor):
         return held if self._holds(held, self._term) else 0
 
     def _still_led_after(self, beat: int) -> bool:
-        return self._is_quorum({self.me, *(office for office, last in self._known.answered.items() if last > beat)})
+        return self._is_quorum({self.me, *[office for office, last in self._known.answered.items() if last > beat]})

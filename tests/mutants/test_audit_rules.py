@@ -4,31 +4,25 @@ While clean schedules run, a copy of each auditor is shown wrong versions of wha
 comes twice, a field differs, or the effects have no cause.
 """
 
-import copy
 import re
-from collections import Counter, defaultdict
+from collections import Counter
 from contextlib import suppress
 from dataclasses import replace
-from itertools import count
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from msgspec import Struct, structs
 from mutant import around, does_nothing, edited, put
+from wrong_steps import changed, copied, kind_of, wrong_effects
 
 from ipchain import audit
 from ipchain.audit.audited_core import AUDITORS, AuditedCore
-from ipchain.audit.auditor import Auditor
-from ipchain.audit.raft import RaftAuditor, Term
-from ipchain.audit.tendermint import Heard
 from ipchain.consensus.authority.rotation import Committee
-from ipchain.consensus.core import Broadcast, Commit, Persist, Send, SetTimer
+from ipchain.consensus.core import SetTimer
 from ipchain.consensus.pbft.view_change import carried_over
 from ipchain.consensus.raft import replication, rules
-from ipchain.consensus.raft.election_timer import ELECTION, ElectionTimer
-from ipchain.consensus.raft.messages import HardState
-from ipchain.consensus.raft.state import HANDOVER, HEARTBEAT
+from ipchain.consensus.raft.election_timer import ElectionTimer
+from ipchain.consensus.raft.state import HANDOVER
 from ipchain.consensus.safety_kernel import SafetyKernel, WouldEquivocate
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.experiment.fuzz.campaign import play
@@ -58,66 +52,12 @@ BY_MUTANTS = {
 FORGOTTEN = ("_lock", "_high")
 """What a HotStuff auditor remembers. If it is higher there, the core has forgotten it."""
 
-LASTING = (
-    *("now", "clock_went_back", "timers", "_known", "_leader", "_pre_votes", "_campaigns"),
-    *("_since", "_heard_at", "_read_indexes"),
-)
-"""What an input without records or decisions may change in Raft's auditor."""
-
 TRIES = 2
 
 
 def rules_of(model):
     source = (Path(audit.__file__).parent / f"{model}.py").read_text(encoding="utf-8")
     return set(re.findall(rf'"({model}\.[a-z-]+)"', source))
-
-
-def copied(value):
-    """A copy of the auditor's own containers; messages and the core's context are shared."""
-    if isinstance(value, Auditor | Term | Heard):
-        other = copy.copy(value)
-        slots = [name for kind in type(value).__mro__ for name in vars(kind).get("__slots__", ())]
-        for name in (*slots, *getattr(value, "__dict__", ())):
-            setattr(other, name, copied(getattr(value, name)))
-        return other
-    if isinstance(value, defaultdict):
-        return defaultdict(value.default_factory, {key: copied(one) for key, one in value.items()})
-    return value.copy() if isinstance(value, dict | set | list) else value
-
-
-def changed(value, depth=4):
-    """The values that differ from this one in one field."""
-    if isinstance(value, bool):
-        yield not value
-    elif isinstance(value, int):
-        yield from (value - 1, value + 1, 0)
-    elif isinstance(value, bytes):
-        yield value[::-1]
-    elif isinstance(value, str):
-        yield "QN" if value == "QM" else "QM"
-    elif isinstance(value, tuple) and value and depth:
-        yield value[:-1]
-        yield from ((*value[:-1], other) for other in changed(value[-1], depth - 1))
-    elif isinstance(value, Struct) and depth:
-        for name in value.__struct_fields__:
-            yield from (structs.replace(value, **{name: other}) for other in changed(getattr(value, name), depth - 1))
-
-
-def wrong_effects(effects):
-    for place, effect in enumerate(effects):
-        before, after = effects[:place], effects[place + 1 :]
-        yield before
-        yield [one for one in effects if kind_of(one) != kind_of(effect)]
-        yield [*before, effect, effect, *after]
-        if isinstance(effect, SetTimer):
-            yield [*before, SetTimer(effect.timer, 100 * effect.after_us), *after]
-        elif isinstance(effect, Persist | Send | Broadcast | Commit) and kind_of(effect) not in map(kind_of, before):
-            yield from ([*before, other, *after] for other in changed(effect, 5))
-
-
-def kind_of(effect):
-    inner = next((getattr(effect, name) for name in ("record", "message", "event") if hasattr(effect, name)), effect)
-    return getattr(effect, "timer", type(inner))
 
 
 def unbroken_rules(model, patches):
@@ -164,50 +104,6 @@ def unbroken_rules(model, patches):
 def test_every_rule_is_broken_by_a_wrong_step(model, monkeypatch):
     assert len(rules_of(model)) > 8
     assert unbroken_rules(model, monkeypatch) == set()
-
-
-def test_a_routine_input_is_audited_with_the_same_result_as_any_other(monkeypatch):
-    """Right and wrong steps go to two copies of the auditor, of which one takes no input as routine."""
-    inputs, routine, latest = count(), Counter(), defaultdict(dict)
-
-    def compare(auditor, passes, way, *step):
-        *cause, effects, status = step
-        quick, full = copied(auditor), copied(auditor)
-        if passes(quick, *step):
-            routine[cause[-1] if way == "timeout" else type(cause[-1])] += 1
-            core = AuditedCore(SimpleNamespace(status=status, **{way: lambda *_: effects}), full)
-            core._routine = None
-            assert getattr(core, way)(*cause) is effects
-        assert [getattr(quick, name) for name in LASTING] == [getattr(full, name) for name in LASTING]
-
-    def with_copies(passes, way):
-        def audit(auditor, *step):
-            now, *sender, cause, effects, status = step
-            latest[way][cause if way == "timeout" else type(cause)] = (cause, effects)
-            if next(inputs) % 60 == 0:
-                causes = (HEARTBEAT, ELECTION, HANDOVER) if way == "timeout" else changed(cause, 1)
-                for other in (
-                    step,
-                    *((then, *step[1:]) for then in (0, now + 10**9)),
-                    *((now, *sender, other, effects, status) for other in causes),
-                    *((now, *sender, cause, other, status) for other in wrong_effects(list(effects[:2]))),
-                    *((now, *sender, *other, status) for other in latest[way].values()),
-                    *((now, *sender, other, effects, status) for other, _ in latest[way].values()),
-                    (now, *sender, cause, [Persist(HardState(0, None)), *effects], status),
-                    (now, *sender, cause, [*effects[:1], Persist(HardState(0, None)), *effects[1:]], status),
-                    *((*step[:-1], other) for other in changed(status)),
-                ):
-                    compare(auditor, passes, way, *other)
-            return passes(auditor, *step)
-
-        return audit
-
-    monkeypatch.setattr(RaftAuditor, "passes_message", with_copies(RaftAuditor.passes_message, "receive"))
-    monkeypatch.setattr(RaftAuditor, "passes_timer", with_copies(RaftAuditor.passes_timer, "timeout"))
-
-    assert [play(drawn("raft", seed)).broken for seed in range(4)] == [()] * 4
-    assert len(routine) == 4
-    assert min(routine.values()) > 20
 
 
 @pytest.mark.parametrize("rule", BY_MUTANTS)
