@@ -117,7 +117,7 @@ class FaultTarget(Protocol):
         ...
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
-        """Replace the links of the network, one for every ordered pair of offices."""
+        """Replace these links of the network."""
         ...
 
     def drop_on_closed_links(self, now: Micros) -> None:

@@ -1,10 +1,10 @@
 """Faults on links: partitions, delay, loss, clogs and broker outages.
 
-All links are rebuilt whenever a fault begins or ends, so overlapping faults add up and the end of one never undoes
-another. A partition also drops the messages in flight between its groups.
+When a fault begins or ends, its links are rebuilt from their configuration and all active faults. So overlapping faults
+add up, and the end of one never undoes another. A partition also drops the messages in flight between its groups.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import permutations
 from typing import Final
 
@@ -23,17 +23,39 @@ WAIT_AT_SLOW_BROKER_US: Final[Micros] = SECOND
 
 LinkFault = Partition | Slow | MessageFault | Clog | Broker
 
+_OUTAGE: Final = Broker("down")
+
 
 class ActiveFault(Struct):
-    """An active fault. `times` counts its hits on links that have since been replaced."""
+    """An active fault on the links of `pairs`. `times` counts its hits so far."""
 
     fault: Fault
     what: LinkFault
-    targets: tuple[OfficeId, ...]
+    pairs: frozenset[Pair]
     since: Micros
     stops: dict[OfficeId, tuple[Micros, Micros]] = {}
     """The interval in which the links of each office are clogged (`Clog.in_turns`)."""
     times: int = 0
+
+    @property
+    def varies(self) -> bool:
+        """True if every rebuild includes its links: it depends on the time, or its bursts then begin anew."""
+        match self.what:
+            case MessageFault():
+                return self.what.burst_us > 0
+            case Partition():
+                return self.what.every_us > 0
+            case Clog():
+                return self.what.in_turns
+            case _:
+                return False
+
+    def severs(self, now: Micros) -> bool:
+        """True if its links are closed now. A flapping partition is healed in every second period."""
+        what = self.what
+        if isinstance(what, Partition):
+            return not (what.every_us and (now - self.since) // what.every_us % 2)
+        return what == _OUTAGE
 
 
 class LinkFaults:
@@ -44,17 +66,17 @@ class LinkFaults:
         self._topology = topology
         self._offices = topology.offices
         self._active: dict[str, ActiveFault] = {}
-        self._links: Sequence[DirectedLink] = ()
-        """The current links; empty before the first fault."""
+        self._links: dict[Pair, DirectedLink] = {}
+        """The current link of each pair that a fault has affected."""
         self._outages = 0
 
     def begin(self, now: Micros, fault: Fault, what: LinkFault, targets: tuple[OfficeId, ...]) -> None:
         """Apply a fault."""
-        one = self._active[fault.id] = ActiveFault(fault, what, targets, now)
+        one = self._active[fault.id] = ActiveFault(fault, what, _pairs(what, targets, self._offices), now)
         if isinstance(what, Clog) and what.in_turns:
-            self._stagger(now, one)
-        self._rebuild_links(now)
-        if what == Broker("down"):
+            self._stagger(now, one, targets)
+        self._rebuild_links(now, one.pairs)
+        if what == _OUTAGE:
             self._outages += 1
             self._world.drop_on_closed_links(now)
             if self._outages == 1:
@@ -71,12 +93,12 @@ class LinkFaults:
         self._count()
         one = self._active.pop(fault.id)
         what = one.what
-        if what == Broker("down"):
+        if what == _OUTAGE:
             self._outages -= 1
             if self._outages == 0:
                 self._world.start_broker(now)
-        self._rebuild_links(now)
-        if what == Broker("down") or isinstance(what, Partition):
+        self._rebuild_links(now, one.pairs)
+        if what == _OUTAGE or isinstance(what, Partition):
             self._show_groups(now)
         if fault.can_miss:
             self._world.record(now, FaultHit(fault.id, one.times))
@@ -98,39 +120,39 @@ class LinkFaults:
             self._show_groups(now)
             self._world.at(now + every_us, lambda then: self._flap(then, one, every_us))
 
-    def _stagger(self, now: Micros, one: ActiveFault) -> None:
+    def _stagger(self, now: Micros, one: ActiveFault, targets: Sequence[OfficeId]) -> None:
         """Clog each office at a random time in the first half of the fault, and release it in the second."""
         stream = RandomStream(self._world.scenario.seed, f"clog:{one.fault.id}")
         half = max(1, one.fault.for_us // 2)
-        for office in one.targets:
+        for office in targets:
             begins, ends = now + stream.below(half), now + half + stream.below(half)
             one.stops[office] = (begins, ends)
             self._world.at(begins, self._rebuild_links)
 
     # ---- links -----------------------------------------------------------------------------------
 
-    def _rebuild_links(self, now: Micros) -> None:
-        """Rebuild the configured links and apply all active faults to them."""
+    def _rebuild_links(self, now: Micros, pairs: frozenset[Pair] = frozenset()) -> None:
+        """Rebuild the links of these pairs and of the faults that vary, and apply all active faults to them."""
         self._count()
-        self._links = links = self._topology.links(self._severed_now(now))
-        for one in self._active.values():
-            if isinstance(one.what, Slow | MessageFault | Clog):
-                _apply(now, _hit(one.what, one.targets, links), one)
-            elif isinstance(one.what, Broker):
-                for link in links:
-                    link.plus_us += WAIT_AT_SLOW_BROKER_US
-        self._world.set_links(links)
+        active = self._active.values()
+        pairs = pairs.union(*[one.pairs for one in active if one.varies])
+        links = self._topology.links_of(pairs, self._severed_now(now))
+        for one in active:
+            if not isinstance(one.what, Partition):
+                _apply(now, map(links.__getitem__, one.pairs.intersection(links)), one)
+        self._links |= links
+        self._world.set_links(list(links.values()))
 
     def _count(self) -> None:
         """Move the hit counts from the links to their faults."""
-        struck = [link for link in self._links if link.held or link.garbled]
-        if not struck:
+        counting = [one for one in self._active.values() if one.fault.can_miss]
+        if not counting:
             return
-        for one in self._active.values():
-            if isinstance(one.what, Clog | MessageFault):
-                hit = _hit(one.what, one.targets, struck)
-                one.times += sum(link.held if isinstance(one.what, Clog) else link.garbled for link in hit)
-        for link in struck:
+        struck = {pair: link for pair, link in self._links.items() if link.held or link.garbled}
+        for one in counting:
+            hit = map(struck.__getitem__, one.pairs.intersection(struck))
+            one.times += sum(link.held if isinstance(one.what, Clog) else link.garbled for link in hit)
+        for link in struck.values():
             link.held = link.garbled = 0
 
     def _show_groups(self, now: Micros) -> None:
@@ -139,33 +161,26 @@ class LinkFaults:
             self._world.record(now, NetworkSplit(groups))
 
     def _severed_now(self, now: Micros) -> frozenset[Pair]:
-        return frozenset(pair for one in self._active.values() for pair in self._severed_by(now, one))
-
-    def _severed_by(self, now: Micros, one: ActiveFault) -> list[Pair]:
-        what = one.what
-        if what == Broker("down"):
-            return list(permutations(self._offices, 2))
-        if not isinstance(what, Partition):
-            return []
-        if what.every_us and (now - one.since) // what.every_us % 2:
-            return []  # a flapping partition is currently healed
-        return cut_links(what, one.targets, self._offices)
+        return frozenset().union(*[one.pairs for one in self._active.values() if one.severs(now)])
 
 
-def _hit(
-    what: Slow | MessageFault | Clog, targets: Sequence[OfficeId], links: Sequence[DirectedLink]
-) -> Sequence[DirectedLink]:
-    """The affected links: both directions of a named link, or all links of the target offices."""
-    if what.link is not None:
-        pair = set(what.link)
-        return [link for link in links if {link.sender, link.receiver} == pair]
-    return [link for link in links if link.sender in targets or link.receiver in targets]
+def _pairs(what: LinkFault, targets: tuple[OfficeId, ...], offices: Sequence[OfficeId]) -> frozenset[Pair]:
+    """The affected links: those that a partition cuts, both directions of a named link, or all links of the targets."""
+    if isinstance(what, Partition):
+        return frozenset(cut_links(what, targets, offices))
+    if not isinstance(what, Broker) and what.link is not None:
+        return frozenset(permutations(what.link, 2))
+    others = set(offices).difference(targets)
+    return frozenset(permutations(offices, 2)).difference(permutations(others, 2))
 
 
-def _apply(now: Micros, links: Sequence[DirectedLink], one: ActiveFault) -> None:
+def _apply(now: Micros, links: Iterable[DirectedLink], one: ActiveFault) -> None:
     """Apply one fault to these links."""
     what = one.what
-    if isinstance(what, Slow):
+    if isinstance(what, Broker):
+        for link in links:
+            link.plus_us += WAIT_AT_SLOW_BROKER_US
+    elif isinstance(what, Slow):
         is_longer = what.times != 1
         for link in links:
             if is_longer:
@@ -186,7 +201,8 @@ def _apply(now: Micros, links: Sequence[DirectedLink], one: ActiveFault) -> None
         field, share = _FIELD[one.fault.kind], out_of_whole(what.share)
         for link in links:
             link.disorder_us = max(link.disorder_us, what.spread_us)
-            link.burst_us = max(link.burst_us, what.burst_us)
+            if what.burst_us:
+                link.burst_us = max(link.burst_us, what.burst_us)
             before = getattr(link, field)
             setattr(link, field, _either(before, share) if before else share)
 

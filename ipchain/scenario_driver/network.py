@@ -52,9 +52,10 @@ class DirectedLink:
     spread_us: Micros
     loss: int = 0
     duplicate: int = 0
-    reorder: int = 0
     disorder_us: Micros = 0
     bandwidth_bps: int | None = None
+    offsets_us: tuple[Micros, ...] = ()
+    reorder: int = 0
     plus_us: Micros = 0
     times: Fraction = _ONE
     tail_us: Micros = 0
@@ -68,7 +69,6 @@ class DirectedLink:
     burst_ends: Micros = 0
     is_in_burst: bool = False
     mean_us: Micros = 0
-    offsets_us: tuple[Micros, ...] = ()
     is_usual: bool = False
 
     def without_faults(self) -> "DirectedLink":
@@ -80,9 +80,9 @@ class DirectedLink:
             self.spread_us,
             self.loss,
             self.duplicate,
-            disorder_us=self.disorder_us,
-            bandwidth_bps=self.bandwidth_bps,
-            offsets_us=self.offsets_us,
+            self.disorder_us,
+            self.bandwidth_bps,
+            self.offsets_us,
         )
 
     @property
@@ -92,11 +92,6 @@ class DirectedLink:
             return self.base_us + self.plus_us
         numerator, denominator = self.times.as_integer_ratio()
         return self.base_us * numerator // denominator + self.plus_us
-
-    @property
-    def is_plain(self) -> bool:
-        """True if the link has only delay and jitter."""
-        return not (self.loss or self.duplicate or self.is_special)
 
     @property
     def is_special(self) -> bool:
@@ -138,7 +133,8 @@ def _drawn(table: "array[int]", mean_us: Micros, spread_us: Micros, stream: Rand
 
 def out_of_whole(share: Fraction) -> int:
     """A share as a number out of 2**32, rounded down."""
-    return share.numerator * WHOLE // share.denominator
+    numerator, denominator = share.as_integer_ratio()
+    return numerator * WHOLE // denominator
 
 
 class Network:
@@ -171,7 +167,7 @@ class Network:
     ) -> None:
         self._delay_model = (delay_model.name, delay_model.code()) if delay_model else None
         self._offices = tuple(offices)
-        self.links = {(link.sender, link.receiver): link for link in links}
+        self.links: dict[tuple[OfficeId, OfficeId], DirectedLink] = {}
         """By sender and receiver. Change them with `replace`."""
         self._stream = ReadAhead(stream)
         self._uplink_bps = uplink_bps
@@ -186,7 +182,7 @@ class Network:
         """For a sender whose links would be plain without loss: loss, mean delay and spread of each."""
         self._single: dict[OfficeId, array[int]] = {}
         self._until_tables = _TABLE_AFTER_DRAWS
-        self._update_fast_path()
+        self.replace(links)
 
     @property
     def is_limited(self) -> bool:
@@ -199,24 +195,22 @@ class Network:
         return self.links[sender, receiver]
 
     def replace(self, links: Iterable[DirectedLink]) -> None:
-        """Replace the links. A link with limited bandwidth keeps its backlog."""
+        """Replace these links. A link with limited bandwidth keeps its backlog."""
+        is_direct = self._uplink_bps is None and self._delay_model is None
         for link in links:
             pair = (link.sender, link.receiver)
-            link.free_at = self.links[pair].free_at
+            if pair in self.links:
+                link.free_at = self.links[pair].free_at
+            link.mean_us = link.delay_us
+            link.is_usual = is_direct and not (link.loss and link.burst_us) and not link.is_special
             self.links[pair] = link
-        self._update_fast_path()
+        self._update_fast_path(is_direct=is_direct)
 
-    def _update_fast_path(self) -> None:
+    def _update_fast_path(self, *, is_direct: bool) -> None:
         """Find the senders that can take the fast path."""
         self._single.clear()
         self._lossy.clear()
-        is_direct = self._uplink_bps is None and self._delay_model is None
-        slow: set[OfficeId] = set()
-        for link in self.links.values():
-            link.mean_us = link.delay_us
-            link.is_usual = is_direct and not (link.loss and link.burst_us) and not link.is_special
-            if link.duplicate or not link.is_usual:
-                slow.add(link.sender)
+        slow = {link.sender for link in self.links.values() if link.duplicate or not link.is_usual}
         for office in self._offices:
             self._plain[office] = False
             if office in slow:

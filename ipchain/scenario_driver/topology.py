@@ -5,7 +5,7 @@ up, losses compound, and the lowest bandwidth counts. A partition may leave a lo
 a second to load, so it is imported only for routes.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from itertools import pairwise
 from typing import TYPE_CHECKING
@@ -36,18 +36,23 @@ class Topology(Struct, frozen=True):
 
     offices: tuple[OfficeId, ...]
     settings: Network
-    direct: Sequence[DirectedLink] = ()
+    direct: Mapping[Pair, DirectedLink] = {}
     graph: "nx.DiGraph[OfficeId] | None" = None
 
-    def links(self, severed: frozenset[Pair] = frozenset()) -> list[DirectedLink]:
-        """One link for every ordered pair, with the `severed` pairs cut."""
+    def links(self) -> list[DirectedLink]:
+        """One link for every ordered pair."""
+        return list(self.links_of(self.direct, frozenset()).values())
+
+    def links_of(self, pairs: Iterable[Pair], severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
+        """New links for these pairs, with the `severed` ones cut. With a graph, for all: any route may change."""
         if self.graph is not None:
-            links = list(route_links(self.graph, severed).values())
+            links = route_links(self.graph, severed)
         else:
-            links = [link.without_faults() for link in self.direct]
-            for link in links if severed else ():
-                link.is_open = (link.sender, link.receiver) not in severed
-        for link in links:
+            direct = self.direct
+            links = {pair: direct[pair].without_faults() for pair in pairs if pair in direct}
+            for pair in severed.intersection(links):
+                links[pair].is_open = False
+        for link in links.values() if self.settings.handling_us else ():
             # Handling time counts once per message, regardless of hops and distance.
             link.base_us += self.settings.handling_us
         return links
@@ -72,7 +77,8 @@ def topology_of(scenario: Scenario) -> Topology:
     delays_us = delays_between(scenario.offices, settings)
     if settings.topology == "links":
         return Topology(offices, settings, graph=link_graph(offices, settings, delays_us))
-    return Topology(offices, settings, direct=mesh_links(offices, settings, delays_us))
+    direct = {(link.sender, link.receiver): link for link in mesh_links(offices, settings, delays_us)}
+    return Topology(offices, settings, direct)
 
 
 def mesh_links(offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]) -> list[DirectedLink]:

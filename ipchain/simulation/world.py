@@ -351,7 +351,7 @@ class SimulatedWorld:
         self.hosts[office].behave(now, behaviours)
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
-        """Replace the links of the network."""
+        """Replace these links of the network."""
         self.network.replace(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:

@@ -1,5 +1,6 @@
 """The network model: delay, loss, duplication, bandwidth and routes."""
 
+from dataclasses import replace
 from fractions import Fraction
 
 import pytest
@@ -150,8 +151,7 @@ LINKS = (Link(EM, RU), Link(RU, AU), Link(EM, AU, delay_us=900_000))
 
 def links_only(links=LINKS):
     settings = uniform_network(100_000, jitter_us=5_000, loss=Fraction(1, 10))
-    object.__setattr__(settings, "links", links)
-    object.__setattr__(settings, "topology", "links")
+    settings = replace(settings, links=links, topology="links")
     delays = {(a, b): 100_000 for a in OFFICES for b in OFFICES if a != b}
     return settings, link_graph(OFFICES, settings, delays)
 
