@@ -35,7 +35,7 @@ InputHandler = Office | EquivocationDetector | ByzantineOffice
 def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> InputHandler:
     """Wrap the office in a detector if the scenario has Byzantine offices and the protocol signs its messages."""
     settings = scenario.consensus.settings
-    if not byzantine_offices(scenario) or not model_of(settings).message_table.questions:
+    if not model_of(settings).message_table.questions or not byzantine_offices(scenario):
         return office
     return EquivocationDetector(office, config.me, settings, office.consensus_keys.verifier)
 

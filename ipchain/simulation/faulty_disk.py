@@ -4,10 +4,12 @@ A sync moves records from the cache into sectors and updates the witness, a sepa
 crash keeps, drops or tears each unsynced write. At a start the disk is verified and diagnosed by the code that real
 stores use (`ipchain.recovery`).
 
-Hashing every record costs time, so scenarios without such faults use the plain `Disk`.
+Hashing a record costs time, so synced records reach their sectors only when something reads or damages the disk.
+Scenarios without such faults use the plain `Disk`.
 """
 
 from collections import Counter
+from itertools import chain
 from typing import Final, assert_never
 
 from ipchain.consensus.core import Record
@@ -50,12 +52,13 @@ class FaultyDisk(Disk):
         "_sectors",
         "_snapshots",
         "_stream",
+        "_syncs",
         "_usual_sync_us",
         "has_fallen_back",
     )  # fmt: skip
 
     def __init__(self, identity: StoreIdentity, stream: RandomStream, sync_us: Micros) -> None:
-        # The host skips `sync` on a disk that takes no time, but `sync` is what hashes the records.
+        # The host skips `sync` on a disk that takes no time, but only `sync` leads records to the sectors.
         super().__init__(max(1, sync_us))
         self._usual_sync_us = self.sync_us
         self._genesis = identity.genesis
@@ -63,6 +66,8 @@ class FaultyDisk(Disk):
         self._stream = stream
         self._sectors = Sectors()
         self._sectors.witness = (0, self._genesis)
+        self._syncs: list[list[Record]] = []
+        """The records of each sync that `_sectors`, `_head` and `_known` lack until `_write_out`."""
         self._known: dict[bytes, Record] = {}
         """Every record ever written, by hash, so that verified bytes need no decoding."""
         self._active: dict[DiskTrouble, list[int]] = {}
@@ -80,17 +85,13 @@ class FaultyDisk(Disk):
 
     def sync(self) -> None:
         """Make the cached records durable and update the witness."""
-        for record in self._cache:
-            one, body = self._seal(record)
-            self._sectors.put(one, body)
-        if self._sectors.witness is not None:
-            # As with a deleted file that is still open, writing does not bring a deleted witness back.
-            self._sectors.witness = (len(self._sectors), self._head)
+        self._syncs.append(self._cache.copy())
         self._hits["slow"] += "slow" in self._active
         super().sync()
 
     def crash(self) -> int:
         """Cut the power and return the number of records that were lost or torn."""
+        self._write_out()
         unsynced, self._cache = self._cache, []
         lost = len(unsynced)
         lies: list[DiskTrouble] = [how for how in self._snapshots if how != "rolled-back"]
@@ -104,6 +105,7 @@ class FaultyDisk(Disk):
 
     def find(self, digest: bytes) -> Record | None:
         """The record with this hash, for a peer that lost it; None if this disk does not have it."""
+        self._write_out()
         record = self._known.get(digest)
         return record if record is not None and any(record is held for held in self.durable) else None
 
@@ -111,6 +113,7 @@ class FaultyDisk(Disk):
 
     def open(self) -> Diagnosis:
         """Verify the contents and act on the diagnosis. `durable` then holds the verified records."""
+        self._write_out()
         if self._is_lost or "unreadable" in self._active:
             self._hits["unreadable"] += 1
             if self._is_lost:
@@ -148,6 +151,7 @@ class FaultyDisk(Disk):
 
     def erase(self) -> None:
         """Replace the contents with an empty store."""
+        self._write_out()
         self._sectors = Sectors()
         self._sectors.witness = (0, self._genesis)
         self._snapshots = {how: self._sectors.copy() for how in self._snapshots}
@@ -171,6 +175,7 @@ class FaultyDisk(Disk):
 
     def repair(self, place: int, record: Record) -> None:
         """Restore a damaged record. `record` must have the original hash."""
+        self._write_out()
         fault = self._faults.pop(place)
         assert fault.digest is not None
         assert fault.kind is not None
@@ -181,6 +186,7 @@ class FaultyDisk(Disk):
 
     def begin_fault(self, how: DiskTrouble) -> None:
         """Begin a fault. Faults of the same kind may overlap."""
+        self._write_out()
         self._active.setdefault(how, []).append(self._hits[how])
         match how:
             case "slow":
@@ -200,6 +206,7 @@ class FaultyDisk(Disk):
 
     def end_fault(self, how: DiskTrouble) -> int:
         """End a fault and return its hit count. Lost records stay lost."""
+        self._write_out()
         if how == "rolled-back":
             self._fall_back(how)
         hits = self.struck(how)
@@ -229,6 +236,15 @@ class FaultyDisk(Disk):
                 self._sectors.witness = newer.witness
 
     # ---- inside ----------------------------------------------------------------------------------
+
+    def _write_out(self) -> None:
+        """Bring the sectors and the witness up to the last sync."""
+        for record in chain.from_iterable(self._syncs):
+            self._sectors.put(*self._seal(record))
+        # As with a deleted file that is still open, writing does not bring a deleted witness back.
+        if self._syncs and self._sectors.witness is not None:
+            self._sectors.witness = (len(self._sectors), self._head)
+        self._syncs.clear()
 
     def _seal(self, record: Record) -> tuple[RecordLink, bytes]:
         body = stored(record).body

@@ -7,7 +7,6 @@ their losses from their own stream, so that they shift nothing in a run in which
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
-from operator import attrgetter
 from typing import Final, TypeVar
 
 from msgspec import Struct
@@ -20,15 +19,14 @@ from ipchain.simulation.scheduler import Scheduler
 from ipchain.trace import NEVER
 
 _TIDY_AT = 64
-_RANK: Final = attrgetter("records", "start_number")
 
 
-class HeardMessage(Struct, frozen=True, gc=False):
-    """A message's arrival time, and its sender's record count and start number."""
+class HeardMessage(Struct, frozen=True, order=True, gc=False):
+    """A message's arrival time, and its sender's record count and start number. The greater one proves more."""
 
-    arrival: Micros
     records: int
     start_number: int
+    arrival: Micros
 
 
 class LastHeard:
@@ -59,7 +57,7 @@ class LastHeard:
             if arrival != NEVER:
                 receiver = receivers[place]
                 messages = self._messages[sender, receiver]
-                messages.append(HeardMessage(arrival, records, start_number))
+                messages.append(HeardMessage(records, start_number, arrival))
                 if len(messages) >= _TIDY_AT:
                     # Only the best one matters, and the best one from before the receiver stopped.
                     down_at = self.stopped_at.get(receiver, now)
@@ -69,7 +67,7 @@ class LastHeard:
     def latest(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> HeardMessage | None:
         """The message with the highest record count that the receiver has from the sender; of equals, the newest."""
         arrived = [message for message in self._messages.get((sender, receiver), ()) if message.arrival <= now]
-        return max(arrived, key=_RANK, default=None)
+        return max(arrived, default=None)
 
     def forget(self, now: Micros, receiver: OfficeId, *, is_file_lost: bool) -> None:
         """An office starts. It lacks what arrived while it was down, and everything if its disk lost the file."""

@@ -151,7 +151,6 @@ class Recovery:
         }
         for office, host in hosts.items():
             host.disk = self._disks[office]
-            host.sent = self.sent
         trace.listen({BlockCommitted: (self.reported,), OfficeStopped: (self._stopped,)})
 
     # ---- a start ---------------------------------------------------------------------------------
@@ -161,6 +160,7 @@ class Recovery:
         me, disk = host.office_id, self._disks[host.office_id]
         self._configs[me] = config
         found = self._found[me] = disk.open()
+        host.sent = self._sent if found.may_promise else None  # messages from quarantine depend on no record
         is_file_lost = disk.has_fallen_back or found.case is StoreState.ABSENT or not disk.durable
         self._queries.heard.forget(now, me, is_file_lost=is_file_lost)
         if found.case is not StoreState.NORMAL:
@@ -335,16 +335,14 @@ class Recovery:
         assert isinstance(event, OfficeStopped)
         self._queries.heard.stopped_at.setdefault(event.office, now)
 
-    def sent(self, now: Micros, host: OfficeHost, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]) -> None:
-        """A message left an office. Messages from quarantine depend on no record."""
-        me = host.office_id
-        if self._found[me].may_promise:
-            records = len(host.disk.durable)
-            if records > self._longest_sent[me]:
-                self._wake(now, me)
-                if arrivals.count(NEVER) < len(arrivals):
-                    self._longest_sent[me] = records
-            self._queries.heard.sent(now, me, receivers, arrivals, records, host.start_number)
+    def _sent(self, now: Micros, host: OfficeHost, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]) -> None:
+        """A message left an office that may promise."""
+        me, records = host.office_id, len(host.disk.durable)
+        if records > self._longest_sent[me]:
+            self._wake(now, me)
+            if arrivals.count(NEVER) < len(arrivals):
+                self._longest_sent[me] = records
+        self._queries.heard.sent(now, me, receivers, arrivals, records, host.start_number)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Messages under way on closed lines are lost."""
