@@ -58,6 +58,10 @@ class OfficeClock:
                 self._since = now
         return reading - reading % self._step_us if self._step_us else reading
 
+    def is_right_from(self, now: Micros) -> bool:
+        """True if it has no errors and has finished slewing."""
+        return not self.errors and self.reads(now) == now
+
     def _set_errors(self, errors: Sequence[ClockError]) -> None:
         self.errors = tuple(errors)
         self._is_frozen = any(error.is_frozen for error in errors)

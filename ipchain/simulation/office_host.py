@@ -118,7 +118,7 @@ class OfficeHost:
         self.busy = False
         self.is_paused = False
         self.clock: OfficeClock | None = None
-        """None if the clock has been right since the office started."""
+        """None while the clock is right."""
         self.crash_point: Boundary | None = None
         self.peer_ids: tuple[OfficeId, ...] = ()
         self.processor: Timing | None = None
@@ -350,6 +350,9 @@ class OfficeHost:
 
     def _receive_in_local_time(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         assert self.input_handler is not None
+        if self.clock is not None and self.clock.is_right_from(now):
+            self.clock = None
+            self.update_receiver()
         return self.input_handler.receive(now if self.clock is None else self.clock.reads(now), sender, message)
 
     def _queue(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
