@@ -25,7 +25,7 @@ from ipchain.experiment.fuzz.campaign import Breach, Campaign, Played, is_model,
 from ipchain.experiment.fuzz.guidance import Corpus, Lineage
 from ipchain.experiment.fuzz.hash_seeds import SAME_TRACE, Process, begin, differing, started
 from ipchain.experiment.fuzz.overlay import not_judged
-from ipchain.experiment.fuzz.schedule import NEWEST, Draw
+from ipchain.experiment.fuzz.schedule import NEWEST, Draw, preload
 from ipchain.experiment.plan import cells_where
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH
@@ -237,13 +237,15 @@ def _played(
     pool = WorkerPool(search.jobs)
     is_shared = pool.processes > 1 and len(seeds) > _WITHOUT_WORKERS
     size = 2 if target not in MODELS else 4 if is_shared else _WITHOUT_WORKERS
+    if is_shared and target in MODELS:
+        preload(target)
     corpus, together = Corpus(), _GENERATION if search.guided else len(seeds)
     for first in range(0, len(seeds), together):
         some = seeds[first : first + together]
         plan = corpus.planned(some) if search.guided else [(seed,) for seed in some]
         parts = [plan[start : start + size] for start in range(0, len(plan), size)]
         work = partial(_play, target, cells, search)
-        # Workers inherit the modules, tables and laws that the first two parts load.
+        # Workers inherit the modules and sentences that the first two parts load.
         here = 2 if first == 0 and target in MODELS else 0
         for part in chain(map(work, parts[:here]), each(work, parts[here:], pool)):
             for lineage, played in part:

@@ -7,7 +7,6 @@ Tasks and results are plain values.
 import os
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
-from concurrent.futures.process import BrokenProcessPool
 from contextlib import closing, contextmanager
 from importlib import import_module
 from threading import Event
@@ -117,15 +116,7 @@ def each(
                     early.update([next(results)])
                 yield early.pop(index)
         return
-    from joblib import Parallel, delayed  # noqa: PLC0415 - costs 0.15 s, which little work does not need
-
-    parallel = Parallel(n_jobs=processes, backend="loky", return_as="generator", initializer=reset_signals)
-    try:
-        with _cancelling(parallel(delayed(work)(one) for one in given)) as made:
-            for one in made:  # noqa: UP028 - see `_in_processes`
-                yield one
-    except BrokenProcessPool as error:
-        raise ComputerError(WORKER_DIED) from error
+    yield from _by_joblib(work, given, n_jobs=processes, return_as="generator")
 
 
 def _in_processes(tasks: Iterator[Task], processes: int) -> Generator[Answer, None, None]:
@@ -133,22 +124,24 @@ def _in_processes(tasks: Iterator[Task], processes: int) -> Generator[Answer, No
         with closing(forked_map(_answer, tasks, processes)) as results:
             yield from (answer for _, answer in results)
         return
-    from joblib import Parallel, delayed  # noqa: PLC0415 - costs 0.15 s, which a single run does not need
-
     # One task at a time for each worker: queued tasks could not be cancelled at the deadline.
-    parallel = Parallel(
-        n_jobs=processes,
-        backend="loky",
-        return_as="generator_unordered",
-        batch_size=1,
-        pre_dispatch=processes,
-        initializer=reset_signals,
+    yield from _by_joblib(
+        _answer, tasks, n_jobs=processes, return_as="generator_unordered", batch_size=1, pre_dispatch=processes
     )
+
+
+def _by_joblib(work: Callable[[Given], Made], given: Iterable[Given], **options: Any) -> Iterator[Made]:
+    """Map over workers that joblib starts. `options` are those of its `Parallel`."""
+    from concurrent.futures.process import BrokenProcessPool  # noqa: PLC0415 - forked workers need none of this
+
+    from joblib import Parallel, delayed  # noqa: PLC0415 - the same; it costs 0.15 s
+
+    parallel = Parallel(backend="loky", initializer=reset_signals, **options)
     try:
-        with _cancelling(parallel(delayed(_answer)(task) for task in tasks)) as found:
+        with _cancelling(parallel(delayed(work)(one) for one in given)) as made:
             # Not `yield from`, which would close what is under way before the context can.
-            for answer in found:  # noqa: UP028 - see above
-                yield answer
+            for one in made:  # noqa: UP028 - see above
+                yield one
     except BrokenProcessPool as error:
         raise ComputerError(WORKER_DIED) from error
 

@@ -43,6 +43,7 @@ from ipchain.scenario.guarantees import AUDITED, byzantine_offices
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.offices import INVENTED_CODES, Party, invented_profile, load_profile
 from ipchain.scenario.steps import Assign, Extend, Query, Register, Step, StepAction, Verb
+from ipchain.scenario_driver.distributions import exponential, normal, uniform
 
 Draw = Literal[1, 2]
 """A version of the generator."""
@@ -168,6 +169,14 @@ _REAL: Final = tuple(map(OfficeId, ("AU", "CH", "CN", "DE", "EM", "GB", "IN", "J
 
 _RELAY_WINDOWS_US: Final = (0, RELAY_WINDOW_US, 1_000 * MILLISECOND)
 """Drawn loads are light, so that entries often wait only in the longest."""
+
+
+def preload(model: str) -> None:
+    """Load the tables and laws that some schedules of this model need, so that forked workers inherit them."""
+    for table in (normal, uniform, exponential):
+        table()
+    for code in _REAL if MODELS[model].trust != "may lie" else ():
+        load_profile(code)
 
 
 def drawn(model: ModelName, seed: int, *, liars: bool = False, draw: Draw = NEWEST) -> Scenario:
