@@ -284,11 +284,12 @@ def measure(
             f"{office} longest us": Fraction(longest_lag_us(folds.of(Entries), office, timeline.end))
             for office in timeline.offices
         }
-    details = {name: _detail(name, one, timeline, scenario.warm_up_us) for name, one in metrics.items() if in_detail}
-    return tuple(
-        _measurement(name, metric, whole, details.get(name, {}) | more.get(name, {}))
-        for name, metric in metrics.items()
-    )
+    measurements = []
+    for name, metric in metrics.items():
+        detail = _detail(name, metric, timeline, scenario.warm_up_us) if in_detail else {}
+        measurements.append(_measurement(name, metric, whole, detail | more.get(name, {})))
+        folds.of(Requests).taken.clear()  # no other metric needs these samples, and a long run has many
+    return tuple(measurements)
 
 
 def _measurement(name: str, metric: MetricFold, whole: Cut, detail: Mapping[str, Fraction]) -> Measurement:
