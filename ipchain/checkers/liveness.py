@@ -59,8 +59,7 @@ class RegistersAgreeAfterFaults:
 
     __slots__ = (
         "_apart", "_asked", "_blocks", "_bound_us", "_decided_at", "_done", "_entry_us", "_faults", "_forged",
-        "_halted", "_heights", "_on_ledger", "_quarantine", "_quiet_since", "_refused", "_stopped", "handlers",
-        "tally",
+        "_halted", "_heights", "_on_ledger", "_quarantine", "_quiet_since", "_refused", "_stopped", "tally",
     )  # fmt: skip
     name: Final = "registers-agree-after-faults"
     watches: Final[tuple[type[Event], ...]] = (
@@ -101,12 +100,18 @@ class RegistersAgreeAfterFaults:
         """Like `_done`, by the office that received the request, then by its reference."""
         self._refused: dict[str, Micros] = {}
         """Refused steps. A thief's refused step need not reach the ledger."""
-        self.handlers: Handlers = {EntryExecuted: self._on_entry, BlockCommitted: self._on_block}
+
+    @property
+    def handlers(self) -> Handlers:
+        """Not stored: that cycle would keep the checker's tables in memory while a long run's report is written."""
+        return {EntryExecuted: self._on_entry, BlockCommitted: self._on_block}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the progress of each office; `close` judges it."""
-        if type(event) in self.handlers:
-            self.handlers[type(event)](now, event)
+        if type(event) is EntryExecuted:
+            self._on_entry(now, event)
+        elif type(event) is BlockCommitted:
+            self._on_block(now, event)
         elif type(event) is Requested:
             if event.verb not in ENTERS_NOTHING:
                 self._asked[event.office, event.request] = (now, event)

@@ -243,12 +243,6 @@ def gauge(name: str, folds: Folds | None = None) -> MetricFold:
     return MetricFold(_METRICS[name](own), *own)
 
 
-GAUGES: Final[Mapping[str, Callable[[], MetricFold]]] = MappingProxyType(
-    {name: partial(gauge, name) for name in _METRICS}
-)
-"""By name, a factory for a metric with its own folds."""
-
-
 def every_fold() -> Folds:
     """The folds that `measure` needs, to fill them in the pass that judges a run."""
     folds = Folds()

@@ -8,7 +8,8 @@ from hypothesis import strategies as st
 
 from ipchain.metrics.entries import Entries, longest_lag_us
 from ipchain.metrics.metric import Cut, Sample, chosen, length, of_samples, overlap, statistic
-from ipchain.metrics.table import DEFINITIONS, GAUGES
+from ipchain.metrics.table import DEFINITIONS
+from ipchain.metrics.table import gauge as gauge_named
 from ipchain.names import SECOND
 from ipchain.scenario.metric_words import METRICS
 from ipchain.trace import (
@@ -36,7 +37,7 @@ OFFICES = ("AU", "EM")
 
 def run(metric, *records):
     """A gauge that was shown (second, event)."""
-    gauge = GAUGES[metric]()
+    gauge = gauge_named(metric)
     for at, event in records:
         if type(event) in gauge.watches:
             gauge.observe(round(at * SECOND), event)
@@ -378,11 +379,11 @@ class TestRecovery:
 
 
 def test_the_list_of_metrics_is_that_of_the_scenario_format():
-    assert set(DEFINITIONS) == set(GAUGES) == set(METRICS)
+    assert set(DEFINITIONS) == set(METRICS)
     for name, definition in DEFINITIONS.items():
         assert definition.stats[0] == METRICS[name].stat, name
 
 
 @pytest.mark.parametrize("name", ["decision_time", "participation", "deadlock_rate", "evidence_time"])
 def test_what_nothing_can_feed_yet_has_no_sample(name):
-    assert GAUGES[name]().figure("mean", WHOLE, end=END) == (None, 0)
+    assert gauge_named(name).figure("mean", WHOLE, end=END) == (None, 0)

@@ -4,7 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.metrics.table import GAUGES
+from ipchain.metrics.table import gauge as gauge_named
 from ipchain.names import SECOND
 from ipchain.trace import BallotTaken, MotionDecided, MotionOpened, OfficeStarted, Requested, StepDecided
 
@@ -30,7 +30,7 @@ def decided(at, outcome="adopted", name="out", office="EM"):
 
 
 def figure(name, stat, *records, windows=WHOLE):
-    gauge = GAUGES[name]()
+    gauge = gauge_named(name)
     for now, event in records:
         if type(event) in gauge.watches:
             gauge.observe(now, event)
