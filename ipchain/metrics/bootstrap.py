@@ -11,13 +11,13 @@ Sources: Efron 1987, "Better Bootstrap Confidence Intervals", Journal of the Ame
 of the resamples after Efron and Tibshirani 1993, section 12.5.
 """
 
-from array import array
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+from itertools import accumulate
 from math import ceil, floor, sqrt
-from sys import byteorder
+from operator import itemgetter
 from typing import Final, Literal
 
 from ipchain.errors import invariant
@@ -40,7 +40,6 @@ TARGET: Final = Fraction(5, 100)
 
 _AT_ONCE = 256
 _WORDS = 1 << 16
-_WORD_BITS = 64
 
 
 @dataclass(frozen=True, slots=True)
@@ -205,35 +204,18 @@ def _resampled_together(samples: Sequence[Sequence[int]], stream: RandomStream, 
     """
     size = len(samples[0])
     least = [min(sample) for sample in samples]
-    words = [
-        -(-(size * (max(sample) - low)).bit_length() // _WORD_BITS) for sample, low in zip(samples, least, strict=True)
-    ]
-    lengths = [_WORD_BITS // 8 * count for count in words]
+    lengths = [-(-(size * (max(sample) - min(sample))).bit_length() // 8) for sample in samples]
     runs = [
         int.from_bytes(
-            b"".join(
-                (value - low).to_bytes(length, "little")
-                for value, low, length in zip(figures, least, lengths, strict=True)
-            ),
-            "little",
+            b"".join((value - low).to_bytes(length) for value, low, length in zip(figures, least, lengths, strict=True))
         )
         for figures in zip(*samples, strict=True)
     ]
-    totals = array("Q")
-    for drawn in _resamples(runs, stream, resamples):
-        totals.frombytes(sum(drawn).to_bytes(sum(lengths), "little"))
-    if byteorder == "big":
-        totals.byteswap()
-    place = 0
-    for low, count in zip(least, words, strict=True):
-        parts = [totals[place + word :: sum(words)] for word in range(count)]
-        place += count
-        above = parts[0] if count == 1 else [_joined(words_of) for words_of in zip(*parts, strict=True)]
-        yield sorted(size * low + total for total in above)
-
-
-def _joined(words: Sequence[int]) -> int:
-    return sum(word << (_WORD_BITS * place) for place, word in enumerate(words))
+    row_bytes = sum(lengths)
+    rows = [sum(drawn).to_bytes(row_bytes) for drawn in _resamples(runs, stream, resamples)]
+    for low, length, end in zip(least, lengths, accumulate(lengths), strict=True):
+        totals = map(int.from_bytes, map(itemgetter(slice(end - length, end)), rows))
+        yield sorted(size * low + total for total in totals)
 
 
 def plain_levels(confidence: Fraction, widened_for: int | None = None) -> tuple[float, float]:
