@@ -15,7 +15,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.metrics.metric import BulkFold, Cut, Figure, Window, length, overlap, statistic
+from ipchain.metrics.metric import BulkFold, Cut, Figure, Window, length, of_weighted, overlap, statistic
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, Sent
@@ -112,8 +112,8 @@ def throughput(entries: Entries, stat: str, cut: Cut) -> Figure:
     seconds = sum((last - first) // SECOND for first, last in spans)
     if stat == "mean":
         return Fraction(sum(count_inside(moments, spans)) * SECOND, length(spans)), max(1, seconds)
-    busy = [count for span in spans for count in count_per_second(moments, span).values()]
-    return statistic(stat, [0, *busy], [seconds - len(busy)] + [1] * len(busy)), seconds
+    busy = [(count, 1) for span in spans for count in count_per_second(moments, span).values()]
+    return statistic(stat, [*busy, (0, seconds - len(busy))]), seconds
 
 
 def count_per_second(moments: Sequence[Micros], window: Window) -> Counter[int]:
@@ -135,7 +135,7 @@ def office_lag(entries: Entries, stat: str, cut: Cut) -> Figure:
         for some, lasted in _lags_inside(*entries.lags(name, cut.end), cut.windows):
             lags += some
             durations += lasted
-    return statistic(stat, lags, durations), len(lags)
+    return of_weighted(stat, lags, durations), len(lags)
 
 
 def _lags_inside(

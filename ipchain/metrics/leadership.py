@@ -138,4 +138,4 @@ def time_without_leader(leadership: Leadership, stat: str, cut: Cut) -> Figure:
     inside = [time for first, last in leadership.vacancies(cut.end) if (time := overlap(first, last, spans))]
     if not inside:
         return Fraction(0), 1
-    return statistic(stat, inside, [1] * len(inside)), len(inside)
+    return statistic(stat, [(time, 1) for time in inside]), len(inside)

@@ -86,7 +86,12 @@ class Sample(Struct, frozen=True, gc=False):
     office: OfficeId | None = None
 
 
-def statistic(stat: str, values: Sequence[int], weights: Sequence[int]) -> Fraction | None:
+def statistic(stat: str, values: Sequence[tuple[int, int]]) -> Fraction | None:
+    """`of_weighted` for pairs of a value and its weight."""
+    return of_weighted(stat, [value for value, _ in values], [weight for _, weight in values])
+
+
+def of_weighted(stat: str, values: Sequence[int], weights: Sequence[int]) -> Fraction | None:
     """A statistic of values with weights, such as the microseconds that each lasted; None if the total weight is 0.
 
     Percentiles follow the nearest-rank rule: the smallest value such that values not above it weigh at least

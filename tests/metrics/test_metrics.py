@@ -69,33 +69,29 @@ BEGUN = (0, RunStarted("made", 1, "raft", OFFICES))
 UP = tuple((0, OfficeStarted(office, 0, "", False)) for office in OFFICES)
 
 
-def of_pairs(stat, pairs):
-    return statistic(stat, [value for value, _ in pairs], [weight for _, weight in pairs])
-
-
 class TestStatistics:
     def test_percentiles_are_the_nearest_rank(self):
         """Of 1 to 20: the 95th percentile is the 19th value, the median the 10th, never a value in between."""
         values = [(number, 1) for number in range(20, 0, -1)]
-        assert of_pairs("p95", values) == 19
-        assert of_pairs("p90", values) == 18
-        assert of_pairs("median", values) == of_pairs("p50", values) == 10
-        assert of_pairs("p95", values[:19]) == 20
+        assert statistic("p95", values) == 19
+        assert statistic("p90", values) == 18
+        assert statistic("median", values) == statistic("p50", values) == 10
+        assert statistic("p95", values[:19]) == 20
 
     def test_mean_total_and_extremes_are_exact(self):
         values = [(1, 1), (2, 1), (2, 1)]
-        assert of_pairs("mean", values) == Fraction(5, 3)
-        assert (of_pairs("total", values), of_pairs("min", values), of_pairs("max", values)) == (5, 1, 2)
+        assert statistic("mean", values) == Fraction(5, 3)
+        assert (statistic("total", values), statistic("min", values), statistic("max", values)) == (5, 1, 2)
 
     def test_weights_count_as_so_many_samples(self):
-        assert of_pairs("mean", [(10, 3), (2, 1)]) == 8
-        assert of_pairs("median", [(10, 3), (2, 1)]) == 10
-        assert of_pairs("min", [(2, 0), (10, 1)]) == of_pairs("median", [(2, 0), (10, 1), (11, 0)]) == 10
+        assert statistic("mean", [(10, 3), (2, 1)]) == 8
+        assert statistic("median", [(10, 3), (2, 1)]) == 10
+        assert statistic("min", [(2, 0), (10, 1)]) == statistic("median", [(2, 0), (10, 1), (11, 0)]) == 10
 
     def test_nothing_has_no_statistic(self):
         for stat in ("mean", "median", "total", "min", "max"):
-            assert of_pairs(stat, []) is None
-            assert of_pairs(stat, [(5, 0)]) is None
+            assert statistic(stat, []) is None
+            assert statistic(stat, [(5, 0)]) is None
 
     def test_a_99th_percentile_needs_a_thousand_samples(self):
         assert of_samples("p99", [1] * 999) == (None, 999)
@@ -106,12 +102,12 @@ class TestStatistics:
     def test_samples_give_the_statistic_of_values_that_all_weigh_one(self, stat):
         for count in range(42):
             values = [place * 37 % 23 for place in range(count)]
-            assert of_samples(stat, values) == (of_pairs(stat, [(value, 1) for value in values]), count)
+            assert of_samples(stat, values) == (statistic(stat, [(value, 1) for value in values]), count)
 
     @given(st.lists(st.integers(0, 50), min_size=1), st.sampled_from(["p50", "p90", "p95"]))
     def test_a_percentile_has_enough_values_at_or_below_it_and_is_the_smallest_such(self, values, stat):
         per_cent = int(stat[1:])
-        found = of_pairs(stat, [(value, 1) for value in values])
+        found = statistic(stat, [(value, 1) for value in values])
 
         def reached(limit):
             return 100 * sum(value <= limit for value in values) >= per_cent * len(values)
@@ -124,7 +120,7 @@ class TestStatistics:
     def test_weighing_is_repeating(self, weighed):
         repeated = [(value, 1) for value, weight in weighed for _ in range(weight)]
         for stat in ("mean", "p50", "p90", "min", "max"):
-            assert of_pairs(stat, weighed) == of_pairs(stat, repeated)
+            assert statistic(stat, weighed) == statistic(stat, repeated)
 
 
 class TestSamples:

@@ -39,7 +39,7 @@ def test_quantiles_are_numpys_by_nearest_rank(name, values, per_cent):
 @given(st.lists(st.integers(-50, 50), min_size=1, max_size=60), st.sampled_from([50, 90, 95]))
 def test_a_quantile_of_runs_is_the_percentile_of_samples_in_a_run(values, per_cent):
     """Nearest rank means the same in both modules."""
-    assert quantile(values, per_cent) == statistic(f"p{per_cent}", values, [1] * len(values))
+    assert quantile(values, per_cent) == statistic(f"p{per_cent}", [(value, 1) for value in values])
 
 
 @given(NUMBERS, st.randoms(use_true_random=False))
