@@ -75,6 +75,10 @@ class RandomStream:
         self._next = start + 2
         return number
 
+    def numbers(self) -> Iterator[int]:
+        """An endless iterator that draws like `one16`."""
+        return iter(self.one16, -1)
+
     def below(self, limit: int) -> int:
         """One whole number, 0 <= number < limit, all equally likely; 1 <= limit <= 2**48."""
         assert 1 <= limit <= 1 << 48, limit
@@ -120,22 +124,26 @@ class RandomStream:
 class ReadAhead(RandomStream):
     """The remaining numbers of a stream, which nobody else may use afterwards.
 
-    `next(numbers)` is `one16()` without the cost of a Python call.
+    Its `numbers` cost no Python call. A shallow copy draws from the same numbers, so plugins never get one of these.
     """
 
-    __slots__ = ("numbers",)
+    __slots__ = ("_numbers",)
 
     def __init__(self, stream: RandomStream) -> None:
-        self.numbers: Iterator[int] = chain.from_iterable(map(stream.take16, repeat(_BLOCK_NUMBERS)))
+        self._numbers: Iterator[int] = chain.from_iterable(map(stream.take16, repeat(_BLOCK_NUMBERS)))
+
+    def numbers(self) -> Iterator[int]:
+        """As `RandomStream.numbers`."""
+        return self._numbers
 
     def take16(self, count: int) -> Sequence[int]:
         """As `RandomStream.take16`."""
-        return array("H", islice(self.numbers, count))
+        return array("H", islice(self._numbers, count))
 
     def one16(self) -> int:
         """As `RandomStream.one16`."""
-        return next(self.numbers)
+        return next(self._numbers)
 
     def one32(self) -> int:
         """As `RandomStream.one32`."""
-        return next(self.numbers) << 16 | next(self.numbers)
+        return next(self._numbers) << 16 | next(self._numbers)

@@ -168,7 +168,10 @@ def test_between_reaches_both_ends():
 @pytest.mark.parametrize("used", [0, 3, 4_095])
 def test_reading_ahead_changes_no_draw(used):
     def draws(stream):
-        return [(stream.one16(), stream.one32(), stream.below(1 << 40), *stream.take16(5)) for _ in range(1_000)]
+        return [
+            (stream.one16(), stream.one32(), stream.below(1 << 40), *stream.take16(5), next(stream.numbers()))
+            for _ in range(1_000)
+        ]
 
     plain, taken_over = RandomStream(1, "network"), RandomStream(1, "network")
     plain.take16(used)

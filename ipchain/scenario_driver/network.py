@@ -17,7 +17,7 @@ from typing import Final, NamedTuple
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.mistakes import called, misbehaved
 from ipchain.plugins.plugin import Plugin
-from ipchain.random_streams import RandomStream, ReadAhead
+from ipchain.random_streams import RandomStream
 from ipchain.scenario.network import Shape
 from ipchain.scenario_driver.distributions import exponential, normal, uniform
 from ipchain.trace import NEVER
@@ -138,11 +138,12 @@ def out_of_whole(share: Fraction) -> int:
 
 
 class Network:
-    """The links between the offices. It takes over the random stream for their delays and losses."""
+    """The links between the offices, and the random stream for their delays and losses."""
 
     __slots__ = (
         "_delay_model",
         "_lossy",
+        "_numbers",
         "_offices",
         "_plain",
         "_rows",
@@ -169,7 +170,8 @@ class Network:
         self._offices = tuple(offices)
         self.links: dict[tuple[OfficeId, OfficeId], DirectedLink] = {}
         """By sender and receiver. Change them with `replace`."""
-        self._stream = ReadAhead(stream)
+        self._stream = stream
+        self._numbers = stream.numbers()
         self._uplink_bps = uplink_bps
         self._sent_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
         """When each office's uplink becomes free."""
@@ -243,7 +245,7 @@ class Network:
 
     def broadcast(self, now: Micros, sender: OfficeId, size_bytes: int) -> list[Micros] | None:
         """The arrival time at every other office, in order, or NEVER; None if the sender has no fast path."""
-        numbers, table = self._stream.numbers, self._table
+        numbers, table = self._numbers, self._table
         if not self._plain[sender]:
             if sender not in self._lossy:
                 return None
@@ -277,7 +279,7 @@ class Network:
 
     def arrivals(self, now: Micros, link: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
         """The arrival times of one message on one link: (NEVER,) if lost, two if duplicated."""
-        numbers = self._stream.numbers
+        numbers = self._numbers
         if link.is_usual:
             if link.loss and next(numbers) << 16 | next(numbers) < link.loss:
                 return (NEVER,)

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
-from ipchain.random_streams import RandomStream
+from ipchain.random_streams import RandomStream, ReadAhead
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.network import Jitter, Link, Network, delays_between
 from ipchain.scenario_driver import network as model
@@ -61,6 +61,8 @@ class Topology(Struct, frozen=True):
         """The network for a run with this seed."""
         settings = self.settings
         stream = RandomStream(seed, "network")
+        if settings.delay_model is None:
+            stream = ReadAhead(stream)
         return model.Network(
             self.offices, self.links(), settings.shape, stream, settings.uplink_bps, settings.delay_model
         )

@@ -1,5 +1,6 @@
 """Each kind of plugin has its effect, whichever way it is named."""
 
+import copy
 import sys
 from fractions import Fraction
 from functools import partial
@@ -135,6 +136,20 @@ def test_a_delay_model_delays_and_loses(tmp_path):
     assert len(sent) > 10
     for now, one in sent:
         assert one.arrivals == [-1 if to == "US" else now + 7 * one.size_bytes for to in one.receivers]
+
+
+@pytest.mark.parametrize("copied", [copy.copy, copy.deepcopy])
+def test_a_copy_of_a_delay_models_stream_draws_by_itself(tmp_path, copied):
+    foreseen, drawn = [], []
+
+    def looks_ahead(_link, random):
+        foreseen.append(copied(random).below(1_000))
+        drawn.append(random.below(1_000))
+        return drawn[-1]
+
+    ipchain.run(small_in(tmp_path), delays=looks_ahead)
+    assert len(set(drawn)) > 10
+    assert foreseen == drawn
 
 
 class Life(Value):

@@ -6,6 +6,7 @@ from fractions import Fraction
 import pytest
 
 from ipchain.experiment.generated_scenarios import uniform_network
+from ipchain.experiment.validation.seats import Lines, Seats
 from ipchain.names import OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.network import Jitter, Link
@@ -184,3 +185,11 @@ def test_links_override_a_mesh_one_way_or_both():
 
     assert (links[EM, RU].base_us, links[RU, EM].base_us) == (1, 1)
     assert (links[RU, AU].base_us, links[AU, RU].base_us) == (2, 100_000)
+
+
+def test_a_second_network_of_the_same_seats_draws_on_where_the_first_stopped():
+    one, several, lines = Seats(3, 1), Seats(3, 1), Lines(100_000, 10_000)
+    kept, sender = one.network(lines), one.places[0]
+
+    for _ in range(3):
+        assert several.network(lines).broadcast(0, sender, 0) == kept.broadcast(0, sender, 0)

@@ -17,7 +17,7 @@ from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.random_streams import RandomStream
+from ipchain.random_streams import RandomStream, ReadAhead
 from ipchain.scenario.network import Shape
 from ipchain.scenario_driver.network import DirectedLink, Network, out_of_whole
 
@@ -126,7 +126,7 @@ class Seats:
         self._roster = Roster(Membership(tuple(Member(office) for office in self.offices)))
         self._dice = {place: dice(seed, f"office:{place}") for place in self.places}
         self._notary = IdealSignatures("validation")
-        self._chance = RandomStream(seed, "network")
+        self._chance = ReadAhead(RandomStream(seed, "network"))
 
     def office_at(self, place: OfficeId) -> OfficeId:
         """The office whose machine has this address."""

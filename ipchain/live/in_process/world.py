@@ -240,7 +240,7 @@ class InProcessWorld:
         self.hosts[office].set_clock(now, errors)
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
-        """Replace the links of the network."""
+        """Replace these links of the network."""
         self.links.network.replace(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:

@@ -331,7 +331,7 @@ class ProcessWorld:
         self._spawn(self.remotes[office].set_clock(errors))
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
-        """Replace the links of the network."""
+        """Replace these links of the network."""
         self.emulator.network.replace(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:
