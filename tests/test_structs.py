@@ -8,7 +8,12 @@ import pprint
 import pytest
 from msgspec import Struct
 
+from ipchain.experiment.fuzz.campaign import Breach, Played
+from ipchain.metrics.metric import Cut, Sample
+from ipchain.office import queries
+from ipchain.rights.view import LicenceView, RightView
 from ipchain.scenario.loader import load
+from ipchain.scenario.yaml.problems import Problem
 from ipchain.structs import replaceable
 
 
@@ -69,3 +74,24 @@ def test_the_parts_of_a_scenario_can_be_replaced():
     step, fault = scenario.steps[0], scenario.faults[0]
     for part in (step, step.act, fault, fault.what, scenario.load[0], scenario.expect[0], scenario.offices[0].legal):
         assert dataclasses.replace(part) == part
+
+
+def test_the_values_of_a_metric_can_be_replaced():
+    assert dataclasses.replace(Cut((), 1), end=2) == Cut((), 2)
+    assert dataclasses.replace(Sample(0, 1, 5), value=6) == Sample(0, 1, 6)
+
+
+QUERIES = ["CertificateQuery", "CertificateCheck", "RightQuery", "ContentsQuery", "ContentsCheck", "Answer"]
+
+
+@pytest.mark.parametrize(
+    "kind", [Breach, Played, LicenceView, RightView, Problem, *(getattr(queries, name) for name in QUERIES)]
+)
+def test_a_released_dataclass_can_be_extended_by_a_dataclass(kind):
+    """No struct can, so these must stay dataclasses."""
+
+    @dataclasses.dataclass(frozen=True)
+    class Noted(kind):
+        notes: list = dataclasses.field(default_factory=list)
+
+    assert Noted(*[None for _ in dataclasses.fields(kind)]).notes == []

@@ -17,6 +17,7 @@ from typing import Final, Protocol, TypeVar
 from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
+from ipchain.structs import replaceable
 from ipchain.trace import Event
 from ipchain.trace.journal import Reader, one_by_one, show_in_turn
 
@@ -27,6 +28,7 @@ Figure = tuple[Fraction | None, int]
 """A statistic and the number of samples it was taken from; None when there was none, or too few for it."""
 
 
+@replaceable
 class Cut(Struct, frozen=True):
     """The part of a run that a figure is taken from, which ended at `end`.
 
@@ -76,6 +78,7 @@ class Measurement:
         return next(iter(self.stats.values()), None)
 
 
+@replaceable
 class Sample(Struct, frozen=True, gc=False):
     """One observation that began at `since` and was over at `until`; `value` is in the metric's unit."""
 

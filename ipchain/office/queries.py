@@ -1,5 +1,6 @@
 """Queries that one office answers from its own copy of the ledger. They are values, so they can cross processes."""
 
+from dataclasses import dataclass
 from datetime import date
 
 from msgspec import Struct
@@ -11,44 +12,43 @@ from ipchain.interop.proofs import Proof
 from ipchain.names import Digest, Height, OfficeId, RightId
 from ipchain.office.disclosure import Disclosure, check_disclosure, read_confidential
 from ipchain.office.office import Office
-from ipchain.structs import replaceable
 
 UNKNOWN_RIGHT = "unknown-right"
 
 
-@replaceable
-class CertificateQuery(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class CertificateQuery:
     """Asks for a certificate of the newest entry on a right, as of the legal date `on`."""
 
     right: RightId
     on: date
 
 
-@replaceable
-class CertificateCheck(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class CertificateCheck:
     """Asks whether a certificate is valid."""
 
     certificate: Certificate
 
 
-@replaceable
-class RightQuery(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class RightQuery:
     """Asks for the state of a right on a legal date."""
 
     right: RightId
     on: date
 
 
-@replaceable
-class ContentsQuery(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class ContentsQuery:
     """Asks for the confidential contents of the entry that an office made under this reference."""
 
     entered_by: OfficeId
     reference: str
 
 
-@replaceable
-class ContentsCheck(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class ContentsCheck:
     """Asks whether disclosed contents match the ledger."""
 
     shown: Disclosure
@@ -84,8 +84,8 @@ Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | Co
 """Any query. None of them changes the ledger."""
 
 
-@replaceable
-class Answer(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class Answer:
     """`reason` is the code of a refusal, empty for a good answer.
 
     `certificate` is there when one was issued, `disclosed` when confidential contents were asked for and could be read.

@@ -1,5 +1,6 @@
 """A right as of one legal date, as plain values for queries, traces and reports."""
 
+from dataclasses import dataclass
 from datetime import date
 from typing import Literal
 
@@ -7,7 +8,6 @@ from msgspec import Struct
 
 from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
 from ipchain.rights.legal_profile import Effect, Kind
-from ipchain.structs import replaceable
 
 TitlePlace = Literal["here", "moving", "elsewhere"]
 """Where the title to a right is: on this ledger, on its way from it, or on another."""
@@ -22,8 +22,8 @@ class EntryAt(Struct, frozen=True, array_like=True, gc=False):
     office: OfficeId
 
 
-@replaceable
-class LicenceView(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class LicenceView:
     """A licence on record. `effect` is what the law of the register it stands in makes of the entry.
 
     `until` None: as long as the right. `conflicts` are the numbers of earlier licences it collides with.
@@ -42,8 +42,8 @@ class LicenceView(Struct, frozen=True):
     conflicts: tuple[int, ...]
 
 
-@replaceable
-class RightView(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class RightView:
     """One right on one legal date.
 
     `owners` are (party, numerator, denominator) in the order of their shares' numbers, adding up to one.

@@ -99,7 +99,7 @@ class Scenario(Struct, frozen=True, kw_only=True):
 
     def __repr__(self) -> str:
         shown = (f"{name}={getattr(self, name)!r}" for name in self.__struct_fields__ if name != "part_of")
-        return f"Scenario({', '.join(shown)})"
+        return f"{type(self).__name__}({', '.join(shown)})"
 
     @property
     def whole(self) -> "Scenario":

@@ -6,10 +6,8 @@ it reached every situation listed in `coverage`.
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import cast
-
-from msgspec import Struct
 
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
@@ -28,12 +26,11 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import refuse_several_ledgers
 from ipchain.scenario.plugins.reference import names_plugin, scenario_under
 from ipchain.scenario_driver.gc_pause import gc_afterwards
-from ipchain.structs import replaceable
 from ipchain.version import VERSION
 
 
-@replaceable
-class Breach(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class Breach:
     """A violated check: its id, the observation, and the sentence keys that classify it."""
 
     check: str
@@ -41,8 +38,8 @@ class Breach(Struct, frozen=True):
     kind: tuple[str, ...] = ()
 
 
-@replaceable
-class Played(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class Played:
     """The result of one schedule, as picklable values.
 
     `digest` is the trace hash and `lasted_us` the simulated time. `tested` lists the exercised checks, `reached` the

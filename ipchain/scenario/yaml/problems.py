@@ -8,10 +8,7 @@ from dataclasses import dataclass, field
 from typing import Final, Literal, TypedDict
 from unicodedata import east_asian_width
 
-from msgspec import Struct
-
 from ipchain.errors import IpchainError
-from ipchain.structs import replaceable
 
 MOST_PROBLEMS: Final = 20
 """The most problems shown at once. More would hide the first."""
@@ -51,8 +48,8 @@ class Position:
     length: int = 1
 
 
-@replaceable
-class Edit(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class Edit:
     """Replace the characters at `spot` with `text`. A length of 0 inserts it."""
 
     spot: Position
@@ -73,8 +70,8 @@ class ProblemJson(TypedDict):
     advice: list[str]
 
 
-@replaceable
-class Problem(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)
+class Problem:
     """An error or a piece of advice, with its position.
 
     `note` is the suggestion beside the marker, and `advice` the sentences below. `wide` also shows the surrounding
