@@ -13,6 +13,7 @@ from ipchain.metrics.metric import Cut, Sample
 from ipchain.office import queries
 from ipchain.rights.view import LicenceView, RightView
 from ipchain.scenario.loader import load
+from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.problems import Problem
 from ipchain.structs import replaceable
 
@@ -95,3 +96,14 @@ def test_a_released_dataclass_can_be_extended_by_a_dataclass(kind):
         notes: list = dataclasses.field(default_factory=list)
 
     assert Noted(*[None for _ in dataclasses.fields(kind)]).notes == []
+
+
+def test_a_scenario_can_be_extended_by_a_dataclass():
+    @dataclasses.dataclass(frozen=True, kw_only=True)
+    class Noted(Scenario):
+        note: str
+
+    scenario = load("cable-cut")
+    noted = Noted(note="mine", **{field.name: getattr(scenario, field.name) for field in dataclasses.fields(scenario)})
+
+    assert (noted.name, noted.note) == ("cable-cut", "mine")

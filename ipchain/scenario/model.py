@@ -4,6 +4,7 @@ Times are whole microseconds since the start of the run, and shares are exact fr
 scenario file.
 """
 
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
 
@@ -45,8 +46,8 @@ class Budget(Struct, frozen=True):
     events: int | None = None
 
 
-@replaceable
-class Scenario(Struct, frozen=True, kw_only=True):
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Scenario:
     """One scenario, validated: every reference resolves, every time lies inside the run."""
 
     name: str
@@ -78,7 +79,7 @@ class Scenario(Struct, frozen=True, kw_only=True):
     expect: tuple[Expectation, ...] = ()
     built_in: bool = True
     warm_up_us: Micros = 0
-    budget: Budget = Budget()
+    budget: Budget = field(default_factory=Budget)
     overrides: tuple[str, ...] = ()
     beside: tuple[tuple[str, bytes], ...] = ()
     """The files that the scenario refers to. Together with `source` they suffice to load it again."""
@@ -95,11 +96,7 @@ class Scenario(Struct, frozen=True, kw_only=True):
     links: tuple[LedgerLink, ...] = ()
     ledger: str = ""
     """Which ledger of `part_of` this is; empty for a scenario that stands by itself."""
-    part_of: "Scenario | None" = None
-
-    def __repr__(self) -> str:
-        shown = (f"{name}={getattr(self, name)!r}" for name in self.__struct_fields__ if name != "part_of")
-        return f"{type(self).__name__}({', '.join(shown)})"
+    part_of: "Scenario | None" = field(default=None, repr=False)
 
     @property
     def whole(self) -> "Scenario":

@@ -5,11 +5,10 @@ depends on a period is asked on the period's last day, on the day after, or on b
 The guarantee `due-dates` judges the answers.
 """
 
+from dataclasses import replace
 from datetime import date, timedelta
 from fractions import Fraction
 from typing import Final
-
-from msgspec.structs import replace
 
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream

@@ -3,10 +3,9 @@
 Not here: which schedule gets which (`schedule`), and legal acts (`acts`).
 """
 
+from dataclasses import replace
 from fractions import Fraction
 from typing import Final
-
-from msgspec.structs import replace
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.fuzz.fault_kinds import FaultTargets, fault

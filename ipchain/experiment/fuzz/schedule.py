@@ -17,11 +17,9 @@ replies, deposed leaders and calm networks (`occasions`). A draw never changes, 
 Not here: the faults (`fault_kinds`) and the protocol settings (`tuning`).
 """
 
-import dataclasses
+from dataclasses import replace
 from fractions import Fraction
 from typing import Final, Literal
-
-from msgspec.structs import replace
 
 from ipchain.adversary.catalogue import DECEITS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
@@ -281,7 +279,7 @@ def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets,
     settings = scenario.consensus.settings
     if roll in {2, 3} and isinstance(settings, RaftSettings) and chance.happens(2, 3):
         # Without these guards, elections follow each other and an old leader stays in office.
-        unguarded = dataclasses.replace(settings, pre_vote=chance.happens(1, 3), check_quorum=False)
+        unguarded = replace(settings, pre_vote=chance.happens(1, 3), check_quorum=False)
         healed = _healed(scenario, model, targets, speaker, all_recover=True)
         return replace(healed, consensus=replace(healed.consensus, settings=unguarded))
     healed = _healed(scenario, model, targets, speaker)
@@ -302,7 +300,7 @@ def _with_whole_core(scenario: Scenario, quick: Pace, chance: RandomStream) -> S
     is_calm = any(one.id == STEADY for one in scenario.expect)
     if isinstance(consensus.settings, RaftSettings) and not is_calm and chance.happens(1, 2):
         first = chance.choose(consensus.members)
-        settings = dataclasses.replace(consensus.settings, first_leader=first, leader_returns=True)
+        settings = replace(consensus.settings, first_leader=first, leader_returns=True)
         # Over bad lines it loses its office again and again, and transfers to it fail.
         lossy = MessageFault(Fraction(chance.between(3, 6), 10), (first,))
         storm_us = scenario.load[0].until_us or scenario.duration_us
