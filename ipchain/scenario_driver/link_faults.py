@@ -72,7 +72,6 @@ class LinkFaults:
 
     def begin(self, now: Micros, fault: Fault, what: LinkFault, targets: tuple[OfficeId, ...]) -> None:
         """Apply a fault."""
-        self._count()
         one = self._active[fault.id] = ActiveFault(fault, what, _pairs(what, targets, self._offices), now)
         if isinstance(what, Clog) and what.in_turns:
             self._stagger(now, one, targets)

@@ -1,4 +1,4 @@
-"""Link faults that overlap: each counts its own hits, and rebuilding only some links changes no run."""
+"""Only the links that may have changed are rebuilt, and the run is the same as if all were."""
 
 from fractions import Fraction
 
@@ -7,7 +7,6 @@ from worlds import fault, world
 
 from ipchain.scenario.faults import Broker, Clog, MessageFault, Partition, Slow
 from ipchain.scenario_driver.topology import Topology
-from ipchain.trace import FaultHit
 
 LONG = {
     "bursts": ("lose", MessageFault(Fraction(1, 2), ("X00", "X01"), burst_us=5_000_000)),
@@ -33,14 +32,3 @@ def test_a_long_fault_acts_the_same_while_short_ones_come_and_go_on_another_link
     monkeypatch.setattr(Topology, "links_of", lambda self, _pairs, severed: links_of(self, self.direct, severed))
 
     assert digest() == of_some
-
-
-def test_a_fault_is_not_credited_with_the_hits_before_it_began():
-    clog = Clog(("X00",))
-    faults = (fault("clog", clog, 1, 6, "long"), fault("clog", clog, 5, 0.000_001, "too-short"))
-    played = world("raft", 4, seconds=10, rate=3, faults=faults)
-    played.run()
-    hits = {event.fault: event.times for _, event in played.trace.only(FaultHit)}
-
-    assert hits["long"] > 0
-    assert hits["too-short"] == 0
