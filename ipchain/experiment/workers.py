@@ -139,8 +139,7 @@ def _by_joblib(work: Callable[[Given], Made], given: Iterable[Given], **options:
     parallel = Parallel(backend="loky", initializer=reset_signals, **options)
     try:
         with _cancelling(parallel(delayed(work)(one) for one in given)) as made:
-            # Not `yield from`, which would close what is under way before the context can.
-            for one in made:  # noqa: UP028 - see above
+            for one in made:  # noqa: UP028 - `yield from` would close `made` before `_cancelling` can
                 yield one
     except BrokenProcessPool as error:
         raise ComputerError(WORKER_DIED) from error

@@ -1,4 +1,7 @@
-"""What one execution of an entry leaves for the other offices of a simulation."""
+"""What one execution of an entry leaves for the other offices of a simulation.
+
+Apart from `register`, because the compiled wheel includes that module and mypyc cannot compile a struct.
+"""
 
 from collections.abc import Sequence
 from datetime import date

@@ -14,7 +14,6 @@ from typing import Generic, TypeVar
 from msgspec import Struct
 
 from ipchain.names import OfficeId
-from ipchain.rights.quick_enum import QuickEnum
 from ipchain.structs import replaceable
 
 Value_co = TypeVar("Value_co", covariant=True)
@@ -40,7 +39,7 @@ class Fact(Generic[Value_co]):
     note: str = ""
 
 
-class Kind(QuickEnum):
+class Kind(Enum):
     """The kinds of right a register can keep, in the words of scenario files."""
 
     TRADE_MARK = "trade-mark"
@@ -50,8 +49,10 @@ class Kind(QuickEnum):
     GEOGRAPHICAL_INDICATION = "gi"
     PLANT_VARIETY = "variety"
 
+    __hash__ = object.__hash__  # `Enum` hashes in Python code, and every entry looks these up
 
-class OppositionMode(QuickEnum):
+
+class OppositionMode(Enum):
     """When others may oppose: before registration, after it, or never."""
 
     PRE = "pre"

@@ -18,11 +18,10 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.errors import invariant
-from ipchain.rights.quick_enum import QuickEnum
 from ipchain.structs import replaceable
 
 
-class State(QuickEnum):
+class State(Enum):
     """The status of a right in one register, as users see it. NONE: the register does not have the right."""
 
     NONE = ""
@@ -45,6 +44,8 @@ class State(QuickEnum):
     SURRENDERED = "surrendered"
     EXPIRED = "expired"
     CEASED = "ceased"
+
+    __hash__ = object.__hash__  # `Enum` hashes in Python code, and every entry looks these up
 
 
 class Phase(Enum):
@@ -82,7 +83,7 @@ PHASE: Final[Mapping[State, Phase]] = MappingProxyType(
 )
 
 
-class Event(QuickEnum):
+class Event(Enum):
     """What can happen to a right in one register. The last four come from the calendar alone."""
 
     FILE = "file"

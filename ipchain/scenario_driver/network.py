@@ -52,10 +52,9 @@ class DirectedLink:
     spread_us: Micros
     loss: int = 0
     duplicate: int = 0
+    reorder: int = 0
     disorder_us: Micros = 0
     bandwidth_bps: int | None = None
-    offsets_us: tuple[Micros, ...] = ()
-    reorder: int = 0
     plus_us: Micros = 0
     times: Fraction = _ONE
     tail_us: Micros = 0
@@ -69,6 +68,7 @@ class DirectedLink:
     burst_ends: Micros = 0
     is_in_burst: bool = False
     mean_us: Micros = 0
+    offsets_us: tuple[Micros, ...] = ()
     is_usual: bool = False
 
     def without_faults(self) -> "DirectedLink":
@@ -80,9 +80,9 @@ class DirectedLink:
             self.spread_us,
             self.loss,
             self.duplicate,
-            self.disorder_us,
-            self.bandwidth_bps,
-            self.offsets_us,
+            disorder_us=self.disorder_us,
+            bandwidth_bps=self.bandwidth_bps,
+            offsets_us=self.offsets_us,
         )
 
     @property
@@ -133,8 +133,7 @@ def _drawn(table: "array[int]", mean_us: Micros, spread_us: Micros, stream: Rand
 
 def out_of_whole(share: Fraction) -> int:
     """A share as a number out of 2**32, rounded down."""
-    numerator, denominator = share.as_integer_ratio()
-    return numerator * WHOLE // denominator
+    return share.numerator * WHOLE // share.denominator
 
 
 class Network:
@@ -142,6 +141,7 @@ class Network:
 
     __slots__ = (
         "_delay_model",
+        "_links",
         "_lossy",
         "_numbers",
         "_offices",
@@ -154,7 +154,6 @@ class Network:
         "_table",
         "_until_tables",
         "_uplink_bps",
-        "links",
     )  # fmt: skip
 
     def __init__(
@@ -168,8 +167,7 @@ class Network:
     ) -> None:
         self._delay_model = (delay_model.name, delay_model.code()) if delay_model else None
         self._offices = tuple(offices)
-        self.links: dict[tuple[OfficeId, OfficeId], DirectedLink] = {}
-        """By sender and receiver. Change them with `replace`."""
+        self._links: dict[tuple[OfficeId, OfficeId], DirectedLink] = {}
         self._stream = stream
         self._numbers = stream.numbers()
         self._uplink_bps = uplink_bps
@@ -189,35 +187,35 @@ class Network:
     @property
     def is_limited(self) -> bool:
         """True when the size of a message matters."""
-        is_narrow = any(link.bandwidth_bps is not None for link in self.links.values())
+        is_narrow = any(link.bandwidth_bps is not None for link in self._links.values())
         return is_narrow or self._uplink_bps is not None or self._delay_model is not None
 
     def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """The link from one office to another."""
-        return self.links[sender, receiver]
+        return self._links[sender, receiver]
 
     def replace(self, links: Iterable[DirectedLink]) -> None:
         """Replace these links. A link with limited bandwidth keeps its backlog."""
         is_direct = self._uplink_bps is None and self._delay_model is None
         for link in links:
             pair = (link.sender, link.receiver)
-            if pair in self.links:
-                link.free_at = self.links[pair].free_at
+            if pair in self._links:
+                link.free_at = self._links[pair].free_at
             link.mean_us = link.delay_us
             link.is_usual = is_direct and not (link.loss and link.burst_us) and not link.is_special
-            self.links[pair] = link
+            self._links[pair] = link
         self._update_fast_path(is_direct=is_direct)
 
     def _update_fast_path(self, *, is_direct: bool) -> None:
         """Find the senders that can take the fast path."""
         self._single.clear()
         self._lossy.clear()
-        slow = {link.sender for link in self.links.values() if link.duplicate or not link.is_usual}
+        slow = {link.sender for link in self._links.values() if link.duplicate or not link.is_usual}
         for office in self._offices:
             self._plain[office] = False
             if office in slow:
                 continue
-            row = [self.links[office, other] for other in self._offices if other != office]
+            row = [self._links[office, other] for other in self._offices if other != office]
             # Normal jitter of up to a fifth of the delay never reaches the minimum delay of `arrivals`.
             if is_direct and all(
                 not link.loss and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in row
@@ -271,7 +269,7 @@ class Network:
         arrivals: list[Micros] = []
         reached = tuple(receivers)
         for receiver in receivers:
-            copies = self.arrivals(now, self.links[sender, receiver], size_bytes)
+            copies = self.arrivals(now, self._links[sender, receiver], size_bytes)
             if len(copies) > 1:
                 reached = (*reached[: len(arrivals)], receiver, *reached[len(arrivals) :])
             arrivals += copies
@@ -285,7 +283,7 @@ class Network:
                 return (NEVER,)
             mean = link.mean_us
             drawn = mean + (link.spread_us * self._table[next(numbers)] >> 16) if link.spread_us else mean
-            arrival = now + (drawn if drawn > mean // 10 else mean // 10)  # noqa: FURB136 - `max` is a slow call
+            arrival = now + max(drawn, mean // 10)
         elif (arrival := self._unusual_arrival(now, link, size_bytes)) == NEVER:
             return (NEVER,)
         if link.duplicate and next(numbers) << 16 | next(numbers) < link.duplicate:
@@ -335,7 +333,7 @@ class Network:
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
         """Draw whether this copy of a message is corrupted. Call it once per copy that arrives."""
-        link = self.links[sender, receiver]
+        link = self._links[sender, receiver]
         if not link.garble or self._stream.one32() >= link.garble:
             return False
         link.garbled += 1

@@ -52,7 +52,7 @@ class Topology(Struct, frozen=True):
             links = {pair: direct[pair].without_faults() for pair in pairs if pair in direct}
             for pair in severed.intersection(links):
                 links[pair].is_open = False
-        for link in links.values() if self.settings.handling_us else ():
+        for link in links.values():
             # Handling time counts once per message, regardless of hops and distance.
             link.base_us += self.settings.handling_us
         return links

@@ -58,7 +58,7 @@ class FaultyDisk(Disk):
     )  # fmt: skip
 
     def __init__(self, identity: StoreIdentity, stream: RandomStream, sync_us: Micros) -> None:
-        # The host skips `sync` on a disk that takes no time, but only `sync` leads records to the sectors.
+        # The host skips `sync` on a disk that takes no time, but records reach the sectors only after a `sync`.
         super().__init__(max(1, sync_us))
         self._usual_sync_us = self.sync_us
         self._genesis = identity.genesis

@@ -311,7 +311,7 @@ class OfficeHost:
 
     def _send(self, now: Micros, to: OfficeId, message: Message) -> None:
         sender, size, network = self.office_id, size_bytes(message), self._network
-        arrivals = network.arrivals(now, network.links[sender, to], size)
+        arrivals = network.arrivals(now, network.link(sender, to), size)
         receivers = (to,) * len(arrivals)
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, [*arrivals]))
         if self.sent is not None:

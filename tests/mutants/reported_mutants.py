@@ -105,9 +105,7 @@ REPORTED = tuple(_reported(number, *row) for number, row in enumerate((
     ("raft", "KanishJebaMathewM/Truxify/pull/6913", "a message of the leader clears the vote of this term",
      edited(following._follow_leader, "r.heard_at = now", "r.heard_at, r.voted_for = now, None")),
     ("raft", "sile/noraft/pull/24", "an office that voted for another refuses the leader of that term",
-     together(*(edited(handler, "sender != r.leader and _has_leader(r, message.term)",
-                       "message.term == r.term and r.voted_for not in {None, sender}")
-                for handler in (following.on_append_entries, following.on_heartbeat)))),
+     put(following, "_is_second_leader", lambda r, sender, term: term == r.term and r.voted_for not in {None, sender})),
     ("raft", "scylladb/scylladb/issues/10578", "a follower commits its unverified log up to a read index",
      edited(read_index.on_read_index_reply, "    _complete_at(",
             "    r.commit_up_to(effects, min(message.index, r.log.last))\n    _complete_at(")),

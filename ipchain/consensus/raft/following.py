@@ -27,7 +27,7 @@ def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: Append
         # Reply with our term, so that the outdated leader steps down.
         refused = AppendRefused(r.term, message.previous_index, 0, 0)
         return (Send(sender, refused), r.rejected(sender, message, reasons.STALE_TERM))
-    if sender != r.leader and _has_leader(r, message.term):
+    if _is_second_leader(r, sender, message.term):
         return (r.rejected(sender, message, reasons.SECOND_LEADER),)
     if rules.contradicts_committed(r.log, r.commit, message):
         return (r.rejected(sender, message, reasons.CONTRADICTS_COMMITTED),)
@@ -59,7 +59,7 @@ def on_heartbeat(r: Replica, now: Micros, sender: OfficeId, message: Heartbeat) 
     if message.term < r.term:
         reply = HeartbeatReply(r.term, message.beat, message.expected, 0)
         return (Send(sender, reply), r.rejected(sender, message, reasons.STALE_TERM))
-    if sender != r.leader and _has_leader(r, message.term):
+    if _is_second_leader(r, sender, message.term):
         return (r.rejected(sender, message, reasons.SECOND_LEADER),)
     if message.commit > r.log.last:
         return (r.rejected(sender, message, reasons.COMMIT_BEYOND_LOG),)
@@ -72,9 +72,9 @@ def on_heartbeat(r: Replica, now: Micros, sender: OfficeId, message: Heartbeat) 
     return effects
 
 
-def _has_leader(r: Replica, term: int) -> bool:
-    """True if this office knows who leads this term; a term has at most one leader (paper, 5.2)."""
-    return term == r.term and r.leader is not None
+def _is_second_leader(r: Replica, sender: OfficeId, term: int) -> bool:
+    """True if another office already leads this term; a term has at most one leader (paper, 5.2)."""
+    return term == r.term and r.leader is not None and r.leader != sender
 
 
 def _follow_leader(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId, term: int) -> None:

@@ -166,9 +166,9 @@ class Replica:
 
     def commit_up_to(self, effects: list[Effect], index: Height) -> None:
         """Commit everything up to this index, in order. Nothing happens when it is committed already."""
+        if index > self.log.last:
+            raise InvariantViolation("raft.commit-within-log", index=index, last=self.log.last)
         while self.commit < index:
-            if index > self.log.last:
-                raise InvariantViolation("raft.commit-within-log", index=index, last=self.log.last)
             self.commit += 1
             effects.append(Commit(self.commit, self.log.entry_at(self.commit).batch, None))
         if index >= self._compact_at:
