@@ -43,6 +43,7 @@ def test_a_run_that_does_not_hold_raises_the_sentences_of_the_report():
     lines = str(told.value).splitlines()
     broken = next(check for check in r.expectations if check["verdict"] == "does-not-hold")
     assert lines[0] == r.answer.text()
+    assert lines[1].startswith(f"Because: {r.answer.law.en}")
     assert lines[2 + len(r.answer.remarks)].startswith(
         "healthy, seed 1: DOES NOT HOLD: " + wording("terminal.expectations-hold", count=6, total=7)
     )

@@ -99,7 +99,7 @@ def test_a_reader_behind_a_silent_link_keeps_the_text_and_the_answer_says_so():
     result = played(text_of([STAMP, f"at: 15 s, {ERASED}"], ROW + silent, {"stamp": []}))
 
     assert list(broken(result)) == ["check-1"]
-    assert pattern("law.deposit-erased-but", offices="JPO").search(said(result)[0].lower().replace("jpo", "JPO"))
+    assert pattern("law.deposit-erased-but", offices="JPO").search(result.answer.law.en.lower().replace("jpo", "JPO"))
 
 
 def test_a_step_can_wait_until_an_erasure_is_known_everywhere():

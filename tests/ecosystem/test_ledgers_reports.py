@@ -8,7 +8,7 @@ from itertools import combinations
 
 import pytest
 from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, scenario_of, steps, text_of
-from wording import wording
+from wording import with_grounds, wording
 
 import ipchain
 from ipchain.errors import UsageError
@@ -38,7 +38,8 @@ def test_the_first_line_answers_the_question_and_the_folder_can_be_repeated_and_
     summary = json.loads((folder / "summary.json").read_text(encoding="utf-8"))
 
     assert code == 0
-    assert re.match(r"Rospatent entered the licence .*Volga.* EUIPO entered the licence .*Daintree.* refused: ", said)
+    assert re.match(r"Does the licence .*Volga.* at Rospatent.*\?\nYes", said)
+    assert re.search(r"EUIPO entered the licence .*Daintree.* refused: ", said)
     assert [(one["sender"], one["recognised"], one["weakest_layer"]) for one in summary["links"]] == [
         ("register", 2, "legal"),
         ("platform", 0, None),
@@ -79,7 +80,7 @@ def test_a_network_of_real_offices_refuses_several_ledgers(tmp_path):
 def test_the_answer_says_why_a_licence_did_not_count(pieces, said):
     result = ipchain.run(scenario_of(ASKED, *pieces))
 
-    assert said in result.answer.sentences[0].en
+    assert said in with_grounds(result.answer)
     assert "<svg" in result.report("zh").html
 
 
@@ -135,6 +136,6 @@ def test_a_licence_that_was_refused_at_home_is_told_with_that_reason_and_not_as_
     stranger = LICENSED.replace("from: ann, to: ben", "from: ben, to: ann")
     answer = ipchain.run(scenario_of(steps(FILED, EXTENDED, stranger, SHOWN))).answer
 
-    assert "never left" in answer.sentences[0].en
-    assert OF_REGISTERS["not-owner"][1:] in answer.sentences[0].en
+    assert "never left" in with_grounds(answer)
+    assert OF_REGISTERS["not-owner"][1:] in answer.law.en
     assert answer.remarks == ()

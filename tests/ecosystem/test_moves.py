@@ -6,6 +6,7 @@ import pytest
 from ipchain.report.answer.ledgers import answer_of_ledgers
 from test_ledgers_reports import command
 from two_ledgers import FILED, outcomes, played, scenario_of, seen, steps, text_of
+from wording import with_grounds
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -117,7 +118,7 @@ def test_the_title_goes_home_when_the_receiver_stands_still(proof):
 
     assert (result.ok, outcomes(result)["out"], keepers(result)) == (True, ("refused", "too-late"), ["west"])
     assert 16 * SECOND <= transit_us < 20 * SECOND if proof == "hash-lock" else transit_us > 20 * SECOND
-    assert ("lock lapsed" if proof == "hash-lock" else "answered that it was too late") in answer(result).text()
+    assert ("lock lapsed" if proof == "hash-lock" else "answered that it was too late") in with_grounds(answer(result))
 
 
 @pytest.mark.parametrize("proof", ["members", "notaries"])
@@ -275,7 +276,7 @@ def test_a_ledger_that_never_returns_keeps_the_title_on_its_way():
     result = played(link(), steps(FILED, MOVED, sale("sale", "EM", "at: 30 s")), faults(halt("east", "sent", "")))
 
     assert (broken(result), keepers(result), outcomes(result)["sale"]) == ({}, [], ("refused", "title-in-transit"))
-    assert "still on its way" in answer(result).text()
+    assert "still on its way" in remarks(result)
 
 
 @pytest.mark.parametrize(("moment", "breaks"), [("sent", {}), ("taken", {"one-title": "one-title.released"})])
@@ -362,6 +363,6 @@ def test_every_report_of_a_single_move_says_that_rights_are_territorial(tmp_path
     files = [tmp_path / "runs" / "one-1" / name for name in (*REPORTS, "ledgers/east/report.html")]
 
     assert code == 0
-    assert re.match(r'The title to "mark" went from "west" to JPO on "east"', said)
+    assert re.match(r'Did JPO take over the title to "mark"\?\nYes.*\n.*went from "west" to JPO on "east"', said)
     for report in (said, *(file.read_text(encoding="utf-8") for file in files)):
         assert TERRITORIAL in report

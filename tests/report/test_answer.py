@@ -5,6 +5,7 @@ import json
 import re
 from dataclasses import replace
 from functools import cache
+from html import unescape
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
@@ -13,8 +14,10 @@ import pytest
 from answer_oracle import falsehoods
 from results import MAKING, NASTY
 from test_terminal import spoken
+from wording import with_grounds, wording
 
 import ipchain.report.answer
+from ipchain.api.result import reading_of
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.fuzz.schedule import drawn
@@ -25,16 +28,20 @@ from ipchain.report.data.run import FILE, RunData
 from ipchain.report.data.stored import completed
 from ipchain.report.github import annotations
 from ipchain.report.junit import Suite, junit
-from ipchain.report.markdown import sheet, sheets
+from ipchain.report.markdown import first_lines, sheet, sheets
+from ipchain.report.page.verdict import answered
+from ipchain.report.page.writer import Writer
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import made_from, summarise
 from ipchain.report.terminal import ShownRun, conclusion, one_of_several, one_run
 from ipchain.report.visible_text import as_json
+from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.catalogue import section
 from ipchain.sentences.clauses import plain, rounded
 from ipchain.sentences.sentence import PLACEHOLDER
+from ipchain.testing.answers import properties
 
 HEAD = """\
 ipchain: 1
@@ -76,8 +83,12 @@ def shipped(name, *overrides):
     return run(load(name, overrides=overrides), measured=False)
 
 
+def without_causes(result):
+    return answer_of(RunFacts(result), [()] * len(questions_of(result.scenario)))
+
+
 def true_answer(result):
-    answer = answer_of(RunFacts(result))
+    answer = without_causes(result)
     assert falsehoods(result, answer) == []
     return answer
 
@@ -107,64 +118,50 @@ def terminal(*runs):
 
 
 @pytest.mark.parametrize(
-    ("name", "topic", "begins", "facts"),
+    ("name", "topic", "facts"),
     [
-        ("healthy", "requests", "All 4", ["one ledger"]),
-        ("slow-link", "figure", "", ["95 of 100", "UKIPO", "1.1 s"]),
-        ("leader-crash", "fault", "No entry", ["5 of 5", "2.8 s"]),
-        ("forgetful-disk", "fault", "INPI Brazil", ["2 min"]),
-        ("cable-cut", "right", "All 3", ["Borealis", "Carpathia", "IP Australia was cut off", "refused"]),
-        ("members-change", "motion", "By vote", ["Rivana joined", "Norland returned", "Pacifica was expelled"]),
-        ("stolen-key", "key", "With", ["Nightly Trade", "1 min"]),
-        ("two-votes", "motion", "4 of 7", ["4 of 7", "80 of 100", "75"]),
-        ("confidential-licence", "secret", "4 of 4", ["4 of 4", "EUIPO and UKIPO"]),
-        ("cross-office-transfer", "deal", "4 of the 5", ["refused at Rospatent"]),
-        ("licence-conflict", "conflict", "Swiss IPI refused 2", ["EUIPO entered 2"]),
-        (
-            "licence-record-matrix",
-            "effect",
-            "As of 2 October 2026, in 3 of 11",
-            ["EUIPO, UKIPO and USPTO."],
-        ),
-        (
-            "opposition-mix",
-            "status",
-            "As of 4 July 2026, NOVA",
-            ["31 days at KIPO", "150 days at EUIPO", "DPMA", "180 days"],
-        ),
-        ("priority-race", "priority", "", ["JPO", "2 days", "1 day late"]),
+        ("healthy", "requests", ["stay one? Yes", "All 4", "one ledger"]),
+        ("slow-link", "figure", ["95 of 100", "UKIPO", "1.1 s"]),
+        ("leader-crash", "fault", ["? Yes", "No entry", "5 of 5", "2.8 s"]),
+        ("forgetful-disk", "fault", ["? Yes", "INPI Brazil", "2 min"]),
+        ("cable-cut", "right", ["record Borealis", "Carpathia", "IP Australia was cut off", "refused"]),
+        ("members-change", "right", ["Rivana joined", "Norland returned", "Pacifica was expelled"]),
+        ("stolen-key", "right", ["record Nightly Trade", "contested", "1 min"]),
+        ("two-votes", "motion", ["? Yes", "4 of 7", "80 of 100", "75"]),
+        ("confidential-licence", "secret", ["? EUIPO and UKIPO", "4 of 4"]),
+        ("cross-office-transfer", "deal", ["? No", "4 of its 5", "refused at Rospatent"]),
+        ("licence-conflict", "right", ["? No", "Swiss IPI", "? Yes", "conflicts with"]),
+        ("licence-record-matrix", "effect", ["2 October 2026", "At EUIPO, UKIPO and USPTO;"]),
+        ("opposition-mix", "status", ["KIPO after 31 days", "EUIPO after 150 days", "DPMA", "180 days"]),
+        ("priority-race", "priority", ["JPO", "is 15 July 2026", "on 13 July 2026", "From 16 July 2026"]),
     ],
 )
-def test_a_shipped_scenario_answers_its_title(name, topic, begins, facts):
+def test_a_shipped_scenario_tells_the_facts_that_its_title_is_about(name, topic, facts):
     answer = true_answer(shipped(name))
+    said = " ".join((with_grounds(answer), *(one.en for one in answer.remarks)))
     assert (answer.topic, answer.register) == (topic, "whole")
-    assert answer.text().startswith(begins)
-    assert [fact for fact in facts if fact not in answer.text()] == []
+    assert [fact for fact in facts if fact not in said] == []
 
 
 def test_the_answer_follows_the_run_and_not_the_name_of_the_file():
     result = shipped("two-votes", "governance.quota=85 %")
-    assert says(true_answer(result).text(), "motion-rejected")
-    assert says(
-        answer_of(RunFacts(result)).text(),
-        "votes",
-        yes=80,
-        base=100,
-        needed=85,
-    )
+    answer = true_answer(result)
+    assert answer.questions[0].value == "rejected"
+    assert says(answer.law.en, "votes", yes=80, base=100, needed=85)
     renamed = replace(result, scenario=replace(result.scenario, name="healthy"))
-    assert answer_of(RunFacts(renamed)) == answer_of(RunFacts(result))
+    assert true_answer(renamed) == answer
 
 
 def test_the_law_is_told_where_the_register_agrees_and_the_law_does_not():
-    answer = answer_of(RunFacts(shipped("cable-cut")))
-    assert says(answer.law.en, "law-has", where="at EUIPO")
-    assert says(answer.law.en, "lacks-no-entry", offices="Rospatent and IP Australia")
+    answer = true_answer(shipped("cable-cut"))
+    title = answer.questions[0].value["aurora-mark"]
+    assert (title["record"], title["in_law"]["RU"]) == ({"borealis": "1/1"}, {"aurora": "1/1"})
+    assert answer.law.en.startswith("Rospatent")
     assert [step.tone for step in answer.steps] == ["done", "done", "doubt", "refused", "doubt", "done", "done"]
 
 
 def test_steps_that_share_a_moment_with_a_jump_get_the_date_of_their_side_of_it():
-    when = {step.step: step.when.en for step in answer_of(RunFacts(shipped("confidential-licence"))).steps}
+    when = {step.step: step.when.en for step in without_causes(shipped("confidential-licence")).steps}
     assert (when["file-patent"], when["the-court-sees-the-terms"]) == ("2026-03-02", "2029-03-02")
 
 
@@ -177,35 +174,30 @@ def test_drawn_schedules_get_true_answers(model):
         true_answer(run(drawn(model, seed), measured=False))
 
 
-@pytest.mark.parametrize(
-    ("text", "begins"),
-    [
-        (FILED + SELLS + SOLD, "All 3"),
-        (FILED + SELLS + SOLD + "answers: sold", "The sale"),
-        (FILED + SELLS + SOLD + "answers: {check: sold, if_holds: no}", "The sale"),
-        (FILED + SELLS + SOLD + "answers: {check: sold, if_holds: neither}", "The sale"),
-        (FILED + SELLS + SOLD.replace("final}", "final}, within: 1 ms") + "answers: sold", "The sale"),
-        (
-            FILED + "expect: [{id: x, limit: {metric: time_to_final, of: assign, below: 1 s}}]\nanswers: x",
-            "The run cannot",
-        ),
-    ],
-)
-def test_answers_chooses_the_subject_and_says_neither_yes_nor_no(text, begins):
-    assert true_answer(played(text)).text().startswith(begins)
+@pytest.mark.parametrize("answers", ["sold", "{check: sold, if_holds: no}", "{check: sold, if_holds: neither}"])
+def test_answers_chooses_the_question_and_has_no_say_in_the_answer(answers):
+    (asked,) = true_answer(played(FILED + SELLS + SOLD + f"answers: {answers}")).questions
+    assert (asked.kind, asked.slots, asked.value) == ("outcome", {"step": "sale"}, "yes")
 
 
-def test_what_went_against_the_file_is_the_second_sentence():
-    answer = true_answer(played(FILED + SELLS + SOLD.replace("final}", "final}, within: 1 ms")))
-    assert says(answer.sentences[1].en, "against-the-file")
-    assert says(answer.sentences[1].en, "time-allowed", within="1 ms")
+def test_a_figure_without_samples_is_not_known():
+    check = "expect: [{id: x, limit: {metric: time_to_final, of: assign, below: 1 s}}]\nanswers: x"
+    (asked,) = true_answer(played(FILED + check)).questions
+    assert asked.value == "unknown"
+    assert asked.question.en.endswith('"assign"?')
+
+
+def test_what_went_against_the_file_is_told_although_the_answer_is_yes():
+    one = shown(played(FILED + SELLS + SOLD.replace("final}", "final}, within: 1 ms") + "answers: sold"))
+    assert one.summary.answer.questions[0].value == "yes"
+    assert one.summary.answer.expected.en.startswith("Not as expected")
+    assert "1 ms" in "\n".join(terminal(one))
 
 
 def test_identical_marks_are_told_whatever_else_the_run_is_about():
     twins = FILED + files("twin", owner="kaze", at=5)
-    alone = true_answer(played(twins))
-    assert (alone.topic, alone.remarks) == ("marks", ())
-    assert says(alone.law.en, "law-examines-not", office="EUIPO")
+    (remark,) = true_answer(played(twins)).remarks
+    assert says(remark.en, "identical", office="EUIPO", earlier="mark", later="twin")
     beside = played(twins + "expect: [{id: x, always: same-ledger}]\nanswers: x")
     assert says("\n".join(terminal(shown(beside))), "identical", office="EUIPO", earlier="mark", later="twin")
 
@@ -213,7 +205,7 @@ def test_identical_marks_are_told_whatever_else_the_run_is_about():
 def test_a_right_that_one_office_refuses_is_told_with_office_and_reason():
     extends = "  - {id: wider, extend: {right: mark, at_office: EM, to: [JP, US]}}\n"
     answer = true_answer(played(THREE + "steps:\n" + files("older", "JP", "kaze") + files(at=5) + extends))
-    assert says(answer.text(), "step-refused-at", offices="JPO")
+    assert says(answer.law.en, "step-refused-at", offices="JPO")
     assert says(answer.steps[-1].became.en, "line-refused-by", office="JPO", code="earlier-mark")
 
 
@@ -235,14 +227,14 @@ def test_waiting_at_one_office_is_no_stall_and_lost_entries_are_a_break(fault, r
 
 def test_a_run_that_was_cut_short_says_so():
     answer = true_answer(played(FILED + files("late", at=50) + "budget: {events: 400}\n"))
-    assert says(answer.sentences[1].en, "cut-short", planned="1 min")
+    assert says(answer.sentences[-1].en, "cut-short", planned="1 min")
     assert answer.steps[-1].tone == "open"
 
 
 def test_a_live_run_has_an_answer():
     scenario = replace(played(FILED + SELLS).scenario, duration_us=10_000_000)
     answer = true_answer(run(scenario, transport="memory", speed="max"))
-    assert says(answer.text(), "owner-everywhere", owners="Kaze")
+    assert answer.questions[0].value["mark"]["record"] == {"kaze": "1/1"}
 
 
 @pytest.mark.parametrize("time_us", [0, 7, 1_049, 99_999, 1_117_000, 9_951_000, 59_400_000, 122_178_000])
@@ -282,26 +274,84 @@ def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
 def test_a_check_that_answers_the_title_is_not_tested_without_an_entry():
     asked = "expect: [{id: x, always: same-ledger}]\nanswers: x"
     assert played("offices: [EM, JP, US]\n" + asked).finding is Finding.NOT_TESTED
-    assert says(true_answer(played("offices: [EM, JP, US]\n" + asked)).text(), "check-untested")
+    assert true_answer(played("offices: [EM, JP, US]\n" + asked)).questions[0].value == "unknown"
     assert played(FILED + asked).finding is Finding.HOLDS
 
 
 # ---- where it is shown ---------------------------------------------------------------------------
 
 
+EXPLAINED = (
+    FILED
+    + SELLS
+    + "faults: [{id: idle, at: 40 s, for: 2 s, crash: US}]\n"
+    + "ask: [{owner: mark, but_for: [sale, idle]}, {always: same-ledger}]\n"
+)
+
+
+def written(result, language):
+    """What each writer makes of a run, as plain text. The last four write English only."""
+    summary = reading_of(result)[0]
+    page = result.report(language).html.partition("<header>")[2].partition("</header>")[0]
+    yield unescape(re.sub("<[^>]*>", "", page))
+    yield sheet(summary, "x", language).partition("##")[0].replace("\\", "")
+    if language == "en":
+        yield ET.fromstring(junit([Suite(summary, "x")]))[0].find("system-out").text
+        yield next(annotations(summary, "x"))
+        yield unescape(result._repr_html_()).partition("<table>")[0]
+        yield dict(properties(summary.answer))["first_lines"]
+
+
 @pytest.mark.parametrize("language", ["en", "zh"])
-def test_terminal_and_markdown_begin_with_the_answer_then_the_law_then_the_expectation(language):
-    one = shown(shipped("cable-cut"), language)
-    answer, lines = one.summary.answer, terminal(one)
-    assert lines[0] == answer.text(language)
-    for omission in answer.left_out:
-        assert lines.pop(1).endswith(omission.in_language(language))
-    assert lines[1].endswith(answer.law.in_language(language))
-    assert [line.split()[1] for line in lines[2:9]] == [step.id for step in one.summary.steps]
-    assert answer.expected.in_language(language) in lines[-2]
-    text = sheet(one.summary, "x", language)
-    places = [text.index(said.in_language(language)) for said in (answer.sentences[0], answer.law, answer.expected)]
-    assert places == sorted(places)
+@pytest.mark.parametrize(
+    "ledgers",
+    ["", "ledgers: {a: {offices: [EM]}, b: {offices: [JP, US]}}\nlinks: [{between: [a, b]}]\n"],
+    ids=["one", "two"],
+)
+def test_every_writer_tells_question_answer_grounds_and_causes_once_and_in_this_order(language, ledgers):
+    result = ipchain.run(ipchain.load_text(HEAD + EXPLAINED + ledgers))
+    first, second = result.answer.questions
+    decides, same = first.but_for
+    because, but_for, alike = (
+        wording(f"ask.label-{one}", language).capitalize() for one in ("because", "but-for", "same")
+    )
+    told = (
+        first.question,
+        first.answer,
+        because,
+        first.because[0],
+        but_for,
+        decides.said,
+        alike,
+        same.said,
+        second.question,
+    )
+    texts = [one if isinstance(one, str) else one.in_language(language) for one in told]
+
+    for text in written(result, language):
+        places = [text.index(one) for one in texts]
+        assert places == sorted(places), text
+        assert text.count(result.answer.law.in_language(language)) == 1
+
+
+def test_grounds_after_the_second_unfold_on_the_page_and_in_markdown():
+    result = ipchain.run("licence-record-matrix")
+    grounds = [one.en for one in result.answer.questions[0].because]
+    header = unescape(result.report().html.partition("</header>")[0])
+
+    assert len(grounds) > 2
+    for text in (header, sheet(reading_of(result)[0], "x").replace("\\", "")):
+        before, folded = text.partition("</details>")[0].split("<details>")
+        assert [(one in before, one in folded) for one in grounds] == [(i < 2, i >= 2) for i in range(len(grounds))]
+
+
+def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
+    summary = shown(played(FILED + SELLS)).summary
+    old = msgspec.structs.replace(summary.answer, questions=(), sentences=(plain("All agree.").stored(),))
+    top = answered(old, "title", "story", Writer("en", "verdict"), ())
+
+    assert (top.answer, top.asked, top.lines[0]) == (("All agree.",), (), ("In law", old.law.en))
+    assert list(first_lines(old)) == [(True, "All agree."), (False, f"Law: {old.law.en}")]
 
 
 def test_a_long_story_keeps_its_refusals_and_counts_the_other_steps():
@@ -383,12 +433,9 @@ def test_every_clause_of_the_catalogue_is_used():
     ] == []
 
 
-@pytest.mark.parametrize(
-    ("is_licensed", "said"), [(True, "; Kaze holds a licence"), (False, "; nobody holds a licence")]
-)
-def test_a_question_about_owner_and_licensees_is_answered_with_both(is_licensed, said):
-    licence = "  - {license: {right: mark, at_office: EM, from: aurora, to: kaze, territory: [EM]}}\n" * is_licensed
-    licensees = "[kaze]" if is_licensed else "[]"
-    asked = f"expect: [{{id: kept, at_end: {{right: mark, owner: aurora, licensees: {licensees}}}}}]\nanswers: kept\n"
+@pytest.mark.parametrize(("licensor", "said"), [("aurora", "Kaze holds a licence"), ("kaze", "Nobody holds a licence")])
+def test_the_owner_of_a_right_that_somebody_licensed_is_told_with_the_licensees(licensor, said):
+    licensee = "kaze" if licensor == "aurora" else "aurora"
+    licence = f"  - {{license: {{right: mark, at_office: EM, from: {licensor}, to: {licensee}, territory: [EM]}}}}\n"
 
-    assert f"as the owner of AURORA{said}" in answer_of(RunFacts(played(FILED + licence + asked))).sentences[0].en
+    assert said in with_grounds(true_answer(played(FILED + licence + "ask: {owner: mark}\n")))

@@ -1,6 +1,7 @@
 """Duties and deposits as a lawyer writes them: after a vote, on two ledgers, and what the first lines say."""
 
 import pytest
+from wording import with_grounds
 
 import ipchain
 from ipchain.scenario.loader import parse
@@ -52,12 +53,12 @@ def test_fees_are_played_for_a_filing_after_the_vote_and_not_for_one_before(step
 
 
 def test_a_new_act_before_the_vote_is_not_blamed_on_a_key():
-    answer = played(PATENT, "pay: {right: drill, at_office: DE, for: annual-fee}", *vote(), top=OLD)
-    assert "law in force" in answer.text("en")
+    pays = "id: pays, pay: {right: drill, at_office: DE, for: annual-fee}"
+    assert "law in force" in played(PATENT, pays, *vote(), top=OLD + "ask: {outcome: pays}\n").text("en")
 
 
 def test_the_price_of_a_fee_is_not_promised_for_the_months_with_a_surcharge():
-    said = played(PLAYED, "jump: 2 years").text("en")
+    said = next(one.en for one in played(PLAYED, "jump: 2 years").remarks if "surcharge" in one.en)
     assert said.index("31 March 2028") < said.index("surcharge") < said.index("31 July 2028")
 
 
@@ -66,13 +67,16 @@ def test_a_royalty_is_looked_for_on_the_ledger_of_its_licence():
     played(PATENT, ABROAD, LICENCE, "jump: 1 year", top=TWO + owed)
 
 
-def test_a_licence_that_a_ledger_under_the_older_law_recognises_has_a_law_line():
+def test_a_licence_that_a_ledger_under_the_older_law_recognises_has_its_effect_and_its_ground():
     steps = (PATENT, *vote("DE: yes"), ABROAD, LICENCE, "recognise: {entry_of: licence, at_office: US}", "jump: 1 year")
-    assert "15 January 2026" in played(*steps, top=OLD + TWO).law.en
+    answer = played(*steps, top=OLD + TWO)
+    assert answer.questions[0].value["US"] == "in-effect"
+    assert "the contract is enough" in with_grounds(answer)
 
 
 def test_a_refused_erasure_is_told_before_the_day_of_the_deposit():
-    assert "refused" in played(STAMP, "erase: {contents_of: stamp, at_office: US}").sentences[0].en
+    (asked,) = played(STAMP, "erase: {contents_of: stamp, at_office: US}").questions
+    assert ("erasure" in asked.question.en, asked.value) == (True, "no")
 
 
 def test_a_deposit_is_proved_on_another_ledger():

@@ -8,7 +8,7 @@ from datetime import date
 import pytest
 from rights_stories import act, filed
 from test_rights_2027_02 import PATENT, claiming, law_without, text_of
-from wording import pattern, wording
+from wording import pattern, with_grounds, wording
 
 import ipchain
 from ipchain.rights import clauses
@@ -101,8 +101,9 @@ def test_a_last_day_is_unverified_if_any_fact_that_it_read_is(key, confidence):
     steps = [filed("GB"), "jump: 2036-10-15", act("renew", office="GB")]
     text = text_of("GB", steps, law=f"2027-02 {json.dumps({'GB': fact})}")
     answer = ipchain.run(ipchain.load_text(text), keep_messages=False).answer
-    assert ("UKIPO (unverified) was 14 July 2036" in answer.law.en) == (confidence == "unverified"), answer.law.en
-    assert wording("answer.came-too-late") in answer.text("en")
+    ground = next(one.en for one in answer.questions[0].because if "14 July 2036" in one.en)
+    assert ("UKIPO (unverified)" in ground) == (confidence == "unverified"), ground
+    assert wording("answer.came-too-late") in with_grounds(answer)
 
 
 def test_an_end_whose_day_is_unknown_says_so():
@@ -117,5 +118,5 @@ def test_a_restored_priority_is_not_told_as_lost_and_a_late_restoration_has_its_
     steps += [act("restore", office="US", right="n")] * 2
     result = ipchain.run(ipchain.load_text(text_of("GB, US", steps)), keep_messages=False)
     assert "restored later" in result.answer.steps[2].became.en
-    assert "without priority" not in result.answer.text("en")
+    assert not re.search("without priority|priority is lost", with_grounds(result.answer))
     assert wording("clauses.restoration") in html.unescape(result.report().html)

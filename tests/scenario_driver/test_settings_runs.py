@@ -91,8 +91,10 @@ def keys(said):
 
 
 def told(facts):
-    statement = draft_of(facts).statement
-    return keys((statement.first, statement.more))
+    """The keys of what a run says without being unfolded."""
+    draft = draft_of(facts)
+    failure = (draft.failure.first, draft.failure.more) if draft.failure else ()
+    return keys((*failure, *((one.answer, one.because[:2]) for one in draft.replies), draft.remarks))
 
 
 def judged_again(facts, change):

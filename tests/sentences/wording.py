@@ -27,3 +27,9 @@ def _template(key, language, facts):
     text = template(language, *key.split(".", 1))
     assert set(facts) <= {name for name, _ in PLACEHOLDER.findall(text)}, (text, facts)
     return text
+
+
+def with_grounds(answer, language="en"):
+    """The sentences of a run's answer, and the grounds of each question."""
+    grounds = (ground for one in answer.questions for ground in one.because)
+    return " ".join(one.in_language(language) for one in (*answer.sentences, *grounds))

@@ -171,6 +171,7 @@ def _remarks(run: RunFacts) -> Iterator[Sentence]:
         return
     yield from window.crossings(run)
     yield from (clause for _, clause in window.disagreements(run))
+    yield from moves.titles_in_transit(run)
     yield from moves.dealings_in_transit(run)
     yield from moves.remarks_on_links(run)
     for name, part in run.parts.items():

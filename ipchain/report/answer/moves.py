@@ -103,6 +103,13 @@ def dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
             yield say("move-dealt-meanwhile", right=run.names.right(one.sent.right), sender=one.sender, acts=acts)
 
 
+def titles_in_transit(run: RunFacts) -> Iterator[Sentence]:
+    """The titles that are still on their way at the end."""
+    for one in run.journeys:
+        if one.sent.kind == "title" and one.arrived_at is None and one.step in run.steps:
+            yield _of_move(run, run.steps[one.step], one).first
+
+
 def of_two_titles(run: RunFacts, broken: Statement) -> Statement:
     """The break in plain words, if it is a second title that a hash lock, a release or a lie has made."""
     for guarantee, verdict in breaks(run):

@@ -7,7 +7,7 @@ from typing import Any
 
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.names import OfficeId
-from ipchain.report.answer import deadlines, duties, effects, items, rights, states, window
+from ipchain.report.answer import deadlines, duties, effects, items, moves, rights, states, window
 from ipchain.report.answer.grounds import ground_of, grounds_of
 from ipchain.report.answer.model import Reply
 from ipchain.report.answer.owners import owners_of, shares_of
@@ -64,6 +64,8 @@ def owner(run: RunFacts, question: Question) -> Reply:
         because = because or (ask("never-sold"),)
     elif question.right not in run.items:
         because = (*because, ask("edition-without-owners", edition=run.scenario.law.partition(" ")[0]))
+    if any(step.verb == "license" for step in run.steps_on(question.right)):
+        because = (*because, states.licensees_of(run, question.right))
     return Reply(asked, value, joined(told), because, tuple(dict.fromkeys(steps)))
 
 
@@ -335,6 +337,7 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
     shown = {row.office: row for one in (step, *heirs) for row in run.effects.get(one.id, ())}
     rows = _at(shown.values(), office)
     refusals = [clause for one in (step, *heirs) for clause in _refused(run, one)]
+    refusals += [moves.of_crossing(run, one).first for one in heirs if run.parts and run.outcome(one.id) != "final"]
     if not rows:
         is_known = run.law.is_known and run.outcome(step.id) and step.right in run.law.rights
         said = ask(("not-concerned" if office else "nowhere") if is_known else "unknown")
@@ -359,7 +362,9 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
     steps = tuple(one.id for one in (step, *heirs) if run.outcome(one.id))
     rivals = tuple(dict.fromkeys(plain(other) for row in rows for other in row.conflicts))
     conflict = [ask("conflicting", steps=listed(rivals))] if rivals else []
-    return Reply(asked, value, said, (*effects.grounds_of_effect(run, rows), *conflict, *refusals), steps)
+    grounds = (*effects.grounds_of_effect(run, rows), *conflict)
+    because = (*refusals, *grounds) if run.outcome(step.id) == "refused" else (*grounds, *refusals)
+    return Reply(asked, value, said, because, steps)
 
 
 def owed(run: RunFacts, question: Question) -> Reply:

@@ -297,7 +297,10 @@ def _figure_asked(run: RunFacts, expectation: Expectation, check: Limit) -> Sent
         return ask("slowest" if check.stat == "max" else "final-within", share=_SHARES.get(check.stat, 0), **facts)
     if f"figure-{check.metric}" in ask and check.stat == ANY_METRIC[check.metric].stat and check.of is None:
         return ask(f"figure-{check.metric}", **facts)
-    return ask("figure", what=run.names.written(partial(figure_of, check)), **facts)
+    what = run.names.written(partial(figure_of, check))
+    return ask(
+        "figure", what=what if when else in_every_language(lambda one: what.in_language(one).rstrip(",")), **facts
+    )
 
 
 def _behind_figure(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:

@@ -51,13 +51,15 @@ def of_setting(run: RunFacts, step: Step) -> Statement | None:
 
 
 def setting_remarks(run: RunFacts) -> Iterator[Sentence]:
-    """Each refounding with its losses, and the late offices: a run tells them whatever its first sentence is."""
+    """Each refounding with its losses, the late offices, and acts that new settings overtook, whatever was asked."""
     for ledger in _ledgers(run):
         refoundings = (_of_refounding(ledger, step) for step in ledger.held.refoundings)
         for told in filter(None, (*refoundings, of_late_offices(ledger))):
             yield from filter(None, (told.first, told.more))
         if (late := _late(ledger)) and _standstill(ledger, late):
             yield joined(_missed(ledger, one) for one in late)
+    refused = (_of_endorsement(run, step) for step in run.scenario.steps)
+    yield from (told.first for told in refused if told and told.first.key == "endorsed-too-early")
 
 
 def _ledgers(run: RunFacts) -> Iterable[RunFacts]:

@@ -116,3 +116,11 @@ def at_the_latest(clause: Sentence, *, is_known: bool) -> Sentence:
 
 def _office(run: RunFacts, right: str, part: Part) -> Sentence:
     return run.names.marked(part.office, unverified=state_is_unverified(run, run.law.rights[right], part))
+
+
+def licensees_of(run: RunFacts, right: str) -> Sentence:
+    """Who holds a licence that is in force."""
+    parties, name = [run.names.party(party) for party in run.law.licensees(right)], run.names.right(right)
+    if not parties:
+        return law("licensees-none", right=name)
+    return law("licensees", parties=listed(parties), number=len(parties), right=name)
