@@ -144,7 +144,7 @@ def answer_lines(summary: Summary, language: Language = ENGLISH) -> Iterator[str
     for step in answer.steps:
         if step.tone == "refused":
             yield visible_text(say("labelled", label=step.step, text=step.became).text(language))
-    for remark in answer.remarks:
+    for remark in layout_of(answer).remarks:
         yield visible_text(remark.in_language(language))
 
 
@@ -190,14 +190,15 @@ def _run(summary: Summary, file: str, language: Language) -> Iterator[Block]:
     origin, answer = summary.made_from, summary.answer
     yield Heading(translated(summary.title, language), level=1)
     if answer is not None:
+        layout = layout_of(answer)
         yield from (Paragraph(Strong(line) if is_answer else line) for is_answer, line in first_lines(answer, language))
-        for one in layout_of(answer).questions:
+        for one in layout.questions:
             if further := [ground.in_language(language) for ground in one.further]:
                 yield Details(
                     Verbatim(one.fold().in_language(language)),
                     (Paragraph(one.question.in_language(language)), Bullets(further)),
                 )
-        yield from (Paragraph(remark.in_language(language)) for remark in answer.remarks)
+        yield from (Paragraph(remark.in_language(language)) for remark in layout.remarks)
     yield Lines([(Strong(headword(summary)), f" · {expected(summary, language)}."), *map(Verbatim, _remarks(summary))])
     played = (
         f"{counted(len(summary.offices), 'office')} ({', '.join(summary.offices)}), {summary.model}, "

@@ -201,7 +201,7 @@ class Workbench:
                 for one in layout.questions
             ),
             facts=() if layout.law is None else ((say("law").stored(), layout.law),),
-            remarks=(*answer.remarks, *answer.left_out),
+            remarks=(*layout.remarks, *answer.left_out),
             steps=tuple(structs.replace(line, became=_with_reasons(line.became)) for line in answer.steps),
             rights=_rights(result),
             registers=tuple(map(_register_read, scenario.value.holdings)),

@@ -24,6 +24,7 @@ from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.answer.compose import answer_of
+from ipchain.report.answer.layout import layout_of
 from ipchain.report.data.run import FILE, RunData
 from ipchain.report.data.stored import completed
 from ipchain.report.github import annotations
@@ -246,13 +247,16 @@ def test_a_bound_is_never_rounded_down(time_us):
 # ---- a register that failed ----------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("text", [EXPECTED_SPLIT, UNASKED_SPLIT, UNASKED_SPLIT + "built_in: off\n"])
+@pytest.mark.parametrize(
+    "text", [EXPECTED_SPLIT + "ask: {always: nothing-lost}\n", UNASKED_SPLIT, UNASKED_SPLIT + "built_in: off\n"]
+)
 def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
     result = played(text)
     answer, one = true_answer(result), shown(result)
     assert result.ok
     assert answer.register == "split"
     assert says(answer.expected.en, "expected-failure" if "violates" in text else "expected-unasked")
+    assert not re.search("No entry was lost|one ledger throughout", with_grounds(answer))
     split = answer.sentences[0].en
     assert split.startswith("The register split")
     assert answer.tab().startswith("\N{MULTIPLICATION X} The register split")
@@ -345,6 +349,13 @@ def test_grounds_after_the_second_unfold_on_the_page_and_in_markdown():
         assert [(one in before, one in folded) for one in grounds] == [(i < 2, i >= 2) for i in range(len(grounds))]
 
 
+def test_a_remark_that_stands_among_the_first_grounds_is_not_repeated():
+    answer = without_causes(played(FILED + SELLS))
+    dated, other = plain(f"As of today, {answer.law.en}").stored(), plain("Something else.").stored()
+
+    assert layout_of(msgspec.structs.replace(answer, remarks=(dated, other))).remarks == (other,)
+
+
 def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
     summary = shown(played(FILED + SELLS)).summary
     old = msgspec.structs.replace(summary.answer, questions=(), sentences=(plain("All agree.").stored(),))
@@ -390,11 +401,11 @@ def test_the_events_of_a_folder_give_the_same_answer_again(text, tmp_path):
 @pytest.mark.parametrize(
     ("name", "true", "false"),
     [
-        ("cable-cut", "All 3", "All 2"),
-        ("cable-cut", "show Borealis Trading", "show Aurora Foods"),
+        ("healthy", "All 4", "All 2"),
+        ("cable-cut", "record Borealis Trading", "record Aurora Foods"),
         ("two-votes", "had 80", "had 70"),
         ("leader-crash", "5 of 5", "4 of 5"),
-        ("licence-record-matrix", "3 of 11", "4 of 11"),
+        ("licence-record-matrix", "At EUIPO, UKIPO", "At EUIPO, JPO, UKIPO"),
         ("licence-record-matrix law=2026-12", " (unverified)", ""),
         ("", "lacks ", "lacks 10"),
     ],
@@ -402,9 +413,9 @@ def test_the_events_of_a_folder_give_the_same_answer_again(text, tmp_path):
 def test_the_oracle_catches_a_planted_falsehood(name, true, false):
     result = shipped(*name.split()) if name else played(EXPECTED_SPLIT)
     answer = true_answer(result)
-    assert true in answer.text()
-    wrong = tuple(msgspec.structs.replace(one, en=one.en.replace(true, false)) for one in answer.sentences)
-    assert [one for one in falsehoods(result, msgspec.structs.replace(answer, sentences=wrong)) if "figures" not in one]
+    assert true in with_grounds(answer)
+    wrong = msgspec.json.decode(msgspec.json.encode(answer).decode().replace(true, false), type=type(answer))
+    assert [one for one in falsehoods(result, wrong) if "figures" not in one]
 
 
 @pytest.mark.parametrize("change", [{"register": "whole"}, {"expected": plain("As expected").stored()}, {"steps": ()}])

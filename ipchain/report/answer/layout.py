@@ -40,24 +40,24 @@ class Explained(Struct, frozen=True):
 
 
 class Layout(Struct, frozen=True):
-    """`law` is None unless the run has no questions."""
+    """`law` is None unless the run has no questions. `remarks` are those that are not shown as a ground."""
 
     opening: Texts
     questions: tuple[Explained, ...]
     law: LocalizedText | None
+    remarks: Texts
 
 
 def layout_of(answer: Answer) -> Layout:
     """The first lines of an answer."""
     if not answer.questions:
-        return Layout(answer.sentences, (), answer.law)
+        return Layout(answer.sentences, (), answer.law, answer.remarks)
     first, last = answer.sentences.index(answer.questions[0].question), answer.questions[-1]
     opening, caveat = answer.sentences[:first], answer.sentences[first + 2 * len(answer.questions) :]
-    return Layout(
-        opening,
-        tuple(explained(one, caveat if one is last else ()) for one in answer.questions),
-        None,
-    )
+    questions = tuple(explained(one, caveat if one is last else ()) for one in answer.questions)
+    # A remark may begin with its day.
+    shown = tuple(ground.en.lower() for one in questions for ground in one.because)
+    return Layout(opening, questions, None, tuple(one for one in answer.remarks if not one.en.lower().endswith(shown)))
 
 
 def _label(key: str) -> LocalizedText:

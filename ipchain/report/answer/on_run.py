@@ -247,7 +247,7 @@ def always(run: RunFacts, question: Question) -> Reply:
         return Reply(asked, "no", ask("no"), (as_clause(verdict.observed),))
     told = (
         ()
-        if run.parts
+        if run.parts or run.split
         else (faults.of_lost_vote(run), faults.of_loss(run) if name == "nothing-lost" else faults.of_ledger(run))
     )
     because = (*(clause for one in told for clause in _clauses(one)), ask("checked", count=Count(verdict.checks)))
