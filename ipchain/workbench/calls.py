@@ -76,7 +76,7 @@ class RegisterRead(Struct, frozen=True):
 
 
 class QuestionShown(Struct, frozen=True):
-    """A question with its answer. `facts` are `because` and the causes, each under its label. `fold` unfolds `further`."""
+    """A question with its answer. `facts` are `because` and the causes, under labels. `fold` unfolds `further`."""
 
     question: LocalizedText
     answer: Texts

@@ -57,7 +57,7 @@ def test_every_shipped_question_can_be_read_without_webassembly(browser, address
 
         user.press(CABLE_CUT)
         user.press("Map and report")
-        report(page).get_by_text("show Borealis Trading").first.wait_for()
+        report(page).get_by_text("On the record Borealis Trading").first.wait_for()
         user.press("Story")
         user.choose("buyer", "Carpathia Brands", "#steps-2")
         assert "WebAssembly" in user.see(".status.wrong")
