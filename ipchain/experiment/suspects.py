@@ -81,5 +81,7 @@ def _settings(question: Question, story: Scenario) -> Iterator[str]:
         yield f"dated_by={'order' if story.offices[0].legal.dated_by.model == 'receipt' else 'receipt'}"
     if any(map(byzantine_offices, ledgers_of(story))):
         yield "consensus.model=pbft"
-    if question.proposal:
+    if question.proposal and story.governance.model != _EQUAL_VOTES:
         yield f"governance.model={_EQUAL_VOTES}"
+    elif question.proposal:
+        yield f"governance={{model: {_EQUAL_VOTES}, quota: 2/3}}"

@@ -220,9 +220,18 @@ def reread(scenario: Scenario, edit: Edit | None = None) -> Scenario:
     tree = _tree(found, scenario.overrides, report, allow_large=True, edit=partial(_story, choice, edit))
     top = read(tree, TOP, report) if tree is not None else None
     story = None if top is None else _scenario(top, found, report, allow_large=True)
+    if edit is not None and top is not None and story is not None and not _is_large(top, scenario):
+        check_caps(top, story, report)
     if story is None or has_errors(report.problems):
         raise ScenarioError(report.problems)
     return story
+
+
+def _is_large(top: ParsedMapping, scenario: Scenario) -> bool:
+    """True if it is beyond the caps, which the user has then lifted."""
+    report = ProblemReport()
+    check_caps(top, scenario, report)
+    return has_errors(report.problems)
 
 
 def _story(choice: Choice, edit: Edit | None, tree: Node, report: ProblemReport) -> Node:

@@ -24,7 +24,7 @@ Causes = tuple[tuple[Cause, ...], ...]
 """Those of each question of a run."""
 
 _say: Final = Section("but-for")
-_WITH_A_REASON: Final = re.compile(r"(?!at |for )[^:;()]+: [^:;()]+")
+_WITH_A_REASON: Final = re.compile(r"(?!at |for )[^:;()]+: [^;()]+")
 
 
 def causes_of(run: RunFacts, *, searches: bool = False) -> Causes:

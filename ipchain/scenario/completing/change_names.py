@@ -76,6 +76,8 @@ def _of_step(step: Step, story: Scenario, names: RunNames) -> Sentence:
         motion = next(one.act for one in story.steps if one.id == act.proposal)
         assert isinstance(motion, Propose), motion
         return _say("vote", purpose=names.written(partial(purpose_of, motion.content)))
+    if step.verb == "pay":
+        return _say("payment", act=names.act(step))
     if f"step-{step.verb}" in _say:
         return _say(f"step-{step.verb}", office=names.office(step.office), right=names.right(step.right))
     return _say("forged", act=names.act(step)) if step.by_thief else names.act(step)
