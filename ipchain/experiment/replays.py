@@ -113,6 +113,8 @@ class Replays(Generic[A]):
         self._question = structs.replace(question, but_for=())
         self._read = read
         self._until_ns = until_ns
+        self._measures = question.kind == "metric" and bool(facts.scenario.warm_up_us and facts.result.measurements)
+        """Only a measurement leaves the warm-up out."""
         self.story: Final = with_chaos(facts.scenario)
         self._unchanged = {0: self._kept(facts, answer)}
         """By the distance of its seed from that of the run."""
@@ -213,7 +215,7 @@ class Replays(Generic[A]):
             raise _Inconclusive("out-of-time")
         try:
             keeps = _needs_messages(story, self._question)
-            result = run(story, keep_messages=keeps, measured=False, wall_time_us=left_us)
+            result = run(story, keep_messages=keeps, measured=self._measures, wall_time_us=left_us)
         except CodeNotAllowed:
             raise _Inconclusive("no-code") from None
         if result.interrupted:

@@ -9,7 +9,7 @@ from ipchain.scenario.changes import Change
 from ipchain.scenario.completing.captions import purpose_of
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, Partition, RelayFault
+from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
 from ipchain.scenario.sections.steps import Propose, Recognise, Step, Vote
 from ipchain.sentences.clauses import listed
 from ipchain.sentences.sentence import Section, Sentence
@@ -98,4 +98,6 @@ def _of_fault(fault: Fault, names: RunNames) -> Sentence:
             pass
     if f"fault-{kind}-of" in _say and isinstance(fault.target, tuple):
         return _say(f"fault-{kind}-of", offices=names.offices(fault.target))
+    if f"fault-{kind}-of" in _say and fault.target == TargetRole("leader"):
+        return _say(f"fault-{kind}-of", offices=_say("leader"))
     return _say(f"fault-{kind}")
