@@ -157,7 +157,7 @@ def test_a_row_offers_the_detail_that_it_lacks_and_an_orphaned_expectation_can_b
 def test_a_shipped_answer_has_its_causes_and_removing_one_of_them_leaves_a_valid_file(user):
     user.go("priority-race")
     assert "But for" in user.see(".now")
-    assert "?" in user.run("() => document.querySelector('.peek span').textContent").partition("From ")[0]
+    assert "? From 16 July" in user.run("() => document.querySelector('.peek span').textContent")
     user.press("More for fault 1")
     user.press("✕ Remove")
 
