@@ -55,7 +55,8 @@ class Part(Struct, frozen=True):
     which the proceedings for that began. `lapse` is None while its duties count as done. `is_revoked` is true once a
     decision on a challenge has taken all that was left of it, before its end or after.
     `awaits` are the verbs `advertise` and `grant`, while the office has still to enter what it otherwise does at once.
-    Since the edition 2027-02, a national phase keeps the day of its `international_filing`.
+    Since the edition 2027-02, a national phase keeps the day of its `international_filing`. `entered_stays` counts
+    the stays up to one that an entry began, if the calendar was to begin the same one on that day; else it is 0.
     """
 
     office: OfficeId
@@ -78,6 +79,7 @@ class Part(Struct, frozen=True):
     is_revoked: bool = False
     awaits: tuple[str, ...] = ()
     international_filing: date | None = None
+    entered_stays: int = 0
 
     @property
     def filing_date(self) -> date:
@@ -277,7 +279,8 @@ def moved(part: Part, law: KindLaw, event: Event, today: date) -> Part:
             after = with_term_from(after, law, part.term_from or part.filed_on)
     if granted and after.allows(Event.OPPOSE) and ADVERTISE not in after.awaits:
         after = replace(after, opposable_until=_window_end(law, today))
-    return after
+    is_like_calendar = law.keeps_entered and rewound(after) is not after
+    return replace(after, entered_stays=len(after.stays)) if is_like_calendar else after
 
 
 def entering(part: Part, state: State, day: date) -> Part:
@@ -306,7 +309,7 @@ def as_of(part: Part, on: date) -> Part:
 
 def rewound(part: Part, day: date = date.min) -> Part:
     """The part without the latest changes that the calendar made after this day. `as_of` makes them again."""
-    while len(part.stays) > 1 and part.stays[-1].since > day:
+    while len(part.stays) > (part.entered_stays or 1) and part.stays[-1].since > day:
         before = replace(part, state=part.stays[-2].state, stays=part.stays[:-1])
         due = _due(before, LAST_DAY)
         row = before.cycle.row(before.state, due[0]) if due else None

@@ -1,16 +1,22 @@
 """`ipchain fuzz law`: stories that the registers execute alone, and that the second reading judges."""
 
 import json
+from datetime import date
 
 import pytest
+from msgspec.structs import replace
 
 from ipchain.checkers.verdict import Finding
+from ipchain.cli import fuzz
 from ipchain.cli.app import main
+from ipchain.experiment.fuzz import campaign
 from ipchain.experiment.fuzz.campaign import play
 from ipchain.experiment.fuzz.law import events_of
 from ipchain.experiment.fuzz.schedule import drawn_story
+from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.rights import dealing
+from ipchain.rights.right import plain
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import EntryExecuted
@@ -55,6 +61,27 @@ def test_an_alarm_leaves_a_small_file_that_a_run_shows_it_with(monkeypatch, caps
     assert f"Reproduce: ipchain run found/{file.name}" in capsys.readouterr().out
     assert sum(step.verb != "jump" for step in load(file).steps) <= 6
     assert play(load(file)).broken == ("register-rules",)
+
+
+def searched(seeds, tmp_path):
+    code = main(["fuzz", "law", "--seeds", seeds, "--jobs", "1", "--record", "record.json"])
+    return code, json.loads((tmp_path / "record.json").read_text())
+
+
+def test_a_story_that_cannot_be_drawn_is_a_finding_and_the_search_goes_on(monkeypatch, capsys, tmp_path):
+    monkeypatch.setattr(campaign, "drawn_story", lambda seed, draw: 1 // 0 if seed == 1 else drawn_story(seed, draw))
+    code, record = searched("0-2", tmp_path)
+
+    assert (code, record["schedules"], record["broken"]) == (70, 3, {"fault-in-ipchain": 1})
+    assert "seed 1: fault-in-ipchain" in capsys.readouterr().out
+
+
+def test_a_crash_while_a_story_is_shortened_keeps_the_record(monkeypatch, tmp_path):
+    monkeypatch.setattr(dealing, "is_frozen", lambda *_: False)
+    monkeypatch.setattr(fuzz, "smallest", lambda *_: 1 // 0)
+    code, record = searched("0-39", tmp_path)
+
+    assert (code, record["broken"]) == (70, {"register-rules": 1})
 
 
 @pytest.mark.parametrize("option", [["--guided"], ["--draw", "2"], ["--liars"]])
@@ -116,3 +143,116 @@ steps:
 expect:
   - outcome: {step: late, is: refused}
 """)
+
+
+def test_a_division_without_the_basic_mark_is_sold_by_offices():
+    holds("""\
+offices: [CA, EM, IB, JP]
+consensus: hub
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: CA, owner: ann, nice_classes: [9, 42]}
+  - extend: {right: nova, at_office: CA, to: [EM, JP]}
+  - jump: 6 years
+  - surrender: {right: nova, at_office: CA}
+  - assign: {right: nova, at_office: EM, from: ann, to: bob, part_of: [9]}
+  - {id: sold, assign: {right: nova/2, at_office: EM, from: bob, to: ann, territory: [EM]}}
+expect:
+  - outcome: {step: sold, is: final}
+""")
+
+
+@pytest.mark.parametrize(("granted", "received"), [("2026-04-14", "2026-04-10"), ("2026-06-10", "2026-06-05")])
+@pytest.mark.parametrize("origin", ["EM", "IB"])
+def test_an_entry_that_was_received_before_a_grant_follows_the_grant(origin, granted, received):
+    holds(f"""\
+offices: [EM, IB]
+calendar: 2026-01-13
+consensus: hub
+steps:
+  - register: {{right: nova, kind: trade-mark, at_office: {origin}, owner: ann}}
+  - extend: {{right: nova, at_office: {origin}, to: [{"IB" if origin == "EM" else "EM"}]}}
+  - jump: {granted}
+  - {{id: granted, grant: {{right: nova, at_office: EM}}}}
+  - {{received_on: {received}, freeze: {{right: nova, at_office: EM}}}}
+expect:
+  - outcome: {{step: granted, is: final}}
+  - always: due-dates
+""")
+
+
+def test_a_part_that_a_division_leaves_only_a_lost_class_has_ended_with_that():
+    holds("""\
+offices: [EM, JP]
+consensus: hub
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: EM, owner: ann, nice_classes: [9, 25]}
+  - extend: {right: nova, at_office: EM, to: [JP], route: direct}
+  - jump: 2 years
+  - surrender: {right: nova, at_office: EM, part_of: [25]}
+  - assign: {right: nova, at_office: EM, from: ann, to: bob, part_of: [9]}
+  - jump: 10 years
+expect:
+  - always: due-dates
+""")
+
+
+@pytest.mark.parametrize("wait", ["", "- jump: 9 days"])
+@pytest.mark.parametrize("kind", ["design", "trade-mark, nice_classes: [9]"])
+def test_a_decision_against_an_earlier_part_does_not_date_the_end_of_the_next(kind, wait):
+    holds(f"""\
+offices: [GB, KR]
+consensus: hub
+steps:
+  - register: {{right: nova, at_office: GB, owner: ann, kind: {kind}}}
+  - extend: {{right: nova, at_office: GB, to: [KR], route: direct}}
+  - oppose: {{right: nova, at_office: KR, by: bob}}
+  - decide: {{right: nova, at_office: KR, upheld: yes}}
+  {wait}
+  - extend: {{right: nova, at_office: GB, to: [KR], route: direct}}
+  - jump: 30 years
+expect:
+  - always: due-dates
+""")
+
+
+def test_a_surrender_on_the_day_when_the_term_ends_is_not_taken_for_that_end():
+    holds("""\
+offices: [IN, KR]
+calendar: 2008-05-18
+consensus: hub
+steps:
+  - register: {right: nova, kind: patent, at_office: IN, owner: ann}
+  - jump: 2028-05-19
+  - grant: {right: nova, at_office: IN}
+  - {id: given-up, received_on: 2028-05-05, surrender: {right: nova, at_office: IN}}
+expect:
+  - outcome: {step: given-up, is: final}
+""")
+
+
+def test_an_application_that_is_withdrawn_after_five_years_takes_no_designation_along_however_old_it_is():
+    holds("""\
+offices: [EM, GB, IB]
+consensus: hub
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: GB, owner: ann}
+  - jump: 9 years
+  - extend: {right: nova, at_office: GB, to: [EM, IB]}
+  - jump: 6 years
+  - surrender: {right: nova, at_office: GB}
+  - advertise: {right: nova, at_office: GB}
+  - correct: {right: nova, at_office: EM}
+expect:
+  - at_end: {right: nova, at_offices: [EM], status: registered}
+  - always: due-dates
+""")
+
+
+@pytest.mark.parametrize("field", [{"international_filing": date(2025, 1, 1)}, {"entered_stays": 2}])
+def test_two_copies_that_differ_in_a_field_of_2027_02_have_different_digests(field):
+    steps = "steps:\n- register: {right: nova, kind: patent, at_office: US, owner: ann}\n"
+    scenario, _ = parse(
+        f"ipchain: 1\ntitle: One\noffices: [US]\nparties: {{ann: {{name: Ann, home: US}}}}\n{steps}", "one"
+    )
+    right = RunFacts(run(scenario, measured=False)).law.rights["nova"]
+    assert plain(right.with_part(replace(right.parts[0], **field))) != plain(right)

@@ -167,6 +167,8 @@ def end_opposition(dates: Dates, case: Case) -> None:
 def _stop(dates: Dates, case: Case) -> None:
     """It is opposed or has ended, so that dates no longer move it."""
     after, dates.stage, dates.held = case.event.status_after, "", ""
+    if case.state in PENDING:
+        dates.protected = NEVER
     if after in {"opposed", "challenged"}:
         dates.contested = dates.changed
     elif after in OVER - {"expired"}:
@@ -181,7 +183,7 @@ def _renew(case: Case) -> None:
     """Its keeper renews the international term and its own part, each if it is due."""
     dates, international = case.dates, case.record.international
     if international is not None and international.keeper == case.office:
-        if international.term.takes_renewal(case.day) and case.day < international.fell:
+        if international.term.takes_renewal(case.day) and case.day < international.fell(case.day):
             international.renew()
         is_renewable = case.state not in PENDING | ENDED
         if dates is not None and is_renewable and not dates.shares_term and dates.takes_renewal(case.day):

@@ -38,11 +38,8 @@ CLAIMS: Final = frozenset(
 )
 """The reasons that cost a filing only its priority."""
 
-BY_STATE: Final = frozenset(
-    ("no-part-here", "life-cycle", "nothing-to-decide", "not-registered", "challenge-pending", "window-open")
-)
-
-JUDGED: Final = CLAIMS | BY_STATE | {
+JUDGED: Final = CLAIMS | {
+    "no-part-here", "life-cycle", "nothing-to-decide", "not-registered", "challenge-pending", "window-open",
     "unknown-right", "right-exists", "kind-not-kept", "law-not-stated", "name-missing", "class-unknown",
     "number-taken", "earlier-mark", "priority-unknown", "basis-unknown", "route-not-offered", "nothing-to-transform",
     "other-mark", "not-office-of-origin", "nothing-asked", "already-extended", "not-designated", "frozen", "not-owner",
@@ -418,7 +415,7 @@ def _challenge(act: acts.Challenge | acts.Oppose, case: Case) -> Reasons:
     if case.state not in LIVE:
         is_open = ground == "invalidity" and is_open_to(ground, case.state, case.part)
         yield "life-cycle", not is_open or case.fact("challenges.invalidity.after_end") is False
-        yield "not-registered", None if case.dates is None else case.dates.ended_unprotected
+        yield "not-registered", None if case.dates is None else case.dates.ended_unprotected(case.day)
     elif ground == "invalidity" and case.fact("challenges.invalidity.after_opposition"):
         yield "challenge-too-early", case.state in OPPOSED or _window_ends_after(case, case.day)
     if ground == "opposition" and record.kind in case.law.opposition:  # else the office has only declined it
