@@ -113,6 +113,9 @@ def take_away(file, entry):
             if next(one["at_office"] for one in step.values() if isinstance(one, dict)) not in stolen:
                 take_away(file, step)
         return
+    for filing in (one["register"] for one in steps if "register" in one and "pay" in entry):
+        if filing["right"] == entry["pay"]["right"] and entry["pay"]["for"] != "royalty":
+            filing["fees"] = "played"  # else a fee that no step pays counts as paid
     place = steps.index(entry)
     start = {key: entry[key] for key in ("at", "after", "reaches") if key in entry}
     if not start.keys() & {"at", "after"}:
