@@ -5,12 +5,13 @@ import warnings
 from dataclasses import replace
 
 import pytest
-from small_comparison import small
+from small_comparison import TEXT, small
 
 import ipchain
 from ipchain.errors import ComputerError
 from ipchain.experiment.comparison import compare
 from ipchain.experiment.workers import WorkerPool
+from ipchain.report.comparison.questions import short_reply
 
 
 @pytest.fixture
@@ -30,8 +31,10 @@ def cluster():
 @pytest.mark.filterwarnings("ignore::ResourceWarning")
 @pytest.mark.filterwarnings("ignore::UserWarning")
 def test_on_two_workers_of_a_cluster_the_rows_are_the_same(cluster):
-    here = compare(small(), where=WorkerPool(jobs=1))
-    there = compare(small(), where=WorkerPool(scheduler=cluster))
+    asking = small(TEXT + "ask: [always: same-ledger, metric: throughput]\n")
+    here = compare(asking, where=WorkerPool(jobs=1), reader=short_reply)
+    there = compare(asking, where=WorkerPool(scheduler=cluster), reader=short_reply)
+    assert all(run.replies for run in there.runs)
     assert there.made == 12
     assert replace(there, made=0) == replace(here, made=0)
 

@@ -272,6 +272,7 @@ def test_of_many_variants_only_some_are_named():
         (30 * HOUR, "us", "30 h"),
         (300 * SECOND, "us", "5 min"),
         (1_145_000, "us", "1.145 s"),
+        (0, "us", "0 s"),
         (12_345_678, "bytes", "12.35 MB"),
         (12_345.6, "messages", "12,346 messages"),
         (0.99999, "share", "99.999 %"),
@@ -279,7 +280,7 @@ def test_of_many_variants_only_some_are_named():
 )
 def test_a_figure_has_the_unit_that_people_use(value, unit, text):
     assert amount(value, unit) == text
-    assert unit == "share" or change(-value, unit) == f"-{text}"
+    assert unit == "share" or not value or change(-value, unit) == f"-{text}"
 
 
 def test_the_ends_of_a_range_share_a_unit_unless_they_lie_far_apart():

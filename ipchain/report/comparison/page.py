@@ -51,6 +51,7 @@ _ON_SCREEN: Final = ("only", "method", "setting")
 _MOST_PRINTED_ROWS: Final = 60
 """These folds, and longer ones, are printed only if the reader opens them."""
 
+_SENTENCE_END: Final = re.compile(r"(?<=\.) (?=[A-Z])|(?<=\u3002)(?=.)")
 _MOST_UNKNOWN: Final = 5
 _LONGEST_HEADLINE: Final = 70
 """In heights of its letters: about two lines."""
@@ -96,15 +97,15 @@ def _fold(name: str, title: str, content: Iterable[Block]) -> PageSection:
 
 
 def _top(summary: ComparisonSummary, answer: ComparisonAnswer, words: Words) -> Top:
-    questions, said = {one.question for one in summary.questions}, iter(answer.sentences)
+    questions, said = {one.question.en for one in summary.questions}, iter(answer.sentences)
     asked, told = [], []
     for one in said:
-        if one in questions:
-            parts = tuple(LocalizedText(part) for part in _headline(words.said(next(said))))
+        if one.en in questions:
+            parts = tuple(LocalizedText(part) for part in _SENTENCE_END.split(words.said(next(said))))
             asked.append(Explained(one, parts, (), (), (), ()))
         else:
             told.append(_without_doubt(words.said(one), summary, words))
-    (first, doubt), *others = [("", ""), *told] if answer.sentences[0] in questions else told
+    (first, doubt), *others = [("", ""), *told] if answer.sentences[0].en in questions else told
     lines = [(words.say("comparison.how-sure"), doubt)]
     lines += ((words.say("comparison.also"), words.sentences(*one)) for one in others)
     holding, total = sum(cell.verdict == "holds" for cell in summary.cells), len(summary.cells)
@@ -124,7 +125,7 @@ def _top(summary: ComparisonSummary, answer: ComparisonAnswer, words: Words) -> 
 
 def _headline(said: str) -> tuple[str, ...]:
     """A long answer in two parts, of which the second is set smaller. The first has the clauses that fit."""
-    ends = [*(found.end() for found in re.finditer(r"[:;.] |[\uff1a\uff1b\u3002]", said)), len(said)]
+    ends = [*(found.end() for found in re.finditer(r"[:;] |[\uff1a\uff1b]", said)), len(said)]
     end = max((end for end in ends if width_of(said[:end], 1) <= _LONGEST_HEADLINE), default=ends[0])
     return tuple(filter(None, (said[:end].rstrip(), said[end:])))
 

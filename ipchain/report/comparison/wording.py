@@ -89,7 +89,7 @@ def amount(value: float, unit: str, like: float = 0) -> str:
     """For a table: `1.145 s`, `97.5 %`, `34.76 messages`."""
     said = amount_of(value, unit, Words(ENGLISH), 4, like=like).replace(_NO_BREAK, " ").replace("\N{MINUS SIGN}", "-")
     if unit in {"us", "bytes", "share", "count"}:
-        return said
+        return {"us": "0 s", "bytes": "0 B"}.get(unit, said) if said == "0" else said
     return "1 entry" if (said, unit) == ("1", "entries") else f"{said} {unit}"
 
 
@@ -109,9 +109,9 @@ def interval(found: Spread, unit: str, *, signed: bool = False) -> str:
 
 
 def between(low: str, high: str) -> str:
-    """Two figures with their unit once, where it is the same."""
+    """Two figures with their unit once, where it is the same; one, if they are equal."""
     unit = high[high.find(" ") :] if " " in high else ""
-    return f"{low.removesuffix(unit)} to {high}"
+    return high if low == high else f"{low.removesuffix(unit)} to {high}"
 
 
 def seeds_text(seeds: Sequence[int]) -> str:
