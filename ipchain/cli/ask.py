@@ -16,6 +16,7 @@ from ipchain.cli.options import PLAIN, Output, RunsFolder, flag
 from ipchain.cli.printer import Printer
 from ipchain.errors import UsageError
 from ipchain.report.answer.asking import Offers, answer_to, kind_of, offers_of, question_from
+from ipchain.report.answer.compose import warnings_of
 from ipchain.report.answer.model import Asked
 from ipchain.report.data.stored import StoredFacts
 from ipchain.report.document.blocks import Paragraph
@@ -84,11 +85,13 @@ def ask(
             question = question_from(stored.scenario, word, value or None, slots, but_for)
         except UsageError as error:
             raise UsageError(f"{error}{more}") from None
-        told = answer_to(stored.played() if but_for or why else stored.facts(), question, searches=why)
+        facts = stored.played() if but_for or why else stored.facts()
+        told = answer_to(facts, question, searches=why)
         # The folder lacks the sizes of the stores, and has what a checker observed only in English.
         lacks = told.value == "unknown" if word == "metric" else word == "always" and language != ENGLISH
         if lacks and told.value != "yes" and not (but_for or why) and stored.repeats():
-            told = answer_to(stored.played(), question)
+            told = answer_to(facts := stored.played(), question)
+        terminal.draw(Paragraph(one.in_language(language), "bad") for one in warnings_of(facts))
         lines = question_lines(told, language, verbose=1)
     if output.json:
         print_json(as_json(told))

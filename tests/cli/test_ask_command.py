@@ -196,6 +196,7 @@ def test_a_run_without_events_that_does_not_repeat_is_refused_with_the_reason(ho
 
 
 @pytest.mark.parametrize("name", ["two-registers", "stolen-key"])
+@pytest.mark.slow
 def test_a_stored_run_answers_as_the_fresh_one(name, tmp_path):
     result = api.run(name)
     result.save(tmp_path / "runs")
@@ -219,7 +220,17 @@ def test_what_a_checker_observed_is_told_in_chinese_too(tmp_path):
     assert "ask the whole run" in refusal(f"{next(tmp_path.glob('runs/latest/ledgers/*'))}", tmp_path)
 
 
+def test_a_register_that_split_is_told_before_the_answer(tmp_path):
+    result = api.run("only-cut-off")
+    result.save(tmp_path / "runs")
+    failure = result.answer.sentences[0].en
+
+    assert ipchain("ask", "latest", "metric", "throughput", cwd=tmp_path).out.splitlines()[0] == failure
+    assert failure in ipchain("ask", "latest", "metric", "throughput", "--json", cwd=tmp_path).err
+
+
 @pytest.mark.parametrize("release", sorted(path.parent.name for path in RELEASED.glob("*/samples.tar.xz")))
+@pytest.mark.slow
 def test_the_runs_of_every_release_answer(release, tmp_path):
     unpack(RELEASED / release / "samples.tar.xz", tmp_path)
     runs = [path.parents[1].name for path in sorted(tmp_path.glob("runs/*/data/events.jsonl"))]

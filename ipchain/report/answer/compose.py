@@ -25,6 +25,7 @@ from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, LINK_GUARANTEES
 from ipchain.scenario.sections.questions import Question, QuestionKind
 from ipchain.sentences.clauses import as_sentence, dated, rounded, say
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence
 
 _STATES: Final[dict[str, RegisterState]] = {"split": "split", "break": "broken", "stall": "stalled"}
@@ -98,6 +99,13 @@ def draft_of(run: RunFacts) -> Draft:
         remarks=tuple(dated(clause, run.day) for clause in _remarks(run) if clause not in said),
         steps={step: (dated(line, run.day, "line-as-of"), tone) for step, (line, tone) in lines.items()},
     )
+
+
+def warnings_of(run: RunFacts) -> tuple[LocalizedText, ...]:
+    """What stands before any answer: a failure of the register, and that the run was cut short."""
+    register, failure = _failure_of_ledgers(run) if run.parts else _failure_of(run)
+    told = failure.first if failure and register != "whole" else None
+    return tuple(map(as_sentence, filter(None, (told, None if run.result.complete else _caveat(run, failure)))))
 
 
 def _without(reply: Reply, said: str) -> Reply:
