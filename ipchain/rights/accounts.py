@@ -54,7 +54,7 @@ def accounts_of(right: Right, law: OfficeLaw, on: date) -> Iterator[Account]:
     for duty in right.items.duties:
         if duty.office != law.office:
             continue
-        if duty.royalty is not None and (now := balance(duty, right, on)):
+        if duty.royalty is not None and (now := balance(duty, right, on, law.profile)):
             yield _of_royalty(duty, duty.royalty, right, now)
         elif duty.royalty is None and part is not None and right.kind in law.kinds:
             schedule = Schedule(duty.name, right, replace(part, lapse=None), law)
@@ -90,7 +90,9 @@ def _of_fee(duty: Duty, schedule: Schedule, part: Part, on: date) -> Account:
     days = {"due_on": one.due_on, "plain_until": one.plain_until, "last_day": one.last_day}
     account = replace(account, amount=one.amount, surcharge=one.surcharge, **days)
     if is_missed:
-        return replace(account, state="missed", ended_on=right.ended_on(part))
+        return replace(
+            account, state="missed", ended_on=right.for_office(part.office, on, schedule.law.profile).ended_on(part)
+        )
     if on < one.due_on:
         return replace(account, state="upcoming")
     return replace(account, state="due" if on <= one.plain_until else "overdue", owed=((duty.office, one.price(on)),))

@@ -121,6 +121,7 @@ OPPOSITION: Final = Clause("opposition")
 DECISION: Final = Clause("decision")
 CHALLENGES: Final = Clause("challenges", EDITION_2027)
 REVOCATION: Final = Clause("revocation")
+OWN_END: Final = Clause("own-end", EDITION_2027_02)
 USE: Final = Clause("use", EDITION_2027)
 FORGED_SALE: Final = Clause("forged-sale", EDITION_2027_02)
 

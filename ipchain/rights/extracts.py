@@ -129,9 +129,10 @@ def _extract(right: Right, part: Part, rights: Mapping[RightId, Right], on: date
 
 
 def _licences(right: Right, office: OfficeId, on: date) -> Iterator[tuple[Licence, date | None]]:
+    held = right.for_part(part) if (part := right.part(office, on)) else right
     for licence in with_ends(right.licences):
         if office == licence.office or office in licence.territory:
-            end = right.end_of(licence, office, on)
+            end = held.end_of(licence, office, on)
             yield licence, end.day if end else None
 
 

@@ -119,7 +119,7 @@ def _royalty(act: Pay, case: Case, right: Right) -> Ruling:
     found = [
         (duty, duty.royalty.currency, now)
         for duty in right.items.duties
-        if duty.office == case.office and duty.royalty and (now := balance(duty, right, case.today))
+        if duty.office == case.office and duty.royalty and (now := balance(duty, right, case.today, case.law.profile))
         if act.by in {"", now.licence.licensee} and act.to in {"", now.licence.licensor}
     ]
     payable = [one for one in found if act.currency in {"", one[1]}]

@@ -211,7 +211,7 @@ def _of_dealing(
         "license" if isinstance(action, License) else "assign" if isinstance(action, Assign) else "pledge"
     )
     flaw, rank = known.flaws.get(act.reference, ""), known.ranks.get((right.id, act.reference))
-    end = None if known.by_class_alone else _end(act, action, right, office, known)
+    end = None if known.by_class_alone else _end(act, action, right, office, profile, known)
     has_right = known.by_class_alone or bool(right.part(office, known.on) or right.designation(office))
     by_madrid = right.is_madrid_at(office)
     dealing = Dealing(verb, right.kind, contract_on, entered_on, act.refusal, flaw, end, rank, has_right, by_madrid)
@@ -229,19 +229,22 @@ def _of_dealing(
     )
 
 
-def _end(act: Act, action: Assign | License | Pledge, right: Right, office: OfficeId, known: Known) -> End | None:
+def _end(
+    act: Act, action: Assign | License | Pledge, right: Right, office: OfficeId, profile: LegalProfile, known: Known
+) -> End | None:
     """When a dealing ended at this office. It lives as long as it does in the right, or in goods split off from it."""
     ends = []
-    for one in _with_divisions(right, known.rights):
-        licence = next((held for held in one.licences if held.entry == act.entry), None)
+    for held in _with_divisions(right, known.rights):
+        one = held.for_office(office, known.on, profile)
+        licence = next((it for it in one.licences if it.entry == act.entry), None)
         goods = licence.goods if licence else action.part_of
-        has_it = one is right or any(at.entry == act.entry for at in one.history)
+        has_it = held is right or any(at.entry == act.entry for at in one.history)
         has_it = has_it or act.entry in known.inherited.get(one.id, ())
         if has_it and goods_overlap(goods, one.scope):
             if isinstance(action, License):
                 ends.append(one.end_of(licence or _as_asked(act, action), office, known.on))
             else:
-                interest = next((held for held in one.items.interests if held.reference == act.reference), None)
+                interest = next((it for it in one.items.interests if it.reference == act.reference), None)
                 discharged = End("discharged", interest.ended_on) if interest and interest.ended_on else None
                 ends.append(discharged or one.end_at(office, known.on, goods))
     return None if None in ends else max(filter(None, ends), key=lambda end: end.day, default=None)
@@ -307,8 +310,9 @@ def _of_extension(
     effect = _effect_of_extension(act, right, part, acts, profile)
     if flaw := known.flaws.get(act.reference):
         effect = flawed(flaw)
-    elif effect.reason == "right-ended" and not known.by_class_alone and (end := right.end_at(office, known.on)):
-        effect = ended(end, profile, right.kind)
+    elif effect.reason == "right-ended" and not known.by_class_alone:
+        end = right.for_office(office, known.on, profile).end_at(office, known.on)
+        effect = ended(end, profile, right.kind) if end else effect
     return EffectView(
         office=office,
         right=right.id,

@@ -18,7 +18,7 @@ from ipchain.rights.calendar import day_before
 from ipchain.rights.items import Challenge, Interest, Items
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, End
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.licences import Licence, ancestors, goods_overlap, with_ends
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.parts import Part, Stay, as_of, entering, rewound
@@ -302,14 +302,24 @@ class Right(Struct, frozen=True, gc=False):
         """Why and when an ended part has ended."""
         cause = self._cause(part)
         is_unknown = cause is clauses.LAPSE and part.lapse is not None and part.lapse.counts_from is None
+        return Ending(cause, None if is_unknown else self.for_part(part).ended_on(part))
+
+    def for_part(self, part: Part) -> "Right":
+        """The right with only those challenges whose decision can date a loss of this part."""
         # A right without classes loses none with its basis, so only a fall lets that office's decision count.
-        basis = self.international.basis if self.international and (self.scope or cause is clauses.DEPENDENCY) else ""
+        follows_basis = self.scope or self._cause(part) is clauses.DEPENDENCY
+        basis = self.international.basis if self.international and follows_basis else ""
         counting = (
             one
             for one in self.items.challenges
             if (_concerns(one, part) if one.office == part.office else one.office == basis)
         )
-        return Ending(cause, None if is_unknown else self.with_items(challenges=tuple(counting)).ended_on(part))
+        return self.with_items(challenges=tuple(counting))
+
+    def for_office(self, office: OfficeId, on: date, law: LegalProfile) -> "Right":
+        """As `for_part`. Before 2027-02, a decision of any office could date the end of a right without classes."""
+        part = self.part(office, on) if self.items.challenges and not self.scope else None
+        return self.for_part(part) if part and law.has(clauses.OWN_END) else self
 
     def _cause(self, part: Part) -> clauses.Clause:
         """The states of a patent do not tell a surrender from a refusal."""

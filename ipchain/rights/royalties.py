@@ -22,7 +22,7 @@ from ipchain.rights.actions import RoyaltyTerms
 from ipchain.rights.calendar import LAST_DAY, add_term, is_term, sum_of_terms
 from ipchain.rights.items import LARGEST_AMOUNT, ROYALTY, Duty, MissingFact, Royalty
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import Term, path_for
+from ipchain.rights.legal_profile import LegalProfile, Term, path_for
 from ipchain.rights.licences import Licence, goods_overlap, with_ends
 from ipchain.rights.right import Right
 from ipchain.rights.ruling import Case, Entered, Refused, Ruling
@@ -77,12 +77,12 @@ def with_royalty(terms: RoyaltyTerms, case: Case, right: Right) -> Ruling:
     return Entered(right.with_items(duties=(*items.duties, duty), missing_facts=(*items.missing_facts, *missing)))
 
 
-def balance(duty: Duty, right: Right, on: date) -> Balance | None:
+def balance(duty: Duty, right: Right, on: date, law: LegalProfile) -> Balance | None:
     """The royalty on a day; None for another duty, and if a sale has taken the licence's goods or offices away."""
     terms, licence = duty.royalty, _licence(duty, right)
     if terms is None or licence is None:
         return None
-    ends = [_end_at(office, licence, right, on) for office in _offices(licence, right)]
+    ends = [_end_at(office, licence, right.for_office(office, on, law), on) for office in _offices(licence, right)]
     ended = None if None in ends else max(filter(None, ends))
     stops = min(licence.until or LAST_DAY, add_term(ended, Term(*terms.beyond)) if ended else LAST_DAY)
     payments = (one for one in right.items.payments if (one.office, one.duty) == (duty.office, ROYALTY))

@@ -17,6 +17,7 @@ from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.rights import dealing
 from ipchain.rights.right import plain
+from ipchain.rights.royalties import balance
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import EntryExecuted
@@ -256,3 +257,32 @@ def test_two_copies_that_differ_in_a_field_of_2027_02_have_different_digests(fie
     )
     right = RunFacts(run(scenario, measured=False)).law.rights["nova"]
     assert plain(right.with_part(replace(right.parts[0], **field))) != plain(right)
+
+
+@pytest.mark.parametrize(("law", "follows_the_decision"), [("2027-01", True), ("2027-02", False)])
+def test_a_decision_against_a_design_at_one_office_does_not_stop_the_royalty_at_another(law, follows_the_decision):
+    lines = f"""\
+ipchain: 1
+title: Found
+law: {law}
+{PARTIES}
+offices: [FR, GB]
+consensus: hub
+steps:
+  - register: {{right: cup, kind: design, at_office: GB, owner: ann}}
+  - extend: {{right: cup, at_office: GB, to: [FR], route: direct}}
+  - license: {{right: cup, at_office: GB, from: ann, to: bob, territory: [GB, FR],
+              royalty: {{amount: 9 USD, every: 1 year}}}}
+  - challenge: {{right: cup, at_office: GB, by: bob, ground: invalidity}}
+  - decide: {{right: cup, at_office: GB, upheld: yes}}
+  - jump: 7 years
+"""
+    scenario, problems = parse(lines, "found")
+    assert scenario is not None, problems
+    facts = RunFacts(run(scenario, measured=False))
+    right = facts.law.rights["cup"]
+    french, british = (right.part(office, facts.day) for office in ("FR", "GB"))
+    decided_on, expired_on = british.stays[-1].since, right.end(french).day
+    assert expired_on.year == decided_on.year + 5
+    now = balance(right.items.duties[0], right, facts.day, facts.files["GB"].legal)
+    assert now.stopped_on == (decided_on if follows_the_decision else expired_on)

@@ -198,7 +198,7 @@ def _standings(run: RunFacts, pairs: Sequence[tuple[Right, Part]]) -> tuple[dict
 def _standing(run: RunFacts, right: Right, part: Part) -> tuple[dict[str, Any], Sentence]:
     classes, on = right.classes_in(part) if part.is_live else (), None
     if not part.is_live:
-        word, on, is_known = "no", right.ended_on(part), right.end(part).day is not None
+        word, on, is_known = "no", right.for_part(part).ended_on(part), right.end(part).day is not None
         said = states.at_the_latest(ask("ended", state=part.state.value, day=day(on)), is_known=is_known)
     elif not run.files[part.office].legal.is_known:
         word, said = "unknown", ask("unknown")

@@ -81,7 +81,7 @@ def _earlier_end(run: RunFacts, issue: Step) -> Sentence | None:
     """That the end of a certified right counts from a day before the register showed it."""
     for part in parts_of(run, issue.right):
         if part.office == issue.office and not part.is_live:
-            since = run.law.rights[issue.right].ended_on(part)
+            since = run.law.rights[issue.right].for_part(part).ended_on(part)
             if since < part.stays[-1].since:
                 facts = {"right": run.names.right(issue.right), "office": run.names.office(part.office)}
                 return law("asked-retroactive", day=day(since), **facts)

@@ -38,7 +38,7 @@ def state_of(run: RunFacts, right: str, parts: Collection[Part]) -> Sentence | N
         elif has_fallen(held, part):
             key, since = "state-fell", part.stays[-1].since
         else:
-            key, since = "state-since", held.ended_on(part)
+            key, since = "state-since", held.for_part(part).ended_on(part)
         is_known = part.is_live or held.end(part).day is not None
         groups.setdefault((key, part.state.value, since, is_known), []).append(_office(run, right, part))
     clauses = [
