@@ -19,6 +19,7 @@ from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import EVENTS, read_summary, scenario_to_repeat
 from ipchain.report.summary import Summary
 from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.model import Scenario
 
 
 class StoredRun:
@@ -38,10 +39,8 @@ class StoredRun:
 
     def batch(self, settings: RunSettings) -> Batch:
         """The work that repeats it. `settings` supplies what the folder does not decide."""
-        summary, files = self._summary, self._provenance.files_sha256
+        summary, scenario, files = self._summary, self._scenario(), self._provenance.files_sha256
         origin = summary.made_from
-        cell = tuple(summary.made_from.cell.items()) if isinstance(summary, Summary) else ()
-        scenario = scenario_to_repeat(self._folder, origin.scenario, origin.overrides, cell)
         settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
         for page_data in {FILE, SHOWN, ledgers.FILE} & files.keys():
             language = self._files.read(page_data, msgspec.json.decode)["language"]
@@ -68,6 +67,11 @@ class StoredRun:
         selection = Selection(overrides=origin.overrides, allow_large=True)
         comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, seeds, selection, command)
         return Batch((), (comparison,), settings, self.compare)
+
+    def _scenario(self) -> Scenario:
+        summary, origin = self._summary, self._summary.made_from
+        cell = tuple(summary.made_from.cell.items()) if isinstance(summary, Summary) else ()
+        return scenario_to_repeat(self._folder, origin.scenario, origin.overrides, cell)
 
     def compare(self, folder: Path) -> Iterator[str]:
         """Lines that say how the repetition in `folder` compares with this one."""
