@@ -290,7 +290,7 @@ def _calm_us(facts: RunFacts) -> Micros | None:
 
 def _is_settled_by_steps(story: Scenario, question: Question) -> bool:
     """True if only steps enter anything on the rights that the story names, and only jumps move the calendar."""
-    has_more = story.ledgers or story.holdings or story.voting or story.plugins or byzantine_offices(story)
+    has_more = any((story.ledgers, story.holdings, story.voting, story.plugins, byzantine_offices(story)))
     has_more = has_more or any(load.acts for load in story.load) or any(one.kind == "disk" for one in story.faults)
     has_motions = any(step.verb in {"propose", "refound"} for step in story.steps)
     return question.kind in _SETTLED_BY_STEPS and story.duration_us < DAY and not has_more and not has_motions

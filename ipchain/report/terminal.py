@@ -228,13 +228,16 @@ def _first_screen(answer: Answer, language: Language, *, verbose: int) -> tuple[
 
     if verbose:
         return screen(map(_unfolded, layout.questions), language), []
-    for has_causes, most in (*product((True, False), range(GROUNDS_SHOWN + 1, 0, -1)), (False, 0)):
+
+    def cut(size: tuple[bool, int]) -> list[Explained]:
+        has_causes, most = size
         shown = [replace(one, because=one.because[:most]) for one in layout.questions]
-        shown = shown if has_causes else [replace(one, but_for=(), same=()) for one in shown]
-        if _words(screen(shown, ENGLISH)) <= _MOST_WORDS:
-            break
-    rest = () if has_causes else (replace(one, because=()) for one in layout.questions if one.but_for or one.same)
-    return screen(shown, language), [line for one in rest for line in (BLANK, *_question(one, language))]
+        return shown if has_causes else [replace(one, but_for=(), same=()) for one in shown]
+
+    sizes = product((True, False), range(GROUNDS_SHOWN + 1, 0, -1))
+    size = next((one for one in sizes if _words(screen(cut(one), ENGLISH)) <= _MOST_WORDS), (False, 0))
+    rest = () if size[0] else (replace(one, because=()) for one in layout.questions if one.but_for or one.same)
+    return screen(cut(size), language), [line for one in rest for line in (BLANK, *_question(one, language))]
 
 
 def _words(lines: Sequence[Paragraph]) -> int:

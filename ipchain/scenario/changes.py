@@ -126,7 +126,7 @@ def change_of(text: str, scenario: Scenario, question: Question, reread: Reread)
         return _without(text, scenario, question, reread)
     if path == "central":
         return _central(text, value, scenario, reread)
-    events: dict[str, Step | Fault] = {one.id: one for one in (*scenario.steps, *scenario.faults)}
+    events = _events(scenario)
     if keys[0] in {"steps", "faults"} and len(keys) > 2 and keys[1] in events:
         keys = keys[1:]
     if keys[0] in events and len(keys) > 1:
@@ -142,6 +142,10 @@ def change_of(text: str, scenario: Scenario, question: Question, reread: Reread)
         raise Unplayable("E209", "a change names one step by its id", "write it like 'sale.at_office=EM'")
     altered = _altered(text, scenario, lambda tree, report: overridden(tree, (text,), report), reread)
     return Change(text, "setting", key=path, value=value, altered=altered)
+
+
+def _events(scenario: Scenario) -> dict[str, Step | Fault]:
+    return {**{step.id: step for step in scenario.steps}, **{fault.id: fault for fault in scenario.faults}}
 
 
 def steps_named_by(step: Step) -> tuple[str, ...]:
@@ -161,7 +165,7 @@ def _unknown(name: str, what: str, known: Collection[str], where: str = "") -> U
 def _without(text: str, scenario: Scenario, question: Question, reread: Reread) -> Change:
     names = tuple(dict.fromkeys(name.strip() for name in text.split("+")))
     steps = {step.id: step for step in scenario.steps}
-    known = {one.id: {one.id} for one in (*scenario.faults, *scenario.steps)}
+    known = {name: {name} for name in _events(scenario)}
     if not known.keys() >= set(names):
         for chaos in scenario.chaos or reread(scenario, None).chaos:
             drawn = {f"{chaos.id}-{number}": {f"{chaos.id}-{number}"} for number in range(1, chaos.count + 1)}

@@ -3,12 +3,15 @@
 A file counts with the harnesses that it imports. A chosen test that starts a process or opens a port fails.
 """
 
+import platform
 import re
 import sys
 from functools import cache
 from pathlib import Path
 
 import pytest
+
+from ipchain.report.build import commit
 
 TESTS = Path(__file__).parents[1]
 
@@ -55,6 +58,7 @@ def is_quick(path):
 
 def pytest_configure(config):
     config.option.markexpr = config.option.markexpr or "not slow"
+    commit(), platform.platform()  # the first saved run would ask git and uname for these
     sys.addaudithook(lambda event, _: _started.append(event) if event in _STARTS else None)
 
 

@@ -52,7 +52,8 @@ RECORDS = (
 
 
 def measured(warm_up_us=0, records=RECORDS):
-    return {one.name: one for one in measure(SimpleNamespace(plugins=(), warm_up_us=warm_up_us), records)}
+    scenario = SimpleNamespace(plugins=(), warm_up_us=warm_up_us, whole=SimpleNamespace(links=()))
+    return {one.name: one for one in measure(scenario, records)}
 
 
 def test_every_metric_is_measured_in_the_order_of_the_list():

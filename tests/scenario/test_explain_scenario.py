@@ -22,7 +22,7 @@ from ipchain.scenario.sections.steps import STEP, License
 DATA = Path(__file__).parent / "data"
 
 CABLE_CUT = """\
-A sale and a licence while one office is cut off
+Who owns a mark that is sold twice while one office is cut off?
 Three offices take part: EUIPO (EM), Rospatent (RU), IP Australia (AU).
 They agree by raft: two of three must confirm each entry. One office may stop; none may lie.
 

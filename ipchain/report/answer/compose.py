@@ -118,7 +118,7 @@ def _topic_of(run: RunFacts, question: Question) -> Topic:
     return "deal" if question.deal else _TOPICS.get(question.kind, "right")
 
 
-def _failure_of(run: RunFacts) -> tuple[RegisterState, Reply, Statement | None]:
+def _failure_of(run: RunFacts) -> tuple[RegisterState, Statement | None]:
     """What went wrong with the register of one ledger, if anything did."""
     split = run.split
     failure = failures.of_split(run, split) if split else failures.of_break(run) or failures.of_stall(run)
@@ -131,7 +131,7 @@ def _failure_of(run: RunFacts) -> tuple[RegisterState, Reply, Statement | None]:
     return register, overload or (failure and with_its_cause(run, failure))
 
 
-def _failure_of_ledgers(run: RunFacts) -> tuple[RegisterState, Reply, Statement | None]:
+def _failure_of_ledgers(run: RunFacts) -> tuple[RegisterState, Statement | None]:
     """What went wrong between the ledgers, else on one of them."""
     if any(name in LINK_GUARANTEES for name, _ in failures.breaks(run)) and (broken := failures.of_break(run)):
         return "broken", moves.of_two_titles(run, broken)

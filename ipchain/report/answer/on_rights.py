@@ -268,7 +268,7 @@ def ranks_from(run: RunFacts, question: Question) -> Reply:
     because = (
         *(rights.days_of_claim(run, one) for one in run.claims if basis and one.right == right.id),
         *deadlines.earlier_receipts(run, right.id),
-        basis and rights.why_lost(run, right),
+        rights.why_lost(run, right) if basis else None,
         *(ground_of(run, one) for step in filings if basis for one in grounds_of(run, step).values()),
         ask("ranks-by-filing") if claim != "counts" else None if basis else ask("ranks-by-origin"),
     )

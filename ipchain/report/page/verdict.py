@@ -64,7 +64,7 @@ def top(run: RunData, say: Writer) -> Top:
 def answered(answer: Answer, title: str, scenario: str, say: Writer, notes: Iterable[str], banner: str = "") -> Top:
     """The top of the page of a run, on one ledger or on several."""
     layout = layout_of(answer)
-    law, remarks = () if layout.law is None else (layout.law,), layout.remarks
+    law, remarks = tuple(filter(None, (layout.law,))), layout.remarks
     if not layout.questions:
         law, remarks = (*law, *remarks), ()
     told = (("note", answer.left_out), ("law", law), ("remarks", remarks), ("expected", (answer.expected,)))

@@ -5,6 +5,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Final, TypeVar
 
+from ipchain.names import OfficeId
 from ipchain.scenario.changes import Change
 from ipchain.scenario.completing.captions import purpose_of
 from ipchain.scenario.completing.run_names import RunNames
@@ -63,8 +64,9 @@ def _distinct(event: Event, every: Sequence[Event], noun: Callable[[Event], Sent
     alike = [one for one in every if one is not event and noun(one) == what]
     if not alike:
         return what
-    if isinstance(event, Step) and event.office and all(getattr(one, "office", "") != event.office for one in alike):
-        return _say("at", what=what, office=names.office(event.office))
+    office, *others = (OfficeId(getattr(one, "office", "")) for one in (event, *alike))
+    if office and office not in others:
+        return _say("at", what=what, office=names.office(office))
     return _say("named", what=what, name=event.id)
 
 

@@ -54,6 +54,8 @@ compare:
   axes:
     consensus: [raft, pbft, hotstuff]
     governance: [equal, weighted]
+  labels:
+    governance: {equal: equal votes, weighted: weighted votes}
   seeds: 1-30                      # the same 30 seeds in all six cells
   baseline: {consensus: raft, governance: equal}
   metrics:
