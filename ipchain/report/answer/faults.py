@@ -75,10 +75,11 @@ def went_on(run: RunFacts, since: Micros) -> Sentence:
     return say("went-on", count=count) if count else say("nothing-after")
 
 
-def cost(run: RunFacts) -> Sentence | None:
-    """The two most telling consequences of the faults; without any, how long requests waited at most."""
+def cost(run: RunFacts, office: str = "") -> Sentence | None:
+    """The two most telling consequences of the faults; without any, the longest wait, at `office` if one is given."""
     clauses = list(islice(_consequences(run), 2))
     asked = [one for one in run.requests.values() if one.decided_us is not None or one.office in run.honest]
+    asked = [one for one in asked if office in {"", one.office}]
     if len(clauses) < 2 and asked and not undecided(run):
         slowest = max(asked, key=run.waited)
         if slowest.decided_us is None:

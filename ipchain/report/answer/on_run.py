@@ -277,7 +277,7 @@ def metric(run: RunFacts, question: Question) -> Reply:
         return Reply(asked, "unknown", ask("no-figure" if not samples else "too-few", count=samples))
     shown = Fraction(rounded(int(value), up=check.stat in _SHARES)) if about.unit == "time" else value
     said = plain(in_every_language(Amount(shown, about.unit).in_language))
-    because = (*_behind_figure(run, check), ask("samples", count=Count(samples), number=samples))
+    because = (*_behind_figure(run, check), ask("samples", count=Count(samples)) if samples > 1 else None)
     return Reply(asked, float(value), said, tuple(filter(None, because)))
 
 
@@ -312,4 +312,4 @@ def _behind_figure(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
         needs = ANY_METRIC[check.metric].needs
         yield from import_clauses(ledger) if needs == "holdings" else ()
         yield from _clauses(members.of_load(ledger) if needs == "motions" else settings.of_late_offices(ledger))
-        yield faults.cost(ledger) if run.faults else None
+        yield faults.cost(ledger, check.at_office or "") if run.faults else None

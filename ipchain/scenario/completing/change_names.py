@@ -64,8 +64,8 @@ def _distinct(event: Event, every: Sequence[Event], noun: Callable[[Event], Sent
     alike = [one for one in every if one is not event and noun(one) == what]
     if not alike:
         return what
-    office, *others = (OfficeId(getattr(one, "office", "")) for one in (event, *alike))
-    if office and office not in others:
+    office = OfficeId(getattr(event, "office", ""))
+    if office and all(getattr(one, "office", "") != office for one in alike):
         return _say("at", what=what, office=names.office(office))
     return _say("named", what=what, name=event.id)
 
