@@ -9,6 +9,9 @@ Add the commit to `LAWS` in `trace_hashes.py` first. This needs Mosquitto, and N
 - `samples`: `samples.tar.xz`, one small sample of everything else that users store.
 - `link`: `link.json`, a link of the workbench.
 
+An edition that is frozen before its release is added to `PINNED`, and has only `scenarios` and `hashes`. Its cases
+include drawn stories as files, since the newest draw may still change.
+
 A folder is never written again. An earlier one has the samples that its release could write.
 """
 
@@ -35,8 +38,10 @@ import ipchain
 from ipchain.cli.app import main
 from ipchain.errors import IpchainError
 from ipchain.experiment.fuzz.campaign import schedule_of
+from ipchain.experiment.fuzz.schedule import drawn_story
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
+from ipchain.scenario.describing.writer import resolved
 from ipchain.version import PACKAGE
 from ipchain.workbench.calls import Workbench
 
@@ -129,7 +134,12 @@ def pack(target, paths):
 
 
 def write_scenarios(folder):
-    pack(folder / "scenarios.tar.xz", [CHECKOUT / "cases", CHECKOUT / "scenarios"])
+    cases = Path(shutil.copytree(CHECKOUT / "cases", "cases"))
+    if folder.name not in LAWS:
+        (cases / "drawn").mkdir()
+        for story in map(drawn_story, range(1, 101)):
+            (cases / f"drawn/{story.name}.ipchain.yaml").write_text(resolved(story))
+    pack(folder / "scenarios.tar.xz", [cases, CHECKOUT / "scenarios"])
 
 
 def runs_of(file):
@@ -150,16 +160,20 @@ def has_story(model, seed):
     return any(party.id == "holder" for party in schedule_of(model, seed, draw=3).parties)
 
 
+def drawn_runs():
+    for model in MODELS:
+        seeds = (seed for seed in count(1) if has_story(model, seed))
+        yield from (("story", model, seed) for seed in islice(seeds, 200 if model == "hub" else 10))
+    for draw, models, last in ((1, MODELS, 3), (2, MODELS, 3), (3, (*MODELS, "ledgers"), 10)):
+        yield from ((f"draw-{draw}", model, seed) for model in models for seed in range(1, last + 1))
+
+
 def write_hashes(folder):
     files = scenario_files(folder.name, Path.cwd())
     runs = [(name, *run) for name, file in files.items() for run in runs_of(file)]
-    for model in MODELS:
-        seeds = (seed for seed in count(1) if has_story(model, seed))
-        runs += [("story", model, seed) for seed in islice(seeds, 200 if model == "hub" else 10)]
-    for draw, models, last in ((1, MODELS, 3), (2, MODELS, 3), (3, (*MODELS, "ledgers"), 10)):
-        runs += [(f"draw-{draw}", model, seed) for model in models for seed in range(1, last + 1)]
+    runs += drawn_runs() if folder.name in LAWS else ()
     lines = [" ".join(map(str, (*run, found))) for run, found in played(runs, files, folder.name, processes=2)]
-    (folder / "hashes.txt").write_text("\n".join((f"# Trace hashes of commit {folder.name}.", *lines, "")))
+    (folder / "hashes.txt").write_text("\n".join((f"# Trace hashes of {folder.name}.", *lines, "")))
 
 
 def write_names(folder):

@@ -1,6 +1,6 @@
 """Play the runs that `tests/released/<commit>/hashes.txt` lists again, and print those with another trace hash.
 
-    python tests/released/trace_hashes.py                                   all runs of all releases
+    python tests/released/trace_hashes.py                                   all runs of all editions
     python tests/released/trace_hashes.py 02b1c81b --only cases             the casebook under 2027-01
     python tests/released/trace_hashes.py 02b1c81b --only story --every 10  a tenth of the drawn stories
     python tests/released/trace_hashes.py --only cable-cut healthy
@@ -29,6 +29,9 @@ RELEASED = Path(__file__).parent
 LAWS = {"e59e4f6": "2026-11", "1de8584b": "2026-12", "02b1c81b": "2027-01"}
 """The releases, oldest first, each with the edition that it gave to a file without `law`."""
 
+PINNED = LAWS | {"2027-02": "2027-02"}
+"""The folders with hashes. An edition that is frozen before its release gives the folder its name."""
+
 DRAWS = {"draw-1": 1, "draw-2": 2, "draw-3": 3, "story": 3}
 
 
@@ -47,7 +50,7 @@ def scenario_files(release, folder):
 def as_released(scenario, release):
     """The scenario with the defaults of a release. The first one itself knows none of these keys."""
     if release != "e59e4f6":
-        return scenario.set("law", LAWS[release])
+        return scenario.set("law", PINNED[release])
     variant = dict(scenario.value.cell).get("consensus")
     consensus = f"variants.consensus.{variant}" if variant else "consensus"
     for key, value in (("law", "2026-11"), (f"{consensus}.commit_notice", "no"), (f"{consensus}.relay_window", "0 s")):
@@ -88,14 +91,14 @@ def played(runs, files, release, processes):
 
 def main(words=None):
     read = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    read.add_argument("release", nargs="?", choices=LAWS, help="only the runs of this release")
+    read.add_argument("release", nargs="?", choices=PINNED, help="only the runs of this release")
     read.add_argument("--only", nargs="+", metavar="NAME", help="names, or folders such as cases and periods")
     read.add_argument("--every", type=int, default=1, metavar="N", help="only every Nth of these runs")
     read.add_argument("--processes", type=int, default=2)
     asked = read.parse_args(words)
 
     count = different = 0
-    for release in [asked.release] if asked.release else LAWS:
+    for release in [asked.release] if asked.release else PINNED:
         with TemporaryDirectory() as folder:
             files, known = scenario_files(release, folder), listed(release)
             folders = {name: file.parts[-3:-1] for name, file in files.items()}
