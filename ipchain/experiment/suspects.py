@@ -18,8 +18,6 @@ from ipchain.scenario.sections.steps import ENTERS_NOTHING, Query, Step, Vote
 
 _ON_THE_LEDGER: Final = frozenset({"vote", "refound", "upgrade"})
 """These steps can decide the answer on any right."""
-_OF_THE_FILING: Final = frozenset({"extend", "grant", "advertise"})
-"""Without these steps there is no right to ask about."""
 _EQUAL_VOTES: Final = "one-office-one-vote"
 
 
@@ -32,7 +30,7 @@ def suspects(facts: RunFacts, question: Question, story: Scenario) -> Iterator[s
         if due_us is None or due_us > until_us or not (step.id in near or step.verb in _ON_THE_LEDGER):
             continue
         is_its_vote = isinstance(step.act, Vote) and step.act.proposal == question.proposal
-        if step.verb not in ENTERS_NOTHING | _OF_THE_FILING and not is_its_vote:
+        if step.verb not in ENTERS_NOTHING | {"extend"} and not is_its_vote:
             yield step.id
         if step.received_on is not None:
             yield f"{step.id}.received_on"
@@ -84,4 +82,4 @@ def _settings(question: Question, story: Scenario) -> Iterator[str]:
     if question.proposal and story.governance.model != _EQUAL_VOTES:
         yield f"governance.model={_EQUAL_VOTES}"
     elif question.proposal:
-        yield f"governance={{model: {_EQUAL_VOTES}, quota: 2/3}}"
+        yield from ("governance.quota=2/3", "governance.quota_of=all", "governance.quota_of=cast")

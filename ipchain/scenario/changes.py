@@ -29,7 +29,7 @@ from ipchain.scenario.reading.overrides import overridden
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.sections.faults import FAULT, Fault, KeyFault
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import STEP, Step, with_joint_sales
+from ipchain.scenario.sections.steps import STEP, Extend, Register, Step, with_joint_sales
 from ipchain.scenario.sections.top_level import TOP
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node
 from ipchain.suggestions import did_you_mean, listed
@@ -106,10 +106,29 @@ def changed(scenario: Scenario, change: Change, moments: Mapping[str, Micros] = 
         return tuple(structs.replace(one, **start(one, moment)) if one.after in gone else one for one in kept)
 
     steps = left(story.steps, "at_us")
+    unstated = set(map(_stated, gone.values())) - set(map(_stated, steps))
+    steps = tuple(_not_waiting(step, unstated) for step in steps)
     if any(getattr(step.act, "together", ()) for step in gone.values()):
         steps = with_joint_sales(steps)
     chaos = tuple(one for one in story.chaos if one.id not in change.gone)
     return replace(story, steps=steps, faults=left(story.faults, "from_us"), chaos=chaos)
+
+
+def _stated(step: Step) -> tuple[str, str, str]:
+    return step.right.partition("/")[0], step.office, step.verb
+
+
+def _not_waiting(step: Step, unstated: Collection[tuple[str, str, str]]) -> Step:
+    """An office publishes and grants at once where no step states that it does so later."""
+    if not isinstance(step.act, Register | Extend) or not step.act.awaits:
+        return step
+    awaits = tuple(one for one in step.act.awaits if (_stated(step)[0], *one) not in unstated)
+    return structs.replace(step, act=structs.replace(step.act, awaits=awaits))
+
+
+def is_awaited(step: Step, scenario: Scenario) -> bool:
+    """True for a publication or grant that the office would enter at once without this step."""
+    return any(_not_waiting(one, {_stated(step)}) != one for one in scenario.steps)
 
 
 def change_of(text: str, scenario: Scenario, question: Question, reread: Reread) -> Change:

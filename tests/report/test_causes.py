@@ -88,6 +88,25 @@ def test_without_its_payment_a_fee_is_still_due():
     assert causes(story("status: p, but_for: [fee]", *steps))["fee"].value["DE"]["is"] == "no"
 
 
+def test_without_a_stated_publication_the_office_publishes_at_once():
+    filing = FILING.replace("DE", "GB")
+    steps = (filing, "{jump: 2026-07-01}", "{id: gazette, advertise: {right: m, at_office: GB}}", "{jump: 1 year}")
+    found = causes(story("settles: m", *steps), why)["gazette"]
+    own_file = RunFacts(run(story("settles: m", filing, "{jump: 2026-07-01}", "{jump: 1 year}")))
+    assert (found.finding, found.value) == ("decides", reply_to(own_file, own_file.scenario.ask[0]).value)
+    assert found.said.en.startswith('Had UKIPO published "m" at once: ')
+
+
+def test_the_search_changes_one_rule_of_a_vote_at_a_time():
+    """The motion lapses for its short time. With the default time it would pass, under any of these quotas."""
+    motion = "{id: motion, at: 10 s, propose: {at_office: DE, decision: change-rules, becomes: {quota: 60 %}}}"
+    ballots = "{at: 40 s, vote: {proposal: motion, ballots: {DE: yes, EM: yes, GB: yes}}}"
+    scenario = story("decision: motion", motion, ballots, more="governance: {quota: 75 %, open_for: 20 s}")
+    found = findings(scenario, why)
+    assert found["governance.quota=2/3"] == "same"
+    assert "decides" not in found.values()
+
+
 def test_a_jump_that_would_come_sooner_is_held():
     late = "{id: late, at: 40 s, register: {right: n, kind: trade-mark, at_office: GB, owner: b, nice_classes: [9]}}"
     other = FILING.replace("5 s", "50 s")

@@ -34,8 +34,9 @@ def challenges(run: RunFacts, right: str, ground: str = "") -> Iterator[Sentence
 
 
 def uses(run: RunFacts, right: str) -> Iterator[Sentence]:
-    """The use on record of a right that was challenged."""
-    if (shown := run.items.get(right)) and shown.challenges:
+    """The use on record of a right that was challenged for non-use."""
+    held = run.law.rights[right].items.challenges
+    if (shown := run.items.get(right)) and any(one.ground == "non-use" for one in held):
         yield from _uses(run, shown)
 
 

@@ -17,6 +17,7 @@ from ipchain.rights.calendar import day_before
 from ipchain.rights.earlier_marks import comparable
 from ipchain.rights.law import office_law
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.licences import with_ends
 from ipchain.rights.lifecycle import Phase, State
 from ipchain.rights.parts import Part
 from ipchain.rights.right import Right
@@ -359,7 +360,9 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
         is_nowhere = set(value.values()) <= {"no-effect", "ended"}
         told = joined(ask(f"where-{word}", offices=listed(some)) for word, some in groups.items() if some)
         said = ask("nowhere-for", what=told) if is_nowhere else told
-    steps = tuple(one.id for one in (step, *heirs) if run.outcome(one.id))
+    records = (one for one in run.steps_on(step.right) if step.verb == "assign" and one.verb == "record")
+    entered = (one for one in records if any(row.office == row.recorded_at == one.office for row in rows))
+    steps = tuple(one.id for one in (step, *heirs, *entered) if run.outcome(one.id))
     rivals = tuple(dict.fromkeys(plain(other) for row in rows for other in row.conflicts))
     conflict = [ask("conflicting", steps=listed(rivals))] if rivals else []
     grounds = (*effects.grounds_of_effect(run, rows), *conflict)
@@ -386,9 +389,14 @@ def owed(run: RunFacts, question: Question) -> Reply:
     too_much = [ask("overpaid", amount=in_currency(*one)) for one in overpaid]
     said = joined((listed(debts) if debts else ask("nothing" if accounts else "nothing-played"), *too_much))
     value = {"owes": list(map(list, owes)), "overpaid": list(map(list, overpaid))}
-    steps = [step.id for name in names for step in run.steps_on(name) if step.verb == "pay"]
+    steps = [step for name in names for step in _changed_by(run, name, _debts) if run.steps[step].verb != "register"]
     steps = [one.reference for one in accounts if one.reference in run.steps] + steps
     return Reply(asked, value, said, tuple(duties.grounds_of_debt(run, accounts)), tuple(dict.fromkeys(steps)))
+
+
+def _debts(right: Right, _: date) -> object:
+    royalties = {one.royalty.licence for one in right.items.duties if one.royalty}
+    return right.items.payments, [one.until for one in with_ends(right.licences) if one.entry in royalties]
 
 
 def _creditor(run: RunFacts, name: str) -> Sentence:

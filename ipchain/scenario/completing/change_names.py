@@ -6,7 +6,7 @@ from functools import partial
 from typing import Final, TypeVar
 
 from ipchain.names import OfficeId
-from ipchain.scenario.changes import Change
+from ipchain.scenario.changes import Change, is_awaited
 from ipchain.scenario.completing.captions import purpose_of
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
@@ -48,13 +48,17 @@ def change_name(change: Change, story: Scenario, names: RunNames) -> Sentence:
     late = [one.office for one in story.steps if one.verb == "upgrade"]  # an office is late only by such a step
     if step is not None and step.verb == "upgrade" and late.count(step.office) == 1:
         return _say("in-time", office=names.office(step.office))
+    if step is not None and is_awaited(step, story):
+        return _say(f"at-once-{step.verb}", office=names.office(step.office), right=names.right(step.right))
     return _say("without", what=what)
 
 
 def _of_setting(change: Change) -> Sentence:
-    key = f"{change.key.removesuffix('.model')}-{change.value}"
+    key = f"{change.key.removesuffix('.model').replace('.', '-')}-{change.value}"
     if change.key == "governance" and (equal := _EQUAL_VOTES.fullmatch(change.value)):
         return _say("equal-votes-with-quota", quota=equal[1].strip())
+    if change.key == "governance.quota":
+        return _say("quota", quota=change.value)
     return _say(f"set-{key}") if f"set-{key}" in _say else _say("setting", key=change.key, value=change.value)
 
 
