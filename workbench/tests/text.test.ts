@@ -127,7 +127,7 @@ void test("a link of a release gives its story", async () => {
   assert.deepEqual([version, await unpacked(packed)], ["1", stored.text]);
 });
 
-test("a fault or a step goes with the changes that name it", () => {
+void test("a fault or a step goes with the changes that name it", () => {
   const story = "steps: [{id: a}, {id: b}]\nask: ";
   const left = (ask: string) => read(dropEvent(story + ask, ["steps", 0]));
   assert.deepEqual(left("{but_for: [a, b, a.at=2 s, ab]}"), { steps: [{ id: "b" }], ask: { but_for: ["b", "ab"] } });
