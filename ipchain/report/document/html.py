@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import zip_longest
-from typing import assert_never
+from typing import Final, assert_never
 
 from markupsafe import Markup, escape
 from msgspec import Struct
@@ -16,6 +16,9 @@ from ipchain.report.document.blocks import Content, Details, Heading, Paragraph,
 from ipchain.report.visible_text import visible_text
 from ipchain.sentences.catalogue import Language, template
 from ipchain.sentences.localized import LocalizedText
+
+_SOURCE: Final = re.compile(r"(?<=《)(?=[^《》<>]*[A-Za-z]{2})[^《》<>]*(?=》(?![^<]*>))")
+"""The untranslated title of a source in a Chinese sentence, outside any tag."""
 
 
 class Html(Struct, frozen=True):
@@ -53,7 +56,8 @@ class Html(Struct, frozen=True):
             case blocks.Marked(text) | blocks.Finding(text):
                 word = re.escape(self._say("legal.unverified"))
                 bracket = rf" ?[(\uff08]([^()\uff08\uff09<>]*{word})[)\uff09]"
-                return re.sub(bracket, r' <span class="doubt">\1</span>', _escaped(text))
+                marked = re.sub(bracket, r' <span class="doubt">\1</span>', _escaped(text))
+                return _SOURCE.sub(lambda title: _element("cite", title[0], lang="en" * title[0].isascii()), marked)
             case blocks.Verbatim(text):
                 return _escaped(text)
             case blocks.Strong(text):
