@@ -23,10 +23,12 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.folder import behind_latest
 from ipchain.report.terminal import question_lines
 from ipchain.report.visible_text import as_json
+from ipchain.scenario.sections.metric_words import PAID
 from ipchain.scenario.sections.questions import SLOTS
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_of, or_english
 from ipchain.sentences.sentence import Section
+from ipchain.suggestions import listed
 
 _RUNS: Final = Path("runs")
 _MOST_OF_A_KIND: Final = 4
@@ -62,8 +64,7 @@ def ask(
     chosen, word = language_of(lang) if lang else None, kind_of(kind) if kind else None
     given = {"at_office": at_office, "as_of": as_of, "right": right, "deal": deal, "stat": stat}
     slots = {slot: text for slot, text in given.items() if text}
-    named = Path(behind_latest(str(runs / run)))
-    folder = named if not run.exists() and named.is_dir() else run
+    folder = _folder(run, runs)
     command = ("ipchain", "ask", f"./{folder}" if str(folder).startswith("-") else str(folder))
     more = f"\nMore: {shlex.join((*command, *filter(None, [word])))}"
     for slot in (one for one in slots if word and one not in SLOTS[word]):
@@ -88,7 +89,7 @@ def ask(
         facts = stored.played() if but_for or why else stored.facts()
         told = answer_to(facts, question, searches=why)
         # The folder lacks the sizes of the stores, and has what a checker observed only in English.
-        lacks = told.value == "unknown" if word == "metric" else word == "always" and language != ENGLISH
+        lacks = told.value == "unknown" if question.name in PAID else word == "always" and language != ENGLISH
         if lacks and told.value != "yes" and not (but_for or why) and stored.repeats():
             told = answer_to(facts := stored.played(), question)
         terminal.draw(Paragraph(one.in_language(language), "bad") for one in warnings_of(facts))
@@ -98,6 +99,17 @@ def ask(
     elif not output.quiet:
         terminal.draw(lines)
     return Exit.HELD
+
+
+def _folder(run: Path, runs: Path) -> Path:
+    """The folder with this path, or with this name below `runs`. The name of a scenario gets those of its runs."""
+    if run.exists():
+        return run
+    if (named := Path(behind_latest(str(runs / run)))).is_dir():
+        return named
+    if near := [str(one) for one in sorted(runs.glob("*-*")) if one.name.startswith(f"{run.name}-")]:
+        raise UsageError(f"there is no run folder {run}; name one with its seed: {listed(near)}")
+    return run
 
 
 def _flag(slot: str) -> str:

@@ -258,6 +258,8 @@ def _run(
     comparisons = [one for batch in batches for one in batch.comparisons]
     if flags.scheduler and any(batch.comparisons and batch.settings.transport != "simulated" for batch in batches):
         raise UsageError("a cluster plays simulated comparisons; live runs need a computer to themselves")
+    if flags.why and comparisons and not planned:
+        raise UsageError("--why searches the causes of a single run, and this is a comparison; take --why away")
     if flags.dry_run:
         return print_plan(planned, comparisons, files.runs, as_json=output.json)
     ready(files.runs)

@@ -121,10 +121,22 @@ def test_why_finds_the_step_that_decides(home):
     assert [(one["change"], one["value"]) for one in causes if one["finding"] == "decides"] == [("sale", "yes")]
 
 
+def test_why_is_refused_for_a_comparison(tmp_path):
+    said = ipchain("run", "second-ledger", "--why", cwd=tmp_path)
+
+    assert (said.code, "take --why away" in said.err) == (2, True)
+
+
 def test_a_change_that_the_story_has_already_is_not_passed_over(home):
     (cause,) = answer("latest owner nova --but-for consensus.model=raft", home)["but_for"]
 
     assert (cause["finding"], "already" in cause["said"]["en"]) == ("same", True)
+
+
+def test_a_figure_with_too_few_samples_plays_nothing_again(home):
+    said = ipchain("ask", "latest", "metric", "time_to_final", "--stat", "p99", cwd=home)
+
+    assert (said.code, said.err, "too few" in said.out) == (0, "", True)
 
 
 def test_chinese(home):
@@ -138,7 +150,10 @@ def test_chinese(home):
     [
         ("latest ownr nova", ["no kind of question 'ownr'", "did you mean 'owner'"]),
         ("latest zzz", ["write one of owner, status"]),
-        ("latest owner nov", ["no right 'nov'", "did you mean 'nova'", "More: ipchain ask runs/latest owner"]),
+        (
+            "latest owner nov",
+            ["no right 'nov'", "did you mean 'nova'? Known here", "More: ipchain ask runs/latest owner"],
+        ),
         ("latest outcome sael", ["no step 'sael'", "did you mean 'sale'"]),
         ("latest decision sale", ["'sale' is a step with 'assign'", "motion"]),
         ("latest owner nova --at-office US", ["US", "EM, JP, DE"]),
@@ -152,6 +167,7 @@ def test_chinese(home):
         ("latest owner --as-of 2030-01-01", ["need a question", "More: ipchain ask runs/latest owner"]),
         ("latest owner nova --lang xx", ["'xx'", "zh"]),
         ("nowhere", ["no run folder nowhere", "ipchain run"]),
+        ("story owner nova", ["no run folder story", "story-1"]),
     ],
 )
 def test_a_mistake_gets_its_cause_and_remedy(home, words, parts):
@@ -265,6 +281,17 @@ def test_compare_of_two_runs_begins_with_what_changed(home):
     assert ("Who owns NOVA" in question, "Cyd" in now, "Bob" in before) == (True, True, True)
     assert said.out.index("other answers are the same") < said.out.index("time_to_final")
     assert "现在" in ipchain("compare", "runs/story-1", "runs/edited-1", "--lang", "zh", cwd=home).out
+
+
+def test_one_file_under_two_releases_is_compared_and_one_run_twice_is_not(tmp_path):
+    for release in ("1de8584b", "02b1c81b"):
+        unpack(RELEASED / release / "samples.tar.xz", tmp_path / release)
+
+    said = ipchain("compare", "1de8584b/runs/ledgers-1", "02b1c81b/runs/ledgers-1", cwd=tmp_path)
+    twice = ipchain("compare", "1de8584b/runs/ledgers-1", "1de8584b/runs/ledgers-1", cwd=tmp_path)
+
+    assert (said.code, "Who owns" in said.out, "ledgers (2)" in said.out) == (0, True, True)
+    assert (twice.code, "stands twice" in twice.err) == (2, True)
 
 
 def test_the_baseline_is_the_earlier_run_and_the_json_keeps_its_keys(home):

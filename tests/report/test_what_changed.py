@@ -56,6 +56,15 @@ def subjects(found):
     return [(one.now.kind, *one.now.slots.values()) for one in found.changed]
 
 
+def test_a_mark_that_is_filed_at_two_offices_is_told_apart():
+    twin = FILE.replace("right: nova", "right: nova-jp").replace("EM", "JP")
+
+    found = ipchain.what_changed(played(FILE, twin), played(FILE, twin, SALE))
+
+    assert found.changed[0].now.question.en.startswith('Who owns NOVA ("nova"),')
+    assert played(FILE, twin).ask("owner", "nova", at_office="EM").question.en.startswith("Who owns NOVA at ")
+
+
 def test_a_court_that_undoes_a_forged_sale_changes_the_owner_first():
     found = edited(
         "stolen-key",

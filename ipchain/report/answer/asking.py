@@ -95,7 +95,9 @@ def question_from(
         return question_of(data, scenario)
     except ScenarioError as error:
         problem = next(one for one in error.problems if one.severity == "error")
-        raise UsageError("; ".join(filter(None, (problem.message, problem.note, *problem.advice)))) from None
+        said = "; ".join(filter(None, (problem.message, problem.note)))
+        stop = "." if problem.advice and not said.endswith("?") else ""
+        raise UsageError(" ".join((said + stop, *problem.advice))) from None
 
 
 def answer_to(run: RunFacts, question: Question, *, searches: bool = False) -> Asked:

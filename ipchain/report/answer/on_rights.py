@@ -409,7 +409,8 @@ def _creditor(run: RunFacts, name: str) -> Sentence:
 def _asked(run: RunFacts, question: Question, office: str = "") -> Sentence:
     office = office or question.at_office
     where = ask("at", office=run.names.office(office)) if office else ""
-    return ask(question.kind, right=run.names.right(question.right), where=where, day=day(run.day))
+    name = run.names.right if office else run.names.right_alone
+    return ask(question.kind, right=name(question.right), where=where, day=day(run.day))
 
 
 def _without_right(run: RunFacts, question: Question, asked: Sentence) -> Reply:

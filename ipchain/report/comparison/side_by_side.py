@@ -56,13 +56,12 @@ class SideBySide(Struct, frozen=True, kw_only=True):
 
 def put_side_by_side(summaries: Sequence[Summary], baseline: str, choose: Choosing) -> SideBySide:
     """Group runs into cells, with intervals over their seeds. Raises UsageError for duplicate runs."""
-    names = _names(summaries)
     cells: dict[str, dict[int, Summary]] = {}
-    for summary in summaries:
-        runs = cells.setdefault(names[_kind(summary)], {})
+    for summary, name in zip(summaries, _names(summaries), strict=True):
+        runs = cells.setdefault(name, {})
         seed = summary.made_from.seed
         if seed in runs:
-            raise UsageError(f"seed {seed} of {names[_kind(summary)]} stands twice; name each run once")
+            raise UsageError(f"seed {seed} of {name} stands twice; name each run once")
         runs[seed] = summary
     if baseline and baseline not in cells:
         raise UsageError(f"--baseline {baseline}: there is no such cell; cells: {', '.join(cells)}")
@@ -103,31 +102,24 @@ def side_lines(side: SideBySide) -> Iterator[Block]:
     yield BLANK
 
 
-_Kind = tuple[str, tuple[str, ...], tuple[tuple[str, str], ...], str, str]
+def _names(summaries: Sequence[Summary]) -> Iterator[str]:
+    """The cell of each run; a number tells apart what would be called the same.
 
-
-def _kind(summary: Summary) -> _Kind:
-    """The grouping key: all inputs of a run except the seed."""
-    origin = summary.made_from
-    return origin.scenario, origin.overrides, tuple(origin.cell.items()), origin.scenario_sha256, origin.signatures
-
-
-def _names(summaries: Sequence[Summary]) -> dict[_Kind, str]:
-    """A name for each kind; a number tells apart what would be called the same."""
-    names: dict[_Kind, str] = {}
+    A cell has runs with the same inputs except the seed. Two releases may give two traces for one seed.
+    """
+    names: dict[object, str] = {}
+    traces: dict[object, dict[str, int]] = {}
     for summary in summaries:
-        kind = _kind(summary)
-        if kind in names:
-            continue
         origin = summary.made_from
-        name = " ".join((origin.scenario, *origin.cell.values(), *origin.overrides))
+        kind = origin.scenario, origin.overrides, tuple(origin.cell.items()), origin.scenario_sha256, origin.signatures
+        seen = traces.setdefault((kind, origin.seed), {})
+        key = kind, seen.setdefault(summary.trace_sha256, len(seen))
+        name = shown = " ".join((origin.scenario, *origin.cell.values(), *origin.overrides))
         number = 1
-        shown = name
         while shown in names.values():
             number += 1
             shown = f"{name} ({number})"
-        names[kind] = shown
-    return names
+        yield names.setdefault(key, shown)
 
 
 def _finished(cell: str, summary: Summary) -> FinishedRun:

@@ -59,6 +59,7 @@ class RunNames:
             self._owners_of_words[comparable(filing.words)].add(filing.owner)
         places = Counter((comparable(one.words), one.at_office) for one in self.filings.values())
         self._twice_at_one_office = {words for (words, _), count in places.items() if count > 1}
+        self._times_filed = Counter(words for words, _ in places)
 
     def written(self, write: Callable[[Names], str]) -> LocalizedText:
         """Call `write` once per language, with the names that the offices have in it."""
@@ -88,11 +89,16 @@ class RunNames:
         """A mark by its words, any other right by its name in the file."""
         return say("plain", text=self._right(name), right=name)
 
-    def _right(self, name: str) -> Sentence:
+    def right_alone(self, name: str) -> Sentence:
+        """For a sentence that names no office: a mark that was filed at several also has its name in the file."""
+        return say("plain", text=self._right(name, is_alone=True), right=name)
+
+    def _right(self, name: str, *, is_alone: bool = False) -> Sentence:
         filing = self._filed_anywhere.get(name)
         if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
             words = comparable(filing.words)
             is_ambiguous = len(self._owners_of_words[words]) > 1 or words in self._twice_at_one_office
+            is_ambiguous = is_ambiguous or (is_alone and self._times_filed[words] > 1)
             return say("named-mark", words=plain(filing.words), name=name) if is_ambiguous else plain(filing.words)
         if (held := self.held.get(name)) and held.kind == Kind.TRADE_MARK.value and held.words:
             return plain(held.words)
