@@ -33,7 +33,13 @@ def in_reality(folder):
     )
     lines = run.stdout.splitlines()
     # A terminal wraps long lines, and a block of code does not.
-    return "".join(textwrap.fill(line, 110, subsequent_indent=" " * 8 * line.startswith(" ")) + "\n" for line in lines)
+    return "".join(textwrap.fill(line, 110, subsequent_indent=_indent(line)) + "\n" for line in lines)
+
+
+def _indent(line):
+    """A wrapped line goes on below its text, not below its label."""
+    label = re.match(r"  (because|but for|the same| ) +", line)
+    return " " * (len(label[0]) if label else 8 * line.startswith(" "))
 
 
 def words_of(folder):
