@@ -18,7 +18,6 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "report"))
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
 
 from answer_oracle import falsehoods
-from ipchain.report.answer.ledgers import answer_of_ledgers
 
 from ipchain.adversary.catalogue import is_possible_under
 from ipchain.consensus.catalogue import MODELS
@@ -89,7 +88,7 @@ def main():
             print_comparison(scenario, asked.lang)
             continue
         result = run(scenario, measured=False)
-        answer = answer_of_ledgers(RunFacts(result)) if result.parts else answer_of(RunFacts(result))
+        answer = answer_of(RunFacts(result))
         judged = [(part, answer_of(RunFacts(part))) for part in result.parts.values()] or [(result, answer)]
         wrong = [falsehood for part, one in judged for falsehood in falsehoods(part, one)]
         topics[answer.topic] += 1

@@ -20,7 +20,7 @@ from ipchain.experiment.fuzz.settings import drawn_emergency
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run_through
 from ipchain.office.history import blocks_of
-from ipchain.report.answer.compose import failure_of
+from ipchain.report.answer.compose import draft_of
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.refounding import Refoundings
 from ipchain.simulation.world import SimulatedWorld
@@ -101,7 +101,7 @@ def judged(model, seed):
     run = RunFacts(result)
     broken = {one.id: one for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD}
     wrong = [f"{one.id}: {one.observed}" for one in broken.values() if one.severity == "must"]
-    said = {"the answer": failure_of(run)[0] == "split", "same-ledger": "same-ledger" in broken}
+    said = {"the answer": draft_of(run).register == "split", "same-ledger": "same-ledger" in broken}
     wrong += [
         f"{who} says split={told}, the chains the opposite" for who, told in said.items() if told != oracle.is_split
     ]

@@ -1,11 +1,11 @@
-"""Check every legal claim in the answers to drawn stories against an independent model.
+"""Put drawn questions to drawn stories, and check each value, its sentence and every legal claim against a model.
 
     python tests/campaign/legal_sentences.py --seeds 1-2000            stories with thefts, crashes and partitions
     python tests/campaign/legal_sentences.py --seeds 1-200 --planted   the first seed that finds each planted mistake
     python tests/campaign/legal_sentences.py --cases                   the worked cases in place of drawn stories
     python tests/campaign/legal_sentences.py --seeds 7 --show          the steps of a story
 
-The exit code is 1 if a claim is contradicted, or a planted mistake is not found.
+The exit code is 1 if an answer or a claim is contradicted, or a planted mistake is not found.
 """
 
 import argparse
@@ -15,9 +15,10 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "report"))
 
+from answer_model import JUDGES
 from drawn_stories import story_of
 from legal_model import CHECKS
-from legal_properties import MISTAKES, falsehoods_in, falsehoods_of
+from legal_properties import MISTAKES, WRONG_ANSWERS, WRONG_WORDS, falsehoods_in, falsehoods_of, finds
 
 from ipchain.experiment.plan import seeds_of
 from ipchain.experiment.runner import run
@@ -25,11 +26,20 @@ from ipchain.experiment.runner import run
 CASES = Path(__file__).resolve().parents[2] / "cases"
 
 
+def print_kinds(seen):
+    print("kind | judged | not judged | with as_of: judged | not judged")
+    for kind in JUDGES:
+        counts = (seen[word, one] for one in (kind, f"{kind} as_of") for word in ("judged", "not judged"))
+        print(kind, *(f"{count:,}" for count in counts), sep=" | ")
+    reasons = [f"{count:,} {key[1]}" for key, count in seen.most_common() if key[0] == "why not"]
+    print("not judged:", "; ".join(reasons))
+
+
 def planted(seeds):
     found = {}
-    for name, mistake in MISTAKES.items():
+    for name, mistake in (WRONG_ANSWERS | WRONG_WORDS | MISTAKES).items():
         with mistake():
-            found[name] = next((seed for seed in seeds if any(falsehoods_of(seed, Counter()))), None)
+            found[name] = next((seed for seed in seeds if finds(name, seed)), None)
         print(f"{name}: {'NOT FOUND' if found[name] is None else f'found by seed {found[name]}'}", flush=True)
     return None in found.values()
 
@@ -55,9 +65,12 @@ def main():
         for falsehood in found[:3]:
             print(f"{one}: {falsehood}", flush=True)
     checked = sum(seen[key] for key in CHECKS)
-    print(*(f"{count:,} {key}" for key, count in seen.items() if key not in CHECKS), sep="\n")
+    print(*(f"{count:,} {key}" for key, count in seen.items() if key[0] == "("), sep="\n")
+    print_kinds(seen)
+    answers = sum(count for key, count in seen.items() if key[0] == "judged")
     print("never said:", " ".join(sorted(CHECKS.keys() - seen.keys())))
-    print(f"{len(stories):,} stories, {checked:,} clauses of {len(CHECKS.keys() & seen.keys())} keys; {wrong} wrong")
+    clauses = f"{checked:,} clauses of {len(CHECKS.keys() & seen.keys())} keys"
+    print(f"{len(stories):,} stories, {answers:,} answers, {clauses}; {wrong} stories with something wrong")
     return bool(wrong)
 
 

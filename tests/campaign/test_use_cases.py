@@ -5,21 +5,22 @@ import re
 import pytest
 import yaml
 from msgspec.structs import replace
-from use_cases import NUMBERS, answer_to, first_line, judged, judged_first, rows
+from use_cases import NUMBERS, answer_to, central_of, failure_of, judged, judged_first, rows, under_hub
 
 # isort: split
 # `use_cases` has put the folders of these on the path.
 from first_line_model import judge, value
-from ipchain.experiment.central import central_office, with_hub
 from legal_model import clauses_in
 from raw_run import Run
-from wording import pattern
+from wording import pattern, with_grounds
 
+from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.answer import queries
+from ipchain.report.answer.compose import draft_of
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import examine, load, load_text, parse, text_of
-from ipchain.sentences.clauses import day, law, reason, say
+from ipchain.sentences.clauses import day, law, say
 
 WITHOUT_HUB = {"use-cases/office-joins", "governance/who-may-join"}
 """New members need a model that has members."""
@@ -30,8 +31,13 @@ def played(name, *overrides):
     return run(load(name, overrides=overrides), measured=False, keep_messages=False)
 
 
-def without_times(sentence):
-    return re.sub(r"[\d.]+ (ms|s|min)\b", "", sentence.en)
+def central_cause(answer):
+    return next(one for asked in answer.questions for one in asked.but_for if one.change.startswith("central="))
+
+
+def all_of(answer):
+    lines = (line.became for line in answer.steps)
+    return " ".join((with_grounds(answer), *(one.en for one in (*answer.remarks, *lines))))
 
 
 def test_every_use_case_has_a_scenario_and_every_stream_a_use_case():
@@ -42,15 +48,20 @@ def test_every_use_case_has_a_scenario_and_every_stream_a_use_case():
 @pytest.mark.parametrize("row", ON_ONE_LEDGER, ids=lambda row: row.name)
 def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
     result = played(row.name)
-    answer, office = answer_to(result), central_office(result)
-    central = answer_to(played(row.name, "consensus.model=hub", f"consensus.first_leader={office}"))
-    (own, *_), (other, *_), note = answer.sentences, central.sentences, answer.remarks[-1].en.lower()
+    answer, hub = answer_to(result), under_hub(row.name, central_of(result))
+    cause, central = central_cause(answer), answer_to(hub)
+    (own, other), *_ = (
+        pair for pair in zip(answer.questions, central.questions, strict=True) if cause in pair[0].but_for
+    )
 
     assert result.ok
-    assert judged(result, answer)[0] == []
-    assert judge(Run(result), first_line(result))[1:] == ([], [])
-    assert own == other if pattern("answer.central-same").search(note) else other.en.lower()[:-1] in note
-    assert ("◆" in row.answer) == (without_times(own) != without_times(other))
+    assert judged(result, answer)[0] == judged(hub, central)[0] == []
+    assert judge(Run(result), failure_of(result))[1:] == ([], [])
+    for reply in draft_of(RunFacts(result)).replies:
+        assert judge(Run(result), (reply.question, reply.answer)).false == judge(Run(result), reply.because).false == []
+    assert cause.value == other.value
+    assert own.kind == "metric" or (cause.finding == "same") == (own.value == other.value)
+    assert ("◆" in row.answer) == (cause.finding == "decides")
 
 
 def as_central_database(name, **changes):
@@ -76,12 +87,12 @@ ONE_DECIDES = {
 DESCRIBED = {
     "use-cases/office-joins": (MALTA_AT_ONCE, pattern("answer.import-done", entered=19, total=20)),
     "governance/who-may-join": (ONE_DECIDES, pattern("answer.member-joined", office="Rivana")),
-    "several-ledgers/one-identity": ({}, pattern("answer.thief-failed")),
-    "several-ledgers/title-in-transit": ({}, pattern("answer.owner-everywhere", owners="Aurora Foods")),
-    "several-ledgers/two-exclusive-licences": ({}, pattern("answer.conflict-noted")),
-    "several-ledgers/two-registers": ({}, pattern("answer.step-refused-at", offices="EUIPO", reason=reason("frozen"))),
+    "several-ledgers/one-identity": ({}, re.compile("refused: key-revoked")),
+    "several-ledgers/title-in-transit": ({}, pattern("ask.owner-alike", owners="Aurora Foods")),
+    "several-ledgers/two-exclusive-licences": ({}, pattern("law.line-conflicts")),
+    "several-ledgers/two-registers": ({}, re.compile("refused: frozen")),
 }
-"""What the description says of a central database, where `answers.central` cannot play one."""
+"""What the description says of a central database, where `but_for` cannot play one."""
 
 
 @pytest.mark.parametrize("name", sorted({row.name for row in rows()} - {row.name for row in ON_ONE_LEDGER}))
@@ -89,9 +100,9 @@ def test_what_a_description_says_of_a_central_database_is_what_a_run_gives(name)
     scenario, (changes, said) = load(name), DESCRIBED[name]
     answer = answer_to(as_central_database(name, **changes))
 
-    assert with_hub(scenario, scenario.offices[0].code) is None
+    assert examine(name, overrides=("consensus.model=hub",))[0] is None or scenario.ledgers
     assert "central" in scenario.description
-    assert re.search(said.pattern, answer.text(), re.IGNORECASE)
+    assert re.search(said.pattern, all_of(answer), re.IGNORECASE)
     assert name != "governance/who-may-join" or answer.steps[1].became.en == "adopted"
 
 
@@ -99,12 +110,12 @@ def test_the_day_of_receipt_decides_the_double_sale_and_is_told():
     told = pattern("answer.received-earlier", office="USPTO", stated="2 June 2026", day="3 June 2026")
     slow, right = (answer_to(played("double-sale", f"steps.first-sale.received_on=2026-06-0{day}")) for day in (2, 3))
 
-    assert pattern("law.in-law", owners="Borealis Trading").search(slow.text())
-    assert not pattern("law.in-law").search(right.text())
-    assert [bool(told.search(answer.text())) for answer in (slow, right)] == [True, False]
+    assert "in law Borealis Trading" in slow.text()
+    assert "Borealis Trading" not in right.text()
+    assert [bool(told.search(all_of(answer))) for answer in (slow, right)] == [True, False]
 
 
-@pytest.mark.parametrize("name", ["part-of-a-mark", "customs-asks", "who-may-join", "two-registers"])
+@pytest.mark.parametrize("name", ["part-of-a-mark", "customs-asks", "who-may-join", "double-sale", "lying-office"])
 def test_every_changed_fact_of_a_first_line_is_noticed(name):
     first, noticed = judged_first(played(name))
     assert (first.unjudged, first.false) == ([], [])
@@ -117,7 +128,7 @@ def test_a_clause_without_a_rule_is_not_judged():
 
 def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise():
     result = played("lying-office")
-    (lacks,) = (one for one in clauses_in(first_line(result)) if one.key == "split-lacks-acts")
+    (lacks,) = (one for one in clauses_in(failure_of(result)) if one.key == "split-lacks-acts")
     lines = {one.step: one.became.en for one in answer_to(result).steps}
 
     assert value(lacks.facts["acts"]) == {"first-sale"}
@@ -125,25 +136,25 @@ def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise
     assert not pattern("answer.line-every-ledger").search(lines["second-sale"])
 
 
-def test_the_note_follows_the_changes_of_the_command_line():
-    def note(*overrides):
-        return answer_to(played("asia-cut-off", *overrides)).remarks[-1].en.lower()
+def test_the_central_database_follows_the_changes_of_the_command_line():
+    def findings(*overrides):
+        (asked,) = answer_to(played("asia-cut-off", *overrides)).questions
+        return [one.finding for one in asked.but_for if one.change.startswith("central=")]
 
-    assert pattern("answer.central-other").search(note())
-    assert pattern("answer.central-same").search(note("answers.central=DE"))
-    assert "nova" in note("dated_by=receipt"), "the first sentence is the same, and a check is not"
-    assert "central" not in note("consensus.model=hub")
+    assert findings() == ["decides"]
+    assert findings("dated_by=receipt") == ["same"]
+    assert findings("consensus.model=hub", "consensus.first_leader=JP") == []
 
 
 def test_a_story_that_no_hub_can_play_says_so():
-    result = played("customs-asks", "steps.at-once.query.latest=yes")
-    assert pattern("answer.central-impossible").search(answer_to(result).remarks[-1].en.lower())
+    _, problems = examine("customs-asks", overrides=("steps.at-once.query.latest=yes",))
+    assert any("central=" in one.message for one in problems)
 
 
 def test_the_central_office_must_take_part_and_survives_the_resolved_file():
-    assert examine("asia-cut-off", overrides=("answers.central=US",))[0] is None
-    again, _ = parse(resolved(load("asia-cut-off")), "again.ipchain.yaml")
-    assert [one.central for one in again.expect if one.central] == ["JP"]
+    text = resolved(load("asia-cut-off"))
+    assert parse(text.replace("central=JP", "central=US"), "other.ipchain.yaml")[0] is None
+    assert "central=JP" in parse(text, "again.ipchain.yaml")[0].ask[0].but_for
 
 
 def test_a_planted_wrong_day_of_a_retroactive_end_is_found(monkeypatch):

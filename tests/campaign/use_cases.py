@@ -3,13 +3,13 @@
     python tests/campaign/use_cases.py
     python tests/campaign/use_cases.py --lang zh --only 5 27
 
-`first` tells how many clauses of the first line `first_line_model` judged, of how many. `changed` tells how many of the
-lines with one changed fact it found false, of how many; the others are listed, for a change can leave a line true.
-`legal` counts the clauses that `legal_model` judged in all lines, and in what would be printed if another topic came
-first; it judges none after a split, and of several ledgers only the claims between them.
-The run with a central database is checked by `legal_model` and `answer_oracle`.
+`first` tells how many answers, and clauses of a failure, the models judged, of how many. `changed` tells how many
+first lines with one changed fact they found false, of how many; the others are listed, for a change can leave a line
+true. `legal` counts the clauses that `legal_model` judged in grounds, remarks and steps' lines; it judges none after a
+split, and of several ledgers only the claims between them. The run with a central database is checked likewise.
 Of a comparison, the slowest cell is timed, and the first cell with a broken register is told.
-The exit code is 1 if a use case is missing, a clause is false or not judged, an expectation fails, or a run takes 5 s.
+The exit code is 1 if a use case is missing, something is false, a clause of a failure is not judged, an
+expectation fails, or a run takes 5 s.
 """
 
 import argparse
@@ -25,21 +25,22 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
 
 from answer_oracle import falsehoods
 from changed_facts import changed
-from first_line_model import judge
-from ipchain.experiment.central import central_office, central_run
-from ipchain.report.answer.ledgers import answer_of_ledgers, draft_of_ledgers
-from legal_model import contradicted
-from legal_properties import clauses_of
+from first_line_model import Judged, holds, judge
+from legal_model import Model, contradicted
+from legal_properties import clauses_of, wrong_in
+from msgspec.structs import replace
 from raw_run import Run
 
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.compose import answer_of, draft_of, with_days
+from ipchain.report.answer.compose import answer_of, draft_of
+from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.files import shipped
 from ipchain.scenario.loader import cells_of, load
 
 NUMBERS = set(range(1, 29))
 MOST_SECONDS = 5
+ANSWER = "an answer"
 _ROW = re.compile(r"^(\d+) \| \[[^]]+\]\(([\w/-]+)\.ipchain\.yaml\) \| ([^|]+) \| ([a-z ]+)$", re.MULTILINE)
 
 
@@ -57,30 +58,60 @@ def rows():
 
 
 def answer_to(result):
-    return (answer_of_ledgers if result.parts else answer_of)(RunFacts(result))
+    return answer_of(RunFacts(result))
 
 
-def first_line(result):
-    """Its sentences, with their keys and facts."""
-    facts = RunFacts(result)
-    told = with_days(facts, draft_of_ledgers(facts) if facts.parts else draft_of(facts)).statement
-    return tuple(filter(None, (told.first, told.more)))
+def failure_of(result):
+    """The sentences that come before the question, with their keys and facts."""
+    told = draft_of(RunFacts(result)).failure
+    return tuple(filter(None, (told.first, told.more))) if told else ()
+
+
+def central_of(result):
+    """The change under `but_for` that plays a central database, if there is one."""
+    changes = (change for question in questions_of(result.scenario) for change in question.but_for)
+    return next((change for change in changes if change.startswith("central=")), None)
+
+
+def under_hub(name, change):
+    overrides = ("consensus.model=hub", f"consensus.first_leader={change.partition('=')[2]}")
+    return run(load(name, overrides=overrides), measured=False, keep_messages=False)
 
 
 def judged(result, answer=None):
     """What is false in the answer, and how many legal clauses the model judged."""
-    facts, seen = RunFacts(result), Counter()
+    facts, model, seen = RunFacts(result), Model(result), Counter()
     answers = [(part, answer_to(part)) for part in result.parts.values()] or [(result, answer or answer_to(result))]
     wrong = [one for pair in answers for one in falsehoods(*pair)]
+    for question, reply in zip(questions_of(result.scenario), draft_of(facts).replies, strict=True):
+        wrong += wrong_in(model, question, reply, seen)
     if facts.split is None:
-        wrong += contradicted(result, clauses_of(facts), seen)
-    return wrong, sum(count for key, count in seen.items() if not key.startswith("("))
+        wrong += contradicted(model, clauses_of(facts), seen)
+    return wrong, sum(count for key, count in seen.items() if isinstance(key, str) and not key.startswith("("))
 
 
 def judged_first(result):
-    """What the model makes of the first line, and each line with one changed fact, with whether that was noticed."""
-    reading, line = Run(result), first_line(result)
-    return judge(reading, line), {other: bool(judge(reading, other).false) for other in changed(reading, line)}
+    """What the models make of the first lines and their grounds, and whether they notice each changed fact.
+
+    An answer counts as one clause. One that cannot be judged is not changed.
+    """
+    reading, line = Run(result), failure_of(result)
+    count, unjudged, false = judge(reading, line)
+    noticed = {". ".join(other): bool(judge(reading, other).false) for other in changed(reading, line)}
+    for question, reply in zip(questions_of(result.scenario), draft_of(RunFacts(result)).replies, strict=True):
+        seen = Counter()
+
+        def is_true(answer, question=question, reply=reply, seen=seen):
+            wrong = wrong_in(reading.model, question, replace(reply, answer=answer, because=()), seen)
+            return not wrong and not judge(reading, (reply.question, answer)).false
+
+        false += [reply.answer] * (not is_true(reply.answer)) + judge(reading, reply.because).false
+        if seen["judged", question.kind]:
+            noticed |= {other: not holds(is_true, other) for other in changed(reading, reply.answer)}
+        else:
+            unjudged.append(ANSWER)
+        count += 1
+    return Judged(count, unjudged, false), noticed
 
 
 def played(scenario):
@@ -103,15 +134,16 @@ def main():
         result, answer, _ = next((one for one in runs if one[1].register != "whole"), runs[0])
         seconds, (wrong, legal) = max(one[2] for one in runs), judged(result, answer)
         first, noticed = judged_first(result)
-        wrong += [*first.false, *(f"{key} is not judged" for key in first.unjudged)]
+        wrong += [*first.false, *(f"{key} is not judged" for key in first.unjudged if key != ANSWER)]
         central = "not played"
-        if (office := central_office(result)) is not None:
-            wrong += judged(central_run(result, office))[0]
-            central = answer.remarks[-1].in_language(asked.lang)
+        if change := central_of(result):
+            wrong += judged(under_hub(row.name, change))[0]
+            causes = (cause for one in answer.questions for cause in one.but_for if cause.change == change)
+            central = next(causes).said.in_language(asked.lang)
         wrong += ["an expectation fails"] * (not all(one[0].ok for one in runs))
         wrong += [f"takes {seconds:.1f} s"] * (seconds >= MOST_SECONDS)
         misses += [f"{row.name}: {one}" for one in wrong]
-        passed += [f"{row.name}: {'. '.join(line)}" for line, is_noticed in noticed.items() if not is_noticed]
+        passed += [f"{row.name}: {line}" for line, is_noticed in noticed.items() if not is_noticed]
         count, found = first.clauses - len(first.unjudged), sum(noticed.values())
         totals.update(rows=1, judged=count, clauses=first.clauses, found=found, changed=len(noticed), legal=legal)
         figures = (f"{seconds:.1f}", f"{count} of {first.clauses}", f"{found} of {len(noticed)}", legal)

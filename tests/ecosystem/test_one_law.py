@@ -44,14 +44,15 @@ def lines(result):
 
 def said(result):
     answer = result.answer
-    return " ".join(one.en for one in (*answer.sentences, *answer.remarks))
+    grounds = (ground for one in answer.questions for ground in one.because)
+    return " ".join(one.en for one in (*answer.sentences, *grounds, *answer.remarks))
 
 
 def test_a_patent_that_has_ceased_does_not_come_to_life_by_moving():
     result = found("ceased-patent-lives-on")
 
     assert (outcomes(result)["m"], outcomes(result)["s"][0]) == (("refused", "life-cycle"), "refused")
-    assert "is ceased" in result.answer.sentences[0].en
+    assert "the right has ended" in result.answer.text()
 
 
 def test_the_answer_says_that_dealings_stop_only_on_the_sender():
@@ -70,13 +71,14 @@ def test_the_office_that_got_the_title_can_license_it():
     assert outcomes(found("no-licence-where-title-arrived"))["l"] == ("final", "")
 
 
-def test_a_sale_against_an_order_is_refused_or_else_told_first():
+def test_a_sale_against_an_order_is_refused_or_else_contested():
     at_once, later = found("sale-against-court-order"), found("sale-against-court-order", pauses=True)
 
     assert outcomes(later)["s"] == ("refused", "frozen")
     assert (later.metrics["crossed"].total, at_once.metrics["crossed"].total) == (0, 1)
-    assert at_once.answer.sentences[0].en.startswith("EUIPO entered the sale")
-    assert "news of the order of Patent Court" in at_once.answer.sentences[0].en
+    assert "in law contested" in at_once.answer.text()
+    assert "EUIPO entered the sale" in said(at_once)
+    assert "news of the order of Patent Court" in said(at_once)
     assert wording("answer.line-crossed", news='the step "f"', outcome="refused: frozen") in lines(at_once)["s"]
     assert "contested" in lines(at_once)["s"]
 
@@ -98,15 +100,14 @@ def test_two_exclusive_licences_collide_by_whatever_route_they_come():
     result = found("two-exclusive-licences-by-two-routes")
 
     assert lines(result)["r2"].startswith("entered; conflicts with l1 and r1")
-    assert "conflicting licences" in result.answer.sentences[0].en
+    assert "conflicts with l1 and r1" in said(result)
 
 
-def test_a_licence_from_the_former_owner_is_told_first():
+def test_a_licence_from_the_former_owner_is_told():
     result, later = found("two-owners-two-ledgers"), found("two-owners-two-ledgers", pauses=True)
-    first, second = (one.en for one in result.answer.sentences)
 
-    assert first.startswith("Rospatent entered the exclusive licence")
-    assert second.startswith("Rospatent refused the licence")
+    assert "Rospatent entered the exclusive licence" in said(result)
+    assert "Rospatent refused the licence" in said(result)
     assert {one.owners for part in result.parts.values() for _, one in part.trace.only(RegisterShown)} == {
         (("volga", 1, 1),)
     }
@@ -115,13 +116,12 @@ def test_a_licence_from_the_former_owner_is_told_first():
 
 def test_an_older_edition_publishes_nothing_and_gets_the_same_report():
     result = found("two-owners-two-ledgers", overrides=("law=2026-12",))
-    first, second = (one.en for one in result.answer.sentences)
 
     assert not seen(result, ItemsKept)
     why = wording("answer.unheard-edition", edition="2026-12")
-    assert f'Volga Trading on "europe" and Aurora Foods on "east"; {why}' in first
-    assert "Rospatent entered the exclusive licence" in second
-    assert "Rospatent refused the licence" in second
+    assert f'Volga Trading on "europe" and Aurora Foods on "east"; {why}' in said(result)
+    assert "Rospatent entered the exclusive licence" in said(result)
+    assert "Rospatent refused the licence" in said(result)
     assert result.metrics["crossed"].total == 2
 
 
@@ -134,7 +134,7 @@ class TestSharingLess:
 
         assert result.verdict == "holds"
         why = wording("answer.unheard-unshared", link="bridge", what="titles")
-        assert f'Ben on "west" and Ann on "east"; {why}' in result.answer.sentences[0].en
+        assert f'Ben on "west" and Ann on "east"; {why}' in said(result)
         assert result.metrics["crossed"].total == 1
 
     def test_an_unshared_part_counts_as_live(self):

@@ -9,7 +9,7 @@ from wording import pattern
 
 from ipchain.checkers.verdict import Finding
 from ipchain.scenario.completing.guarantees import byzantine_offices
-from ipchain.trace import EffectShown, RegisterShown, StepDecided, VoteCast
+from ipchain.trace import EffectShown, RegisterShown, StepDecided, StoreOpened, VoteCast
 
 LATIN_SENTENCE = re.compile(r"[a-z]+ [a-z]+ [a-z]+")
 
@@ -37,13 +37,26 @@ def _events(result, kind):
     return [(at, event) for at, event in result.trace.compact if type(event) is kind]
 
 
+def _grounds(answer):
+    return [ground for one in answer.questions for ground in one.because]
+
+
+def _said(answer):
+    return " ".join(one.en for one in (*answer.sentences, *_grounds(answer), *answer.remarks))
+
+
 def _form(_result, answer):
-    if not 1 <= len(answer.sentences) <= 2:
+    """A failure has two sentences at most, and a caveat one. No answer stands without its question."""
+    pairs = tuple(text for one in answer.questions for text in (one.question, one.answer))
+    if not pairs or not any(answer.sentences[start : start + len(pairs)] == pairs for start in range(3)):
+        yield "the questions and their answers do not come first"
+    if len(answer.sentences) > len(pairs) + 3:
         yield f"{len(answer.sentences)} sentences"
-    for text in (*answer.sentences, answer.law, *answer.remarks, answer.expected, *(s.became for s in answer.steps)):
-        if re.search(r"[{}]|None|\.\.| ,|,[;:.,]|[;:] ?\.|  ", text.en) or not text.en:
+    lines = (line.became for line in answer.steps)
+    for text in (*answer.sentences, answer.law, *_grounds(answer), *answer.remarks, answer.expected, *lines):
+        if re.search(r"[{}]|None(?! of)|\.\.| ,|,[;:.,]|[;:] ?\.|  ", text.en) or not text.en:
             yield f"malformed: {text.en}"
-        if text.zh == text.en or LATIN_SENTENCE.search(text.zh):
+        if text.zh == text.en or LATIN_SENTENCE.search(re.sub("《.*?》", "", text.zh)):
             yield f"not Chinese: {text.zh}"
         if set(re.findall(r"\d+", text.zh)) - {"100"} < set(re.findall(r"\d+", text.en)) - {"100", "0", "1"}:
             yield f"the languages have different figures: {text.en} / {text.zh}"
@@ -56,10 +69,10 @@ def _register(result, answer):
         return any(a != b for a, b in zip(copies[one][0], copies[other][0], strict=False))
 
     is_split = any(differ(one, other) for one in copies for other in copies)
-    if is_split != (answer.register == "split") and not pattern("answer.split-one-left").search(answer.text().lower()):
+    if is_split != (answer.register == "split") and not pattern("answer.split-one-left").search(_said(answer).lower()):
         yield f"the ledgers {'differ' if is_split else 'agree'}, and the answer says {answer.register}"
     for office, count, other in re.findall(
-        r"he ledger of (.+?) lacks (\d+) entr\w+ that the ledger of (.+?) has", answer.text()
+        r"he ledger of (.+?) lacks (\d+) entr\w+ that the ledger of (.+?) has", _said(answer)
     ):
         if not differ(office, other):
             yield f"{office} and {other} hold the same ledger"
@@ -73,41 +86,45 @@ def _register(result, answer):
 def _counts(result, answer):
     copies = ledgers(result)
     most = max((len(entries) for _, entries in copies.values()), default=0)
-    if (found := re.search(r"and (\d+) of (\d+) offices holds? all (\d+)", answer.text())) and (
+    if (found := re.search(r"and (\d+) of (\d+) offices holds? all (\d+)", _said(answer))) and (
         int(found[3]) > most or int(found[1]) != sum(len(entries) == most for _, entries in copies.values())
     ):
         yield f"'{found[0]}', but the offices hold {[len(entries) for _, entries in copies.values()]}"
-    if (found := re.search(r"which took (\d+) entr", answer.text())) and int(found[1]) > most:
+    if (found := re.search(r"All (\d+) (?:honest )?offices", _said(answer))) and int(found[1]) != len(copies):
+        yield f"'{found[0]}', but there are {len(copies)}"
+    if (found := re.search(r"which took (\d+) entr", _said(answer))) and int(found[1]) > most:
         yield f"'{found[0]}', but the longest ledger has {most}"
-    if "ever became final" in answer.text() and most:
+    if "ever became final" in _said(answer) and most:
         yield f"the longest ledger has {most} entries"
 
 
 def _owner(result, answer):
-    found = re.search(r"(?:[Aa]ll (\d+)|(\d+) of \d+) offices shows? ([^(]+?) as the owner of", answer.text())
-    if found and (right := re.search(r"RegisterShown ([^;]+)", answer.source)):
-        ids = {one.id for one in result.scenario.parties if found[3] in (one.id, one.name.removesuffix(" (invented)"))}
-        shown = [event for _, event in _events(result, RegisterShown) if event.right == right[1]]
-        liars = byzantine_offices(result.scenario)
-        count = sum(
-            one.office not in liars and [*one.owners] in ([(i, 1, 1)] for i in ids or [found[3]]) for one in shown
-        )
-        if count != int(found[1] or found[2]):
-            yield f"'{found[0]}', but {count} do"
+    """The owners on the record are those of an honest office's copy, and the sentence names them."""
+    names = {one.id: one.name.removesuffix(" (invented)") for one in result.scenario.parties}
+    liars, shown = byzantine_offices(result.scenario), [event for _, event in _events(result, RegisterShown)]
+    for asked in (one for one in answer.questions if one.kind == "owner" and "as_of" not in one.slots):
+        for right, title in asked.value.items() if isinstance(asked.value, dict) else ():
+            copies = [one.owners for one in shown if one.right == right and one.office not in liars]
+            if copies and title["record"].keys() not in [{party for party, *_ in owners} for owners in copies]:
+                yield f"no office shows {title['record']} for {right}"
+            if not all(names.get(party, party) in asked.answer.en.split("; in law")[0] for party in title["record"]):
+                yield from () if len(asked.value) > 1 else [f"'{asked.answer.en}' does not name {title['record']}"]
 
 
 def _effect(result, answer):
-    if answer.topic != "effect":
-        return
+    """Where an act binds is where the offices say so, each marked if it says so by an unverified fact."""
     names = {one.code: one.name for one in result.scenario.offices}
-    rows = [event for _, event in _events(result, EffectShown) if event.act == answer.step]
-    has = [row for row in rows if row.has_effect == "yes"]
-    if has and f"{len(has)} of {len(rows)} office" not in answer.text() and not len(has) == len(rows) == 1:
-        yield f"the act has effect at {len(has)} of {len(rows)} offices"
-    for row in has if len(has) < 8 else ():
-        is_marked = bool(re.search(re.escape(names[row.office]) + r" \([^)]*unverified", answer.text()))
-        if is_marked != any(ground[4] == "unverified" for ground in row.grounds):
-            yield f"the mark of {row.office} is wrong"
+    for asked in (one for one in answer.questions if one.kind == "legal_effect" and one.slots.keys() == {"of"}):
+        rows = [event for _, event in _events(result, EffectShown) if event.act == asked.slots["of"]]
+        has = [row for row in rows if row.has_effect == "yes"]
+        said = asked.answer.en.split(";")[0] if asked.answer.en.startswith("At ") else ""
+        for row in rows if len(has) <= 8 else ():
+            name = rf"\b{re.escape(names[row.office])}"
+            if {bool(re.search(name, said)), asked.value[row.office] == "in-effect"} != {row in has}:
+                yield f"{row.office} says {row.has_effect} of the effect"
+            is_marked = bool(re.search(name + r" \([^)]*unverified", said))
+            if row in has and is_marked != any(ground[4] == "unverified" for ground in row.grounds):
+                yield f"the mark of {row.office} is wrong"
 
 
 def _steps(result, answer):
@@ -135,22 +152,28 @@ def _expected(result, answer):
 
 
 def _votes(result, answer):
-    if "never voted again" in answer.text() and (office := re.match(r"StoreOpened of (\w+)", answer.source)):
-        late = [at for at, vote in _events(result, VoteCast) if vote.office == office[1] and at > answer.at_us]
-        if late:
-            yield f"{office[1]} voted at {late[0]}"
+    for office in result.scenario.offices:
+        if re.search(rf"{re.escape(office.name)}[^.]*never voted again", _said(answer)):
+            opened = max(at for at, one in _events(result, StoreOpened) if one.office == office.code)
+            if late := [at for at, vote in _events(result, VoteCast) if vote.office == office.code and at > opened]:
+                yield f"{office.code} voted at {late[0]}"
 
 
 def _motion(_result, answer):
     """The votes that the answer gives must lead to the result that it gives."""
-    first = answer.sentences[0].en
+    for asked in answer.questions:
+        if asked.kind == "decision" and asked.because:
+            yield from _of_votes(asked.value, " ".join(one.en for one in asked.because))
+
+
+def _of_votes(value, said):
     chambers = [
-        (int(yes), int(needed)) for yes, needed in re.findall(r"had (\d+) of \d+ votes[a-z ]*, and (\d+)", first)
+        (int(yes), int(needed)) for yes, needed in re.findall(r"had (\d+) of \d+ votes[a-z ]*, and (\d+)", said)
     ]
-    if by_head := re.search(r"(\d+) of \d+ offices voted to .*: (\d+) (?:was|were) needed", first):
+    if by_head := re.search(r"(\d+) of \d+ offices voted to .*: (\d+) (?:was|were) needed", said):
         chambers = [(int(by_head[1]), int(by_head[2]))]
     is_enough = bool(chambers) and all(yes >= needed for yes, needed in chambers)
-    if "that was enough" in first and not is_enough:
+    if value == "adopted" and chambers and not is_enough:
         yield f"adopted with {chambers}"
-    if re.search("the motion (failed|lapsed)", first) and is_enough and "veto" not in answer.text():
+    if value in {"rejected", "lapsed"} and is_enough and "veto" not in said:
         yield f"not adopted with {chambers}"

@@ -28,6 +28,10 @@ def changed(run, fact, is_time=False):
         yield from [one for one in dict.fromkeys(others) if one != fact and (one in _STATES) == (fact in _STATES)]
     elif fact.key == "date":
         yield from (day(day_of(fact) + timedelta(days=days)) for days in (1, -1))
+    elif (
+        fact.key == "plain" and isinstance(fact.facts["text"], LocalizedText) and not tag_of(fact) and fact[0].isdigit()
+    ):
+        yield plain(f"1{fact}")
     elif fact.key == "plain" and tag_of(fact) != "step":
         yield from (one for one in _names(run, tag_of(fact)) if one.facts.get(tag_of(fact), one) != _code(fact))
     else:

@@ -1,4 +1,5 @@
-"""Draws stories about one or two rights, with thefts, crashes and partitions, under an old or the newest law.
+"""Draws stories about one or two rights, with thefts, crashes and partitions, under three editions of the law, and
+questions on them.
 
 The dice assume that every act succeeds, so some are refused.
 """
@@ -39,6 +40,10 @@ class Story:
         if self.law == "2027-01":
             self._play_duties(random.Random(f"duties {seed}"))
             self._play_deposits(random.Random(f"deposits {seed}"))
+        if seed % 4 == 3:
+            self.law = "2027-02"
+            self._play_titles(random.Random(f"titles {seed}"))
+        self._play_motion(random.Random(f"motion {seed}"))
         if seed % 3 == 0:
             self.steps.append(("jump", "60 years"))
 
@@ -78,6 +83,28 @@ class Story:
             ("jump", "2 years"),
         ]
         self.steps += dice.sample(later, dice.randint(0, 3))
+
+    def _play_titles(self, dice):
+        """With dice of their own: a mark is sold for one office, or somebody claims the title."""
+        right = self.rights["first"]
+        act, owner = {"right": "first", "at_office": right["reach"][0]}, right["owners"][-1]
+        if "IB" in right["reach"] and right["reach"][-1] != "IB" and dice.random() < 0.6:
+            sale = {"at_office": "IB", "from": owner, "to": "stranger", "territory": right["reach"][-1:]}
+            self.steps.append(("assign", act | sale))
+        elif dice.random() < 0.6:
+            claim = {"challenge": f"s{len(self.steps)}", "at_office": act["at_office"], "upheld": dice.random() < 0.8}
+            self.steps += [("challenge", act | {"by": right["owners"][0], "ground": "title"}), ("decide", claim)]
+
+    def _play_motion(self, dice):
+        """With dice of their own: the offices have equal or unequal votes, and some vote on a suspension."""
+        weights = {"model": "weighted", "weights": {office: dice.choice((1, 2, 5, 20)) for office in OFFICES}}
+        self.governance = dice.choice(({}, weights)) | {"quota": dice.choice(("51 %", "2/3", "3/4", "100 %"))}
+        self.governance["open_for"] = dice.choice(("6 s", "6 s", "1 min"))
+        if dice.random() < 0.3:
+            voters = dice.sample(OFFICES, dice.randint(3, 7))
+            ballots = {office: dice.choice(("yes",) * 6 + ("no", "abstain")) for office in voters}
+            motion = {"at_office": "EM", "decision": "suspend-office", "office": "JP"}
+            self.steps += [("propose", motion), ("vote", {"proposal": f"s{len(self.steps)}", "ballots": ballots})]
 
     def _file(self, name):
         dice = self.dice
@@ -200,12 +227,32 @@ def story_of(seed, *, with_faults=True):
         "offices": OFFICES,
         "parties": {one: {"name": one, "home": "EM"} for one in parties},
         "consensus": {"model": "raft", "block_interval": "200 ms"},
-        "steps": steps,
+        "governance": story.governance,
         "duration": f"{end_s} s",
         "faults": list(_faults(dice, steps, end_s)) if with_faults else [],
-        "expect": [{"id": f"check-{number}", **check} for number, check in enumerate(checks)],
+        "steps": _with_deal_and_secret(random.Random(f"deal {seed}"), steps),
+        "expect": [{"id": f"check-{number}", **check} for number, check in enumerate(checks)] + _divisions(steps),
         **({"answers": f"check-{dice.randrange(len(checks))}"} if dice.random() < 0.4 else {}),
     }
+
+
+def _divisions(steps):
+    """Checks that name the divisions which these steps can make, so that the offices show them at the end."""
+    sales = [step["assign"]["right"] for step in steps if step.get("assign", {}).keys() & {"part_of", "territory"}]
+    names = (f"{right}/{2 + sales[:number].count(right)}" for number, right in enumerate(sales))
+    return [{"at_end": {"right": name, "licensees": []}} for name in names]
+
+
+def _with_deal_and_secret(dice, steps):
+    """Two dealings may be one deal, and a licence may have a confidential text."""
+    sales = [step for step in steps if step.keys() & {"assign", "license"}]
+    for step in dice.sample(sales, 2) if sales[1:] and dice.random() < 0.2 else ():
+        (step.get("assign") or step["license"])["deal"] = "both"
+    for step in sales:
+        if "license" in step and "signed_by" not in step and dice.random() < 0.15:
+            (beside,) = (one["offices"] for one in LEDGERS.values() if step["license"]["at_office"] in one["offices"])
+            step["confidential"] = {"to": dice.sample(beside, 2), "text": "the price"}
+    return steps
 
 
 def _faults(dice, steps, end_s):
@@ -226,12 +273,64 @@ def _faults(dice, steps, end_s):
 
 
 def on_two_ledgers(story):
-    """The same story with the offices on two linked ledgers."""
+    """The same story with the offices on two linked ledgers; without motions, and sales for the other ledger."""
     links = [{"between": ["west", "east"], "relayers": 1}]
-    return {key: value for key, value in story.items() if key not in {"expect", "answers"}} | {
+    steps = [step for step in story["steps"] if not step.keys() & {"propose", "vote"}]
+    steps = [
+        step for step in steps if set(step.get("assign", {}).get("territory", ())) <= {*LEDGERS["west"]["offices"]}
+    ]
+    return {key: value for key, value in story.items() if key not in {"expect", "answers", "governance"}} | {
+        "steps": steps,
+        "expect": [check | {"ledger": name} for check in _divisions(steps) for name in LEDGERS],
         "ledgers": LEDGERS,
         "links": links,
     }
+
+
+def questions_on(scenario, dice):
+    """Questions of every kind that the story has a subject for, as `ask` takes them."""
+    steps, offices = scenario.steps, [one.code for one in scenario.offices if one.code not in scenario.courts]
+
+    def some(items, most=2):
+        items = list(dict.fromkeys(items))
+        return dice.sample(items, min(most, len(items)))
+
+    def places(right):
+        return {}, {"at_office": dice.choice([at for at in _reach(steps, right) if at in offices] * 3 + offices[-2:])}
+
+    for right in some(step.right for step in steps if step.verb == "register"):
+        yield {"settles": {"right": right}}
+        for place in places(right):
+            yield from ({kind: {"right": right, **place}} for kind in ("owner", "status", "ranks_from"))
+    for step in some((step for step in steps if step.verb in {"assign", "license", "pledge", "extend"}), 3):
+        yield from ({"legal_effect": {"of": step.id, **place}} for place in places(step.right))
+    payers = [(step.act.licensee, step.right) for step in steps if step.verb == "license" and step.act.royalty]
+    owners = [(step.act.owner, step.right) for step in steps if step.verb == "register"]
+    buyers = [(step.act.assignee, step.right) for step in steps if step.verb == "assign"]
+    for party, right in (*some(payers), *some(owners + buyers, 1)):
+        if party in {one.id for one in scenario.parties}:
+            yield {"owed": {"by": party, **dice.choice(({}, {"right": right}))}}
+    yield from ({"outcome": step} for step in some((step.id for step in steps if step.verb != "jump"), 4))
+    yield from ({"outcome": {"deal": deal}} for deal in some(step.deal for step in steps if step.deal))
+    yield from ({"confidential": step} for step in some(step.id for step in steps if step.confidential))
+    for motion in some(step.id for step in steps if step.verb == "propose"):
+        yield from ({kind: motion} for kind in ("decision", "power"))
+    yield {"always": dice.choice(("same-ledger", "nothing-lost", "one-owner"))}
+    if steps:
+        yield {"metric": {"name": "time_to_final", "stat": "max", **dice.choice(places(steps[0].right))}}
+
+
+def _reach(steps, right):
+    own = [step for step in steps if step.right == right]
+    return [*(step.office for step in own), *(at for step in own if step.verb == "extend" for at in step.act.to)]
+
+
+def until(story, count, days, *more):
+    """The first steps of a story; then, when all is quiet, a jump by these days, and by more terms."""
+    end_s = int(story["duration"].split()[0])
+    jump = [{"at": f"{end_s} s", "jump": term} for term in (f"{days} days", *more) if term != "0 days"]
+    kept, steps = {key: value for key, value in story.items() if key != "answers"}, story["steps"][:count]
+    return kept | {"steps": steps + jump, "expect": _divisions(steps), "duration": f"{end_s + 1} s"}
 
 
 def played(story):

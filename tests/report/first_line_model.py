@@ -1,8 +1,9 @@
-"""Judges every clause of a first line by its key and facts.
+"""Judges the clauses of a failure and of the grounds of an answer by their keys and facts.
 
 A rule reads the run (`raw_run.py`), and yields the facts with which its clause would be true. A fact is a value, or a
 test of one. `said` has the facts that the line has given so far. A clause without a rule is not judged, nor is
 one that prints a fact on which its rule is silent. Clauses of the section `law` must also pass `legal_model.py`.
+Questions and answers are judged by `answer_model.py` and `answer_reader.py`; here only the reason of a No is.
 """
 
 from collections import Counter
@@ -11,7 +12,7 @@ from fractions import Fraction
 from math import ceil, floor
 from typing import NamedTuple
 
-from legal_model import CHECKS, LIVE, claims, day_of, frame, plus
+from legal_model import BETWEEN_LEDGERS, CHECKS, LIVE, claims, day_of, frame, plus
 from raw_run import months
 
 from ipchain.ledger.transaction import endorsements_of, transaction_of
@@ -22,8 +23,10 @@ from ipchain.sentences.sentence import PLACEHOLDER, Sentence
 
 SECOND = 1_000_000
 TAGS = ("office", "party", "right", "step")
-JOINS = {"clauses", "list", "members", "spaced", "handed-in-while", "crossed-due"}
+JOINS = {"clauses", "list", "members", "spaced", "crossed-due"}
 """They only hold other clauses together."""
+WITH_LAW = {"assign", "license", "disclose", "publish"}
+"""The verbs whose reasons of refusal `raw_run.py` knows."""
 RULES = {}
 
 
@@ -89,7 +92,7 @@ def is_named_rightly(run, name):
         mark = run.steps[run.filings[code].reference].act.words
         return str(name) in {mark, f'"{code}"', f'{mark} ("{code}")'}
     step = run.steps[code]
-    key, truth = act_of(step)
+    key, truth = act_of(run.source_of(step))
     names = (one for one in parts_of(words) if tag_of(one))
     return words.key == key and fits(words, truth) and all(is_named_rightly(run, one) for one in names)
 
@@ -120,14 +123,18 @@ class Judged(NamedTuple):
 def judge(run, line):
     """`line` has the sentences of a first line."""
     clauses = [one for one in parts_of(line) if is_clause(one) and one.key not in JOINS]
-    legal = {id(claim.facts): claim for claim in claims(run.model, line)}
+    known = (one for one in claims(run.model, line) if not run.model.result.parts or one.key in BETWEEN_LEDGERS)
+    legal = {id(claim.facts): claim for claim in known}
     unjudged, said = [], {"keys": []}
     false = [f"the name {one}" for one in parts_of(line) if tag_of(one) and not holds(is_named_rightly, run, one)]
     for clause in clauses:
         if not clause.key.startswith("while-"):
             said |= {name: value(fact) for name, fact in clause.facts.items()}
         said["keys"].append(clause.key)
-        claim, read = legal.get(id(clause.facts)), RULES.get(clause.key)
+        claim, read = (
+            legal.get(id(clause.facts)),
+            RULES.get(f"ask.{clause.key}" if clause.section == "ask" else clause.key),
+        )
         is_legal = claim is not None and CHECKS[clause.key] is not frame
         truths = read and holds(fitting, clause, read, run, said)
         if (read and not truths) or (is_legal and not holds(CHECKS[clause.key], claim)):
@@ -202,8 +209,10 @@ def asked_while(run, _said):
 
 @rule("with-circumstance")
 def answered_while(run, said):
-    step = run.steps[said["clause"].facts["step"]]
-    yield {"circumstance": under_fault(run, step.act.at_office, run.decided[step.id].at)}
+    office = value(said["clause"].facts["office"])
+    for step in run.steps.values():
+        if step.verb in {"query", "verify"} and step.act.at_office == office:
+            yield {"circumstance": under_fault(run, office, run.decided[step.id].at)}
 
 
 @rule("step-waited")
@@ -407,11 +416,14 @@ def refused(run, _said):
     for step in run.steps.values():
         if codes := run.refused_for(step):
             yield {"act": step.id, "offices": {step.act.at_office}, "reason": because(codes)}
+        elif step.verb not in WITH_LAW and step.id in run.decided and run.decided[step.id].outcome == "refused":
+            yield {"act": step.id, "offices": {step.act.at_office}}
 
 
-@rule("more-refused")
-def more_refused(run, _said):
-    yield {"count": sum(bool(run.refused_for(step)) for step in run.steps.values()) - 1}
+@rule("ask.no-because")
+def why_not(run, said):
+    step = run.steps.get(said.get("act"))
+    yield {"why": because(run.refused_for(step))} if step and step.verb in WITH_LAW else {}
 
 
 @rule("deal")
@@ -421,37 +433,9 @@ def deal(run, said):
     yield {"deal": said["deal"], "count": len(done), "total": len(parts), "offices": set(done)}
 
 
-def conflicts(is_so):
-    def read(run, _said):
-        offices = [step.act.at_office for step in run.steps.values() if run.rivals(step) and is_so(run, step)]
-        yield {"offices": set(offices), "count": len(offices)}
-
-    return read
-
-
-RULES["conflict-refused"] = conflicts(lambda run, step: "exclusive-conflict" in run.refused_for(step))
-RULES["conflict-noted"] = conflicts(lambda run, step: run.is_entered(step))
-
-
 def history(run, right):
     steps = (run.steps[one.reference] for one in run.taken if one.right == right and one.reference in run.steps)
     return [(step, run.model.day) for step in steps]
-
-
-@rule("owner-everywhere")
-def owner(run, said):
-    right = said["right"]
-    owners = run.record(history(run, right)).owners
-    showing = [one for one in run.of("RegisterShown", right=right) if {party for party, *_ in one.owners} == owners]
-    if len(showing) == len(run.files):
-        yield from ({"right": right, "owners": one, "number": len(owners), "count": len(showing)} for one in owners)
-
-
-@rule("classes-sold")
-def classes_sold(run, said):
-    for step, _ in history(run, said["right"]):
-        if step.verb == "assign" and run.is_entered(step):
-            yield {"classes": set(step.act.part_of), "count": len(step.act.part_of), "to": step.act.assignee}
 
 
 @rule("effect")
@@ -463,21 +447,6 @@ def effect(run, said):
 
 
 # ---- deadlines ----------------------------------------------------------------------------------
-
-
-@rule("lapsed-by-delay", "lapsed-by-delay-single")
-def lapsed(run, _said):
-    """The last day of grace lies between the day on which a renewal was handed in and the day of its entry."""
-    asked, found = run.of("Requested", verb="renew"), []
-    for one in asked:
-        filing, entry = run.filings[one.right], run.entry_of[one.request]
-        law = {kind.value: rules for kind, rules in run.files[one.office].protection.items()}[filing.kind]
-        last = run.last_day(one.office, plus(plus(run.day_of(filing), law.term.value), law.grace.value))
-        if run.day(one.due) <= last < run.day_of(entry) and entry.outcome == "refused":
-            found.append(one.right)
-    yield from (
-        {"right": right, "count": len(found), "total": len({one.right for one in asked})} for right in found[:1]
-    )
 
 
 @rule("received-earlier")
@@ -512,36 +481,10 @@ def priority_claims(run):
             yield step, *((last - day).days for day in days)
 
 
-@rule("priority-lost")
-def priority_lost(run, _said):
-    for step, handed, entered in priority_claims(run):
-        if entered < 0 <= handed:
-            is_so = under_fault(run, step.act.at_office, run.asked[step.id].due)
-            yield {
-                "right": step.right,
-                "office": step.act.at_office,
-                "days": -entered,
-                "handed": lambda fact, is_so=is_so: (
-                    "circumstance" not in fact.facts or is_so(value(fact.facts["circumstance"]))
-                ),
-            }
-
-
-@rule("priority-left")
-def priority_left(run, said):
-    yield from ({"days": handed} for step, handed, _ in priority_claims(run) if step.right == said["right"])
-
-
 @rule("priority-all")
 def priority_all(run, _said):
     on_time = [entered for _, handed, entered in priority_claims(run) if handed >= 0]
     yield {"count": sum(left >= 0 for left in on_time), "total": len(on_time)}
-
-
-@rule("safe")
-def safe(run, _said):
-    """Its clauses give the days."""
-    yield from ({"right": one.right} for one in run.of("LifeShown") if one.settled_on)
 
 
 @rule("safe-at-once", "safe-after")
@@ -669,15 +612,6 @@ def link_refused(run, _said):
         if step.verb == "recognise" and (codes := run.refused_for(step)):
             source = run.source_of(step)
             yield {"office": step.act.at_office, "act": source.id, "ledger": source.ledger, "reason": because(codes)}
-
-
-@rule("link-count")
-def packets(run, _said):
-    """Packets that only bring a record up to date are not counted."""
-    sent = {one.packet: one.at for one in run.of("PacketSent") if one.kind != "items"}
-    settled = [one for one in run.of("PacketSettled") if one.packet in sent]
-    count = sum(one.packet in sent and not one.reason for one in run.of("PacketTaken"))
-    yield {"count": count, "total": len(sent), "slowest": within(max(one.at - sent[one.packet] for one in settled))}
 
 
 def crossings(run):

@@ -36,12 +36,17 @@ def parties(step):
 
 
 class Model:
-    """One ledger whose offices do not lie. `is_blind`: no running office has all entries."""
+    """One ledger whose offices do not lie. `is_blind`: no running office has all entries.
 
-    def __init__(self, result):
+    `ledgers` has a model of each ledger of the run. `future` gives that of the same story, played on for 60 years.
+    """
+
+    def __init__(self, result, future=None, whole=None):
+        self.future, self.offices = future, [office.code for office in result.scenario.offices]
+        self.whole, self.ledgers = whole or self, [Model(part, whole=self) for part in result.parts.values()] or [self]
         self.result, self.day = result, result.scenario.calendar
         self.steps = {step.id: step for step in result.scenario.whole.steps}
-        self.files = {office.code: office.legal for office in result.scenario.offices}
+        self.files = {office.code: office.legal for office in result.scenario.whole.offices}
         self.entries, self.days, self.events, self.asked, self.decided = {}, {}, {}, {}, {}
         self.entered_on, heights = {}, Counter()
         for _, event in result.trace.compact:
@@ -63,7 +68,10 @@ class Model:
                 self.decided.setdefault(event.step, (event, self.day, Counter(heights)))
         last = max((entry.height for entry in self.entries.values()), default=0)
         current = {one.office for one in self.of("LedgerShown") if one.up and one.height >= last}
-        self.is_blind = not current
+        self.is_blind, self.is_current = not current, current.__contains__
+        liars = {office for one in self.of("FaultBegan") if one.kind == "byzantine" for office in one.targets}
+        blocks = {(one.height, one.block) for one in self.of("BlockCommitted") if one.office not in liars}
+        self.is_split = len(blocks) > len(dict(blocks))
         self.shown, self.items = (
             {one.right: one for one in self.of(kind) if one.office in current}
             for kind in ("RegisterShown", "ItemsShown")
@@ -76,6 +84,12 @@ class Model:
     def of(self, kind):
         return self.events.get(kind, [])
 
+    def at(self, office):
+        return next(one for one in self.ledgers if office in one.offices)
+
+    def divides(self, sale):
+        return bool(sale.act.part_of or sale.act.territory)
+
     def taken(self, verb, right, after=None):
         """The steps with this verb that took effect on a right, in the order of the ledger."""
         order = [name for name, entry in self.entries.items() if entry.outcome in TAKEN or name == after]
@@ -86,7 +100,7 @@ class Model:
         return step in self.entries and self.entries[step].outcome in TAKEN
 
     def is_divided(self, right):
-        return any(step.act.part_of for step in self.taken("assign", right.partition("/")[0]))
+        return any(map(self.divides, self.taken("assign", right.partition("/")[0])))
 
     def state(self, right, office):
         return dict(self.shown[right].statuses).get(office) if right in self.shown else None
@@ -107,6 +121,9 @@ class Model:
         for missed in self.duties(right, office):
             if missed.state == "missed" and self.duty_fact(missed, "counts_from") == "due":
                 last = min(last, (date.fromisoformat(missed.due_on) + timedelta(days=1)).isoformat())
+            elif missed.state == "missed" and self.duty_fact(missed, "counts_from") == "anniversary":
+                due = date.fromisoformat(missed.due_on)
+                last = min(last, str(due.replace(day=date.fromisoformat(life.filed_on).day) + timedelta(days=1)))
         if not life.protected_on:
             return day.isoformat() == last
         rows = [row for row in self.rows(right, "challenges", office) if row[1] != "title" and "upheld" in row[5]]
@@ -209,6 +226,10 @@ class Model:
             return {flaw, "no"} if flaw == "entry-revoked" else {flaw}
         if step.verb == "extend" and not self.files[office].is_known and state in {None, *LIVE}:
             return {"unknown" if self.is_entered(name) else "no"}
+        if step.verb == "extend" and not self.is_entered(name) and state in {None, *LIVE}:
+            return {"no"}
+        if step.verb == "extend" and state is None and self.is_divided(step.right):
+            return {"yes", "no", "right"}
         if step.verb == "extend":
             return {
                 "unknown" if state is None else "yes" if state in PROTECTED else "no" if state in PENDING else "right"
@@ -219,7 +240,8 @@ class Model:
                 return {"no"}
         ends, living = set(self.time_limits(step)), self._while_it_lives(step, office)
         if self.is_divided(step.right):
-            return {"right", "goods"} | (ends if ends and self.is_entered(name) else ends | living)
+            living = set() if ends and self.is_entered(name) else living
+            return ends | self._after_division(step, office, living)
         classes = self.rows(step.right, "classes", office)
         if state is not None and state not in LIVE:
             ends.add("right")
@@ -227,6 +249,16 @@ class Model:
             ends.add("goods")
         is_uncertain = len(self.days[name]) > 1 and ends <= {"term", "parent"}
         return ends | (living if not ends or is_uncertain or (not self.is_entered(name) and "no" in living) else set())
+
+    def _after_division(self, step, office, living):
+        """An act on all goods lives while the right does. No act outlives the right and all its divisions."""
+        root = step.right.partition("/")[0]
+        states = [self.state(name, office) for name in self.shown if name.partition("/")[0] == root]
+        if self.state(step.right, office) in LIVE and not self.goods(step):
+            return living
+        is_whole = len(states) > sum(map(self.divides, self.taken("assign", root)))
+        has_ended = is_whole and any(states) and not LIVE & set(states)
+        return {"right", "goods"} | (living - {"yes"} if has_ended else living)
 
     def _while_it_lives(self, step, office):
         if not self.files[office].is_known:
@@ -400,14 +432,6 @@ def counted(word):
     return check
 
 
-def lacks_entry(claim):
-    model, step = claim.model, claim.step
-    recorded = {one.act.at_office for one in model.taken("record", step.right, step.id) if step.verb == "assign"}
-    return claim.stands("no") and not (
-        model.is_entered(step.id) and {step.act.at_office, *recorded} & set(claim.offices)
-    )
-
-
 def ranked(*results):
     def check(claim):
         rows = (claim.model.rows(claim.step.right, "rival_deals", office) for office in claim.offices)
@@ -444,16 +468,6 @@ def in_state(claim):
     return is_so and has_fallen and claim.everywhere(lambda office: is_the_day(claim.right, office, claim.day))
 
 
-def in_phase(claim):
-    (office,), phase = claim.offices, next(one.key for one in claim.within if one.section == "law")
-    state = claim.model.state(claim.right, office)
-    if phase == "law-ended":
-        return state not in {None, *LIVE} and claim.model.ended_on(claim.right, office, claim.day)
-    if phase == "law-recorded" or not claim.model.files[office].is_known:
-        return phase == "law-recorded" and not claim.model.files[office].is_known and state in LIVE
-    return office != "IB" and state in (PROTECTED if phase == "law-protected" else PENDING)
-
-
 def licensees(claim):
     """By the terms of the licences, and not by what offices list."""
     model, holding, maybe = claim.model, set(), set()
@@ -463,11 +477,6 @@ def licensees(claim):
             is_sure = not (model.time_limits(step) or model.goods(step))
             (holding if is_sure else maybe).add(step.act.licensee)
     return holding <= set(claim.names("parties")) <= holding | maybe
-
-
-def is_untouched(claim):
-    verbs = {"register", "assign", "license"}
-    return not any(step.verb in verbs and claim.model.is_entered(name) for name, step in claim.model.steps.items())
 
 
 def owner_in_law(claim):
@@ -538,14 +547,8 @@ def priority(claim):
     lasts = {
         plus(day, months) + timedelta(days=moved) for day in model.days[first.id] for moved in range(3 + len(closed))
     }
-    margins = {(last - day).days for last in lasts for day in model.days[step.id]}
     return {
-        "priority-kept": lambda: entry.outcome == "final" and not entry.reason and claim.facts["days"] in margins,
-        "priority-late": lambda: entry.reason == "priority-too-late" and -claim.facts["days"] in margins,
-        "priority-lost": lambda: entry.reason == "priority-too-late" and min(margins) < 0 <= max(margins),
         "priority-failed": lambda: entry.outcome == "final" and entry.reason.startswith("priority-"),
-        "priority-filing-stands": lambda: entry.outcome == "final",
-        "priority-filing-refused": lambda: entry.outcome == "refused",
         "line-priority-lost": lambda: entry.reason == claim.facts["code"] and ranks_from(claim),
         "law-priority": lambda: (
             day_of(claim.facts["last"]) in lasts
@@ -563,32 +566,12 @@ def all_claims(claim):
 def settled(claim):
     def at(office):
         life = claim.model.lives.get((claim.right, office))
-        if life is None or claim.key == "status-open":
-            return life is None or not life.settled_on
-        state, since = life.stays[-1]
-        is_over = claim.key == "status-ended"
-        days = (date.fromisoformat(since if is_over else life.settled_on) - date.fromisoformat(life.filed_on)).days
-        return (
-            (state not in LIVE) == is_over and days == claim.facts["days"] and claim.facts.get("state", state) == state
-        )
+        if life is None:
+            return True
+        days = (date.fromisoformat(life.settled_on) - date.fromisoformat(life.filed_on)).days
+        return life.stays[-1][0] in LIVE and days == claim.facts["days"]
 
     return claim.everywhere(at)
-
-
-def safe_nowhere(claim):
-    lives = (life for (right, office), life in claim.model.lives.items() if right == claim.right and office != "IB")
-    return not any(life.settled_on and life.stays[-1][0] in LIVE for life in lives)
-
-
-def period_over(claim):
-    """The step was refused, on a later day, and the last day is one on which the office is open."""
-    model, (office,) = claim.model, claim.offices
-    weekend = model.fact(office, "calendar.weekend")
-    is_open = claim.day not in model.files[office].closed and not (weekend and claim.day.weekday() in weekend.value)
-    life = model.lives.get((claim.right, office))
-    is_opposition = claim.step.verb == "oppose" and life and len(model.taken("extend", claim.right)) < 2
-    is_the_day = not is_opposition or life.opposable_until == (claim.day + timedelta(days=1)).isoformat()
-    return is_open and is_the_day and not model.is_entered(claim.step.id) and claim.day < max(model.days[claim.step.id])
 
 
 def term(claim):
@@ -650,20 +633,12 @@ def falls_due(model, shown, life, due):
     return due in days
 
 
-def royalty(claim):
-    """The model adds up the periods and the payments itself. It takes the last day from the office, and checks it."""
-    model, step = claim.model, claim.model.steps[claim.facts["licence"]]
+def balance(model, step):
+    """The model adds up the periods and the payments of a royalty itself. It takes the last day from the office."""
     act, terms = step.act, step.act.royalty
     shown = next((one for one in model.duties(step.right, act.at_office) if one.reference == step.id), None)
-    if not model.is_entered(step.id) or claim.names("party") != [act.licensee]:
-        return False
-    if claim.key == "royalty-forbidden":
-        path = f"registers.{model.entries[step.id].kind}.royalties.after_end"
-        return bool(terms.after_end) and claim.everywhere(
-            lambda at: at in act.territory and not model.fact(at, path).value
-        )
     if shown is None or len(model.days[step.id]) > 1 or model.is_divided(step.right):
-        return (step.right, act.at_office) not in model.lives or shown is not None or model.is_divided(step.right)
+        return None
     (begins,), stops = model.days[step.id], date.fromisoformat(shown.ended_on) if shown.ended_on else None
     months = 12 * terms.every.years + terms.every.months
     periods = [plus(begins, SimpleNamespace(years=0, months=n * months, days=n * terms.every.days)) for n in range(999)]
@@ -676,11 +651,26 @@ def royalty(claim):
 
     charged = until(stops or max(day for day in periods if day <= model.day))
     payments = [one.act.amount for one in model.taken("pay", step.right) if one.act.by == act.licensee]
-    paid = (
-        sum(one.amount for one in payments)
-        if all(payments) and len(model.taken("license", step.right)) == 1
-        else shown.paid
-    )
+    is_plain = all(payments) and len(model.taken("license", step.right)) == 1
+    paid = sum(one.amount for one in payments) if is_plain else shown.paid
+    return SimpleNamespace(charged=charged, paid=paid, stops=stops, periods=periods, until=until)
+
+
+def royalty(claim):
+    """By the model's own sums. It checks the last day that they rest on."""
+    model, step = claim.model, claim.model.steps[claim.facts["licence"]]
+    act = step.act
+    if not model.is_entered(step.id) or claim.names("party") != [act.licensee]:
+        return False
+    if claim.key == "royalty-forbidden":
+        path = f"registers.{model.entries[step.id].kind}.royalties.after_end"
+        return bool(act.royalty.after_end) and claim.everywhere(
+            lambda at: at in act.territory and not model.fact(at, path).value
+        )
+    if (sums := balance(model, step)) is None:
+        is_shown = any(one.reference == step.id for one in model.duties(step.right, act.at_office))
+        return (step.right, act.at_office) not in model.lives or is_shown or model.is_divided(step.right)
+    charged, paid, stops, periods, until = vars(sums).values()
     is_over = all(model.state(step.right, office) not in LIVE for office in act.territory)
     debts = [one.facts["number"] for one in clauses_in(claim.facts.get("debts")) if one.key == "royalty-to"]
     return {
@@ -735,13 +725,6 @@ def lacks_consent(claim):
     holders |= {party for one in model.history(step.right, entry.height) for party, *_ in one.owners}
     is_open = named.isdisjoint({*step.act.consent, *parties(step)})
     return entry.reason == "consent-missing" and bool(named) and named <= holders and is_open
-
-
-def refused_there(claim):
-    results = [event for event, *_ in claim.model.decided.values() if event.outcome in {"refused", "partly"}]
-    refusing = {getattr(claim.model.steps[one.step].act, "at_office", "") for one in results if not one.by_office}
-    refusing |= {office for one in results for office, word in one.by_office if word != "accepted"}
-    return claim.everywhere(refusing.__contains__)
 
 
 def conflicts(claim):
@@ -806,9 +789,7 @@ def is_retroactive(claim):
 
 
 def is_split(claim):
-    return len({(one.height, one.block) for one in claim.model.of("BlockCommitted")}) > len(
-        {one.height for one in claim.model.of("BlockCommitted")}
-    )
+    return claim.model.is_split
 
 
 def owners_on(model, ledger, right):
@@ -822,11 +803,6 @@ def crossed(claim):
     decided = {one.step: (at, one.outcome) for at, one in whole.trace if type(one).__name__ == "StepDecided"}
     others = (one.id for one in whole.scenario.steps if one.ledger != step.ledger and one.id in decided)
     return any(decided[one][0] <= decided[step.id][0] and decided[one][1] != "refused" for one in others)
-
-
-def blocks_not(claim):
-    licences = [one for one in claim.model.steps.values() if one.verb == "license" and claim.model.is_entered(one.id)]
-    return claim.everywhere(lambda office: any(one.act.at_office == office for one in licences))
 
 
 def deposited(claim):
@@ -887,27 +863,13 @@ def keys(text, check):
 
 
 CHECKS = {
-    **keys(
-        "law-act law-but law-has law-lacks law-lacks-too law-since law-contested line-contested law-opposition", frame
-    ),
-    **keys(
-        "law-protected law-pending law-ended safe counts-from counts-from-unknown with-rank with-rank-unknown",
-        frame,
-    ),
-    **keys("law-recorded priority-left priority-last-day ledgers-disagree", frame),
-    **keys("has-at effect-alone line-effect-yes", says("yes")),
-    **keys("has-since since-at", has_since),
+    **keys("line-contested law-opposition", frame),
+    **keys("counts-from counts-from-unknown with-rank with-rank-unknown", frame),
+    "ledgers-disagree": frame,
+    **keys("effect-alone line-effect-yes", says("yes")),
     **keys("law-unknown line-effect-unknown", says("unknown")),
-    **keys(
-        "line-effect-no lacks-other lacks-note-only lacks-records-none lacks-ignores-wipo lacks-refused", says("no")
-    ),
-    "lacks-not-registered": lambda claim: claim.everywhere(lambda at: claim.model.state(claim.right, at) in PENDING),
-    "lacks-no-entry": lacks_entry,
-    "lacks-undone": says("sale-undone"),
+    "line-effect-no": says("no"),
     "title-lost": lambda claim: any(claim.model.overturned().get(step) == claim.key for step in claim.steps),
-    "lacks-revoked": says("entry-revoked"),
-    "lacks-outranked": ranked("outranked"),
-    "lacks-not-owner": ranked("grantor-not-owner"),
     "claim-ranks-first": ranked("ranks-first"),
     "claim-outranked": ranked("outranked", "grantor-not-owner"),
     "claim-rank-unknown": ranked("rank-unknown"),
@@ -924,10 +886,7 @@ CHECKS = {
     "line-right-ended": ended("right", "goods"),
     **keys("signed-by-thief key-stolen title-contested entry-revoked crossed ledgers-differ", has_flaw),
     **keys("state-is state-since state-fell", in_state),
-    **keys("part-at part-ended-at", in_phase),
-    "no-territory": lambda claim: {office for office, _ in claim.model.shown[claim.right].statuses} == {"IB"},
     **keys("licensees licensees-none", licensees),
-    "law-untouched": is_untouched,
     **keys("in-law in-law-unknown", owner_in_law),
     **keys(
         "challenge-pending challenge-upheld challenge-partly-upheld challenge-dismissed challenge-lapsed", challenged
@@ -941,24 +900,14 @@ CHECKS = {
     **keys("deposit-dated deposit-access deposit-access-before deposit-was-public deposit-published", deposited),
     **keys("deposit-erased deposit-erased-but deposit-unknown asked-unchanged asked-replaced", deposited),
     **keys("not-needs-entry not-excludes-others", denied_by_file),
-    "ranks-from": ranks_from,
-    **keys("priority-kept priority-late priority-lost priority-failed line-priority-lost law-priority", priority),
-    **keys("priority-filing-stands priority-filing-refused", priority),
+    **keys("priority-failed line-priority-lost law-priority", priority),
     "priority-all": all_claims,
     **keys("duty-upcoming duty-due duty-overdue duty-missed duty-upcoming-surcharge duty-due-surcharge", fee),
     **keys("royalty-stopped royalty-stopped-with-right royalty-forbidden royalty-owed royalty-settled", royalty),
     **keys("royalty-overpaid royalty-after-end royalty-next", royalty),
-    "period-over": period_over,
     **keys("term-until term-in-grace term-not-renewed", term),
-    **keys("safe-at-once safe-after status-ended status-open", settled),
-    "safe-nowhere": safe_nowhere,
+    **keys("safe-at-once safe-after", settled),
     **keys("oppose-pre oppose-post oppose-none", opposition),
-    "law-examines": by_file(lambda file: file.earlier_marks, value=True),
-    "law-examines-not": by_file(lambda file: file.earlier_marks, value=False),
-    "law-examines-unknown": by_file(lambda file: file.earlier_marks, value=None),
-    "law-blocks": by_file(lambda file: file.licence.exclusivity_blocks, value=True),
-    "law-blocks-not": blocks_not,
-    "law-refusal": refused_there,
     "consent-lacking": lacks_consent,
     "line-conflicts": conflicts,
     **keys("asked-issued asked-owner asked-state asked-licensees asked-behind asked-other-owner", asked),
@@ -971,19 +920,19 @@ CHECKS = {
 OF_EVENTS = ("priority-", "law-priority", "asked-", "deposit-")
 """These name the days of which they speak, or stand beside them."""
 
-BY_LAW = ("has-", "since-at", "effect", "oppose-", "safe-", "period-", "term-in", "term-not", "duty-", "ranks-from")
-BY_LAW += ("priority-", "law-blocks", "law-refusal", "claim-ranks", "claim-outranked", "lacks-no", "not-", "status-")
+BY_LAW = ("effect", "oppose-", "safe-", "term-in", "term-not", "duty-", "priority-", "claim-ranks", "claim-outranked")
+BY_LAW += ("not-",)
 """These state a rule or its result, so none may name an office whose law is unknown."""
 
 BETWEEN_LEDGERS = ("owner-on", "ledgers-disagree", "crossed")
 
 
-def contradicted(result, clauses, seen):
+def contradicted(model, clauses, seen):
     """The claims that the model contradicts. `clauses` are pairs of a step or None, and a clause with its day.
 
     `seen` counts the claims by key. Of several ledgers, only the claims between them are checked.
     """
-    model = Model(result)
+    result = model.result
     if model.is_blind and not result.parts:
         seen["(stories without a running office that has all entries)"] += 1
         return
@@ -992,7 +941,7 @@ def contradicted(result, clauses, seen):
             if result.parts and claim.key not in BETWEEN_LEDGERS:
                 continue
             seen[claim.key] += 1
-            days = [day_of(one.facts["day"]) for one in claim.within if one.key in {"as-of", "line-as-of"}]
+            days = [day_of(one.facts["day"]) for one in claim.within if one.key in {"as-of", "line-as-of"}][:1]
             is_of_event = any(one.startswith(OF_EVENTS) for one in (claim.key, *(one.key for one in claim.within)))
             if days != [model.day] and not is_of_event:
                 yield f"{claim.key} names the days {days}, and the run ends on {model.day}: {clause}"

@@ -1,65 +1,159 @@
-"""What must be true of the sentences on a drawn story, and the mistakes that were once made, to be planted."""
+"""What must be true of the answers on a drawn story, and mistakes to be planted."""
 
+import random
+from collections import Counter
 from dataclasses import replace
+from datetime import date, timedelta
+from functools import cache
 from types import SimpleNamespace
 from unittest.mock import patch
 
-from drawn_stories import on_two_ledgers, played, story_of
-from ipchain.report.answer.ledgers import answer_of_ledgers, draft_of_ledgers
-from legal_model import claims, contradicted
+from answer_model import ON_RIGHTS, CannotTell, is_right
+from answer_reader import misread
+from drawn_stories import on_two_ledgers, played, questions_on, story_of, until
+from legal_model import Model, claims, contradicted
 from msgspec import structs
 
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.run_law import RunLaw
 from ipchain.metrics.flaws import Flaws
-from ipchain.report.answer import compose, law, queries
-from ipchain.report.answer.compose import answer_of, draft_of, topics, with_days
-from ipchain.report.answer.effects import of_effect
+from ipchain.report.answer import compose, on_rights, on_run, queries, replies
+from ipchain.report.answer.compose import answer_of, draft_of
+from ipchain.report.answer.replies import reply_to
 from ipchain.rights import recorded_dealings
 from ipchain.rights.right import Right
-from ipchain.sentences import clauses
-from ipchain.sentences.clauses import dated, plain
-
-IN_EFFECT = {"has-at", "has-since", "since-at", "effect", "effect-alone", "line-effect-yes"}
+from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.loader import question_of
+from ipchain.scenario.sections.questions import question_data
+from ipchain.sentences import clauses, sentence
+from ipchain.sentences.clauses import ask, dated
 
 
 def clauses_of(run):
-    """What is printed, and what would be if another topic came first."""
-    draft = with_days(run, draft_of_ledgers(run) if run.parts else draft_of(run))
-    told = draft.statement
-    # The second sentence speaks of the day of the first.
-    yield None, told.first
-    yield from ((None, dated(told.more, run.day) if told.more.key != "as-of" else told.more),) if told.more else ()
-    yield from ((None, clause) for clause in (draft.law, *draft.remarks))
+    """What stands beside the answers: a failure, the remarks and the steps' lines."""
+    draft = draft_of(run)
+    told = (draft.failure.first, draft.failure.more) if draft.failure else ()
+    yield from ((None, dated(clause, run.day)) for clause in told if clause)
+    yield from ((None, clause) for clause in draft.remarks)
     yield from ((step, line) for step, (line, _) in draft.steps.items())
-    acts = filter(None, (of_effect(run, step) for step in run.steps.values()))
-    for other in () if run.parts else (*topics(run), *acts):
-        yield from ((None, dated(one, run.day)) for one in (other.first, other.more, law.law_of(run, other)) if one)
 
 
-def falsehoods_in(result, seen):
-    """The claims that the model contradicts, and the sentences that depend on the title."""
-    run = RunFacts(result)
+def wrong_in(model, question, reply, seen):
+    """What is wrong with the value, its sentence, or a legal clause of its grounds. `seen` counts by kind."""
+    kind = f"{question.kind} as_of" if question.as_of else question.kind
+    try:
+        is_so = is_right(model, question, reply.value)
+        wrong = list(misread(model, question, reply)) if is_so else [f"the value {reply.value}: {reply.answer}"]
+        seen["judged", kind] += 1
+    except CannotTell as why:
+        wrong = []
+        seen.update([("not judged", kind), ("why not", str(why))])
+    # The grounds speak of the day of their question.
+    said = ((question.step or None, dated(clause, model.day)) for clause in (reply.answer, *reply.because))
+    wrong += () if model.is_split else contradicted(model, said, seen)
+    return [f"{question_data(question)}: {one}" for one in wrong]
+
+
+def drawn_questions(scenario, dice):
+    return [question_of(one, scenario) for one in questions_on(scenario, dice)]
+
+
+def falsehoods_in(result, seen, story=None):
+    """The answers and claims that the model contradicts, and the sentences that depend on the title.
+
+    With the `story` of the result, the model can play it on, and questions are also put for another day.
+    """
+    run, dice = RunFacts(result), random.Random(f"questions {result.scenario.seed}")
     if not all(part.law.is_known for part in run.parts.values() or (run,)):
         yield "the replay judges an entry otherwise than the run"
-    yield from contradicted(result, clauses_of(run), seen)
-    write = answer_of_ledgers if result.parts else answer_of
-    if write(run) != write(RunFacts(replace(result, scenario=replace(result.scenario, title="Is it not so?")))):
+    model = _model_of(result, story)
+    yield from contradicted(model, clauses_of(run), seen)
+    questions = drawn_questions(result.scenario, dice)
+    for question in dict.fromkeys((*questions_of(result.scenario), *questions)):
+        if question.as_of is None:
+            yield from wrong_in(model, question, reply_to(run, question), seen)
+    if story:
+        yield from _on_another_day(run, model, story, questions, dice, seen)
+    if answer_of(run) != answer_of(RunFacts(replace(result, scenario=replace(result.scenario, title="Is it not so?")))):
         yield "another title changes a sentence"
 
 
+def _entered(model):
+    own = ((name, one) for name, one in model.entries.items() if model.steps.keys() & name.split("/"))
+    return [(name, one.outcome, one.reason) for name, one in own]
+
+
+def _model_of(result, story, count=None, days=0):
+    @cache
+    def future():
+        later = Model(played(until(story, count, days, "60 years")))
+        return later if _entered(later) == _entered(model) else None
+
+    model = Model(result, future if story else None)
+    return model
+
+
+def _on_another_day(run, model, story, questions, dice, seen):
+    """The model reads another run: the story up to a jump or to its end, and then a jump to the day that is asked.
+
+    That day is drawn, or is one on which an answer says that something ends, or the next.
+    """
+    days = [run.scenario.calendar, *(date.fromisoformat(one.to) for one in model.of("CalendarJumped"))]
+    counts = [number for number, step in enumerate(story["steps"]) if "jump" in step][: len(days) - 1]
+    stay = dice.choice([len(counts), *range(len(counts) + 1)])
+    count, first = [*counts, None][stay], days[stay]
+    last = min(days[stay + 1] - timedelta(days=1) if count else date.max, first + timedelta(days=9_000))
+    then, asking = run.as_of(first), (one for one in questions if one.kind == "status" and not one.at_office)
+    ends = [one["day"] for question in asking for one in (reply_to(then, question).value or {}).values()]
+    edges = [date.fromisoformat(day) + timedelta(days=more) for day in ends if day for more in (0, 1, 100)]
+    drawn = first + timedelta(days=dice.randint(0, (last - first).days))
+    day = dice.choice([drawn, *(one for one in edges if first <= one <= last)])
+    other = _model_of(played(until(story, count, (day - first).days)), story, count, (day - first).days)
+    before = [one for one in _entered(model) if not count or model.entered_on[one[0]] <= first.isoformat()]
+    # A theft that comes to light only after the day would be known in the other run.
+    is_alike = _entered(other) == before and other.day == day and not (count and _is_theft_told_later(model, first))
+    then = run.as_of(day)
+    steps, rights = other.steps.keys() | {""}, {step.right for step in other.steps.values()} | {""}
+    for question in questions:
+        if question.kind in ON_RIGHTS:
+            asked = structs.replace(question, as_of=day)
+            reply = reply_to(then, asked)
+            if is_alike and question.of in steps and question.right in rights:
+                yield from wrong_in(other, asked, reply, seen)
+            else:
+                why = "a step that had not been taken" if is_alike else "the other run takes another course"
+                seen.update([("not judged", f"{question.kind} as_of"), ("why not", why)])
+
+
+def _is_theft_told_later(model, day):
+    today = day.isoformat()
+    for _, event in model.result.trace.compact:
+        today = event.to if type(event).__name__ == "CalendarJumped" else today
+        if type(event).__name__ == "KeyChanged" and event.contested and today > day.isoformat():
+            return True
+    return False
+
+
 def falsehoods_of(seed, seen):
-    """Everything that is wrong with the sentences on this seed's story. Every fifth is also split over two ledgers."""
+    """Everything that is wrong with the answers on this seed's story. Every fifth is also split over two ledgers."""
     story = story_of(seed)
     result = played(story)
-    yield from falsehoods_in(result, seen)
+    yield from falsehoods_in(result, seen, story)
     yield from _after_all_terms(story, RunFacts(result))
     if seed % 5 == 1:
         calm = story_of(seed, with_faults=False)
-        yield from falsehoods_in(played(on_two_ledgers(calm)), seen)
+        yield from (f"on two ledgers: {one}" for one in falsehoods_in(played(on_two_ledgers(calm)), seen))
         # Few stories stay within what is modelled across ledgers, so keep the steps that do.
+        calm["expect"] = calm["expect"][:2]
+        calm.pop("answers", None)
         calm["steps"] = [step for step in calm["steps"] if step.keys() & {"register", "extend", "license"}]
         yield from _changed_by_splitting(RunFacts(played(calm)), RunFacts(played(on_two_ledgers(calm))), seen)
+
+
+def finds(mistake, seed):
+    """True if this seed shows the planted mistake. One in a kind of answer must show in a value of that kind."""
+    found = falsehoods_of(seed, Counter())
+    return any(mistake not in WRONG_ANSWERS or (f"{{'{mistake}':" in one and ": the value " in one) for one in found)
 
 
 def _after_all_terms(story, run):
@@ -68,15 +162,21 @@ def _after_all_terms(story, run):
     is_waiting = any(part.is_live for right in run.law.rights.values() for part in right.parts_on(run.day))
     if last.get("jump") != "60 years" or not run.outcome(last["id"]) or is_waiting:
         return
+    for step in run.effects:
+        reply = reply_to(run, question_of({"legal_effect": step}, run.scenario))
+        if "in-effect" in (reply.value or {}).values():
+            yield f"in effect after all terms: {reply.question}"
     model = SimpleNamespace(steps=run.steps)
     for step, clause in clauses_of(run):
-        if any(claim.key in IN_EFFECT for claim in claims(model, clause, about={"steps": [step]} if step else {})):
+        if any(
+            claim.key == "line-effect-yes" for claim in claims(model, clause, about={"steps": [step]} if step else {})
+        ):
             yield f"in effect after all terms: {clause}"
 
 
 def _changed_by_splitting(one, two, seen):
     """Unless the answer warns of the law across ledgers, both runs give an act the same effect at an office."""
-    if two.crossed or any("across ledgers" in said.en for said in answer_of_ledgers(two).left_out):
+    if two.crossed or any("across ledgers" in said.en for said in answer_of(two).left_out):
         return
     for step in one.effects.keys() & two.effects.keys():
         if one.results[step].reason != two.results[step].reason:
@@ -89,11 +189,81 @@ def _changed_by_splitting(one, two, seen):
                 yield f"{step} at {row.office}: {said[row.office]} on one ledger, {row.has_effect} on two"
 
 
-def _yes_by_the_title(run, draft, written=compose.written):
-    answer = written(run, draft)
-    word = plain("No" if "not" in run.scenario.title else "Yes").stored()
-    return structs.replace(answer, sentences=(word, *answer.sentences))
+def _yes_by_the_title(run, question):
+    return structs.replace(reply_to(run, question), answer=ask("no" if "not" in run.scenario.title else "yes"))
 
+
+def _reading(kind, changed):
+    """The reader of one kind, with a change to its run and question, or to its reply."""
+    read = replies._READERS[kind]
+    return lambda: patch.dict(replies._READERS, {kind: lambda run, question: changed(read, run, question)})
+
+
+def _answering(kind, wrong, right):
+    """A reader that says `wrong` in value and sentence where `right` is true."""
+
+    def changed(read, run, question):
+        reply = read(run, question)
+        return structs.replace(reply, value=wrong[0], answer=ask(wrong[1])) if reply.value == right else reply
+
+    return _reading(kind, changed)
+
+
+def _of_all(read, run, question):
+    """The figure of all offices, for a question on one."""
+    reply = read(run, structs.replace(question, at_office=""))
+    return structs.replace(reply, question=read(run, question).question)
+
+
+def _holders(run, question, read=on_run.confidential):
+    """Whoever holds the entry counts as a reader."""
+    tried = {step: [structs.replace(one, came_of_it="read") for one in some] for step, some in run.tried.items()}
+    with patch.dict(run.tried, tried):
+        return read(run, question)
+
+
+def _one_more(game, power_of=on_run.power_of):
+    found = power_of(game)
+    return SimpleNamespace(veto_players=found.veto_players[1:], fewest_to_block=found.fewest_to_block + 1)
+
+
+def _twice(law, right, accounts=RunLaw.accounts):
+    return [
+        structs.replace(one, owed=tuple((to, amount and 2 * amount) for to, amount in one.owed))
+        for one in accounts(law, right)
+    ]
+
+
+def _in_chinese(language, section, key, find=sentence.find):
+    return find(language, section, "effect-no-effect" if (section, key) == ("ask", "effect-in-effect") else key)
+
+
+WRONG_ANSWERS = {
+    "owner": lambda: patch.object(on_rights, "_family", lambda run, name: [run.law.rights[name]]),
+    "status": lambda: patch.object(on_rights, "day_before", lambda day: day),
+    "ranks_from": lambda: patch.object(on_rights, "_rivals", lambda *_: ()),
+    "settles": lambda: patch.object(on_rights.rights, "has_ended", lambda _: False),
+    "legal_effect": lambda: patch.object(
+        on_rights.effects, "standing", lambda row: "in-effect" if row.has_effect == "yes" else "no-effect"
+    ),
+    "owed": lambda: patch.object(RunLaw, "accounts", _twice),
+    "outcome": _answering("outcome", ("yes", "yes"), "no"),
+    "confidential": lambda: patch.dict(replies._READERS, confidential=_holders),
+    "decision": _answering("decision", ("rejected", "motion-rejected"), "lapsed"),
+    "power": lambda: patch.object(on_run, "power_of", _one_more),
+    "always": _answering("always", ("unknown", "unknown"), "yes"),
+    "metric": _reading("metric", _of_all),
+}
+"""For each kind, a mistake after which the sentence still says the value: a division is forgotten, grace lasts a day
+longer, rivals are overlooked, a refused mark is safe, an end is not told from no effect, debts are doubled, and so on.
+"""
+
+WRONG_WORDS = {
+    "as-of-ignored": lambda: patch.object(RunFacts, "as_of", lambda run, _: run),
+    "day-misprinted": lambda: patch.object(on_rights, "day", lambda on: clauses.day(on.replace(day=1))),
+    "no-for-yes-in-chinese": lambda: patch.object(sentence, "find", _in_chinese),
+}
+"""Mistakes between the question and the reader, and between the value and the print."""
 
 MISTAKES = {
     "licence-after-its-term": lambda: patch.object(
@@ -101,8 +271,8 @@ MISTAKES = {
     ),
     "licence-of-expired-mark": lambda: patch.object(recorded_dealings, "_end", lambda *_: None),
     "forged-sale-has-effect": lambda: patch.object(Flaws, "by_step", lambda *_: {}),
-    "yes-after-new-title": lambda: patch.object(compose, "written", _yes_by_the_title),
-    "no-filing-was-entered": lambda: patch.object(law, "_of_filings", lambda _: clauses.law("law-untouched")),
+    "yes-after-new-title": lambda: patch.object(compose, "reply_to", _yes_by_the_title),
+    "no-filing-was-entered": lambda: patch.object(RunFacts, "_longest_copy", lambda _: []),
     "stale-certificate-valid": lambda: patch.object(RunLaw, "outdated", lambda *_: None),
     "stale-answer": lambda: patch.object(queries, "_behind", lambda *_: None),
     "effect-at-wipo": lambda: patch.object(recorded_dealings, "INTERNATIONAL_BUREAU", "nowhere"),

@@ -6,11 +6,12 @@ from collections import Counter
 from functools import cache
 from pathlib import Path
 
+import answer_model
+import answer_reader
 import legal_model
 import pytest
 from drawn_stories import played, story_of
-from ipchain.report.answer.ledgers import answer_of_ledgers
-from legal_properties import MISTAKES, falsehoods_in, falsehoods_of
+from legal_properties import MISTAKES, WRONG_ANSWERS, WRONG_WORDS, falsehoods_in, falsehoods_of, finds
 from wording import pattern, wording
 
 from ipchain.checkers.verdict import Finding
@@ -19,18 +20,32 @@ from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
 from ipchain.report.answer.compose import answer_of
+from ipchain.report.answer.replies import reply_to
 from ipchain.report.data import interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
 from ipchain.rights.ruling import Refused
 from ipchain.scenario.checking.left_out import OMISSIONS, left_out
-from ipchain.scenario.loader import examine, load, parse
+from ipchain.scenario.loader import examine, load, parse, question_of
+from ipchain.scenario.sections.questions import SLOTS
 from ipchain.sentences.catalogue import section
 
 FOLDER = Path(__file__).with_name("answers")
 LAWS = ("2026-12", "2027-01")
-SEEDS = (*range(1, 31), 282, 492, 1166)
-"""The last three each found a mistake."""
+FOUND_BY = {
+    1: ("settles", "outcome", "always", "as-of-ignored", "day-misprinted"),
+    2: ("no-for-yes-in-chinese",),
+    3: ("confidential",),
+    4: ("status", "legal_effect"),
+    5: ("ranks_from",),
+    7: ("decision", "power"),
+    8: ("metric",),
+    30: ("owner",),
+    31: ("owed",),
+}
+"""The first seed that finds each planted mistake, as `legal_sentences.py --planted` prints it."""
+SEEDS = (*FOUND_BY, 282, 303, 492, 1166)
+"""The last four each found a mistake."""
 
 
 def path_of(name):
@@ -44,7 +59,18 @@ def result_of(name, law="2027-01"):
 
 def answer_to(result):
     assert list(falsehoods_in(result, Counter())) == []
-    return (answer_of_ledgers if result.parts else answer_of)(RunFacts(result))
+    return answer_of(RunFacts(result))
+
+
+def reply(result, **question):
+    return reply_to(RunFacts(result), question_of(question, result.scenario))
+
+
+def all_of(answer):
+    """Everything that is printed."""
+    grounds = (ground for one in answer.questions for ground in one.because)
+    lines = (text for line in answer.steps for text in (line.became, *line.rules))
+    return " ".join(one.en for one in (*answer.sentences, *grounds, *answer.remarks, *lines, *answer.left_out))
 
 
 def lines_of(answer):
@@ -99,17 +125,29 @@ def filing(name="later", at_office="CN", owner="ann", words="NOVA", kind="trade-
 def test_the_model_contradicts_no_claim_on_a_drawn_story(seed):
     seen = Counter()
     assert list(falsehoods_of(seed, seen)) == []
-    assert seen.keys() & legal_model.CHECKS.keys()
+    assert seen["judged", "outcome"]
 
 
 def test_every_legal_key_has_a_check():
     assert legal_model.CHECKS.keys() == section("en", "law").keys()
 
 
-def test_the_model_imports_neither_rules_nor_reports():
-    tree = ast.parse(Path(legal_model.__file__).read_text(encoding="utf-8"))
-    modules = {node.module for node in ast.walk(tree) if isinstance(node, ast.ImportFrom)}
-    assert {module for module in modules if module.startswith("ipchain")} == {"ipchain.sentences.sentence"}
+@pytest.mark.parametrize("module", [legal_model, answer_model, answer_reader], ids=lambda module: module.__name__)
+def test_the_model_imports_neither_rules_nor_reports(module):
+    tree = ast.parse(Path(module.__file__).read_text(encoding="utf-8"))
+    names = {node.module for node in ast.walk(tree) if isinstance(node, ast.ImportFrom)}
+    assert {name for name in names if name.startswith("ipchain")} <= {"ipchain.sentences.sentence"}
+
+
+def test_every_kind_of_question_has_a_judge_and_a_planted_mistake():
+    assert answer_model.JUDGES.keys() == WRONG_ANSWERS.keys() == SLOTS.keys()
+
+
+@pytest.mark.parametrize("name", WRONG_ANSWERS | WRONG_WORDS)
+def test_a_planted_mistake_in_an_answer_is_found(name):
+    (seed,) = (seed for seed, names in FOUND_BY.items() if name in names)
+    with (WRONG_ANSWERS | WRONG_WORDS)[name]():
+        assert finds(name, seed)
 
 
 @pytest.mark.parametrize("name", MISTAKES)
@@ -127,16 +165,17 @@ def test_a_planted_mistake_is_found(name):
 @pytest.mark.parametrize(
     ("name", "said"),
     [
-        ("licence-after-its-term", "As of 1 January 2031, the licence of AURORA to Borealis ended on 1 January 2027"),
-        ("licence-of-expired-mark", "AURORA is expired at EUIPO since"),
-        ("forged-sale-has-effect", "to Nightly Trade at EUIPO is contested: a thief signed it"),
+        ("licence-after-its-term", "the licence ended on 1 January 2027"),
+        ("licence-of-expired-mark", "the right ended here on"),
+        ("forged-sale-has-effect", "a thief signed the entry"),
     ],
 )
 def test_what_has_ended_or_was_forged_has_no_effect_under_any_edition(name, said, law):
     result = result_of(name, law)
     answer = answer_to(result)
-    assert said in f"{answer} {answer.law.en}"
-    assert "has effect" not in f"{answer} {answer.law.en}"
+    (step,) = (one.id for one in result.scenario.steps if one.verb in {"assign", "license"})
+    assert said in answer.law.en
+    assert reply(result, legal_effect=step).value == {"EM": "contested" if "forged" in name else "ended"}
     (shown,) = collect_run_data(result).legal.acts
     assert shown.has == ()
 
@@ -145,10 +184,9 @@ def test_designations_fall_with_the_basic_mark_and_wipo_has_no_territory():
     result = result_of("central-attack")
     answer = answer_to(result)
     assert result.finding is Finding.DOES_NOT_HOLD
-    fell = wording(
-        "law.state-fell", right="AURORA", state="cancelled", offices="JPO and IP Australia", day="1 January 2026"
-    )
-    assert fell in answer.text()
+    (asked,) = answer.questions
+    assert asked.value == {office: {"is": "no", "day": "2026-01-01", "classes": []} for office in ("DE", "JP", "AU")}
+    assert any("ends with its basic mark (Madrid Protocol Art. 6(3))" in one.en for one in asked.because)
     assert "JPO and IP Australia fall with it" in lines_of(answer)["cancel"]
     assert "WIPO" not in answer.law.en
 
@@ -169,7 +207,9 @@ def test_an_old_edition_says_that_it_lacks_the_dependency_and_check_says_so_befo
 
 @pytest.mark.parametrize("law", LAWS)
 def test_the_register_of_a_stopped_office_is_read_from_the_longest_copy(law):
-    assert 'protected: "lamp" at JPO' in answer_to(result_of("no-filing-was-entered", law)).law.en
+    result = result_of("no-filing-was-entered", law)
+    answer_to(result)
+    assert reply(result, status="lamp").value["JP"]["is"] == "yes"
 
 
 @pytest.mark.parametrize("law", LAWS)
@@ -182,25 +222,29 @@ def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_be
     assert [line for line in (lines["cert"], lines["v"], lines["q"]) if line not in shown] == []
 
 
-def test_two_ledgers_with_two_owners_say_so_first():
-    answer = answer_to(result_of("two-owners-two-ledgers", "2026-12"))
-    first, second = (one.en for one in answer.sentences)
-    assert 'different owners of AURORA: Volga Trading on "europe" and Aurora Foods on "east"' in first
-    assert "entered the exclusive licence of AURORA to Carpathia from Aurora Foods, who was no longer" in second
-    assert "refused the licence of AURORA to Carpathia from Volga Trading, who was an owner" in second
+def test_two_ledgers_with_two_owners_say_so_whatever_is_asked():
+    result = result_of("two-owners-two-ledgers", "2026-12")
+    answer, owner = answer_to(result), reply(result, owner=result.scenario.steps[0].right)
+    two, told = 'different owners of AURORA: Volga Trading on "europe" and Aurora Foods on "east"', all_of(answer)
+    assert two in told
+    assert two in owner.because[0]
+    assert {one for title in owner.value.values() for one in title["in_law"].values()} == {"contested"}
+    assert "entered the exclusive licence of AURORA to Carpathia from Aurora Foods, who was no longer" in told
+    assert "refused the licence of AURORA to Carpathia from Volga Trading, who was an owner" in told
     assert "contested" in lines_of(answer)["lic"]
 
 
 def test_no_title_gets_a_yes():
-    assert answer_to(result_of("yes-after-new-title")).text().startswith("All 3 offices show Birch Interiors")
+    question, said = (one.en for one in answer_to(result_of("yes-after-new-title")).sentences)
+    assert (question[:8], said[:15]) == ("Who owns", "Birch Interiors")
 
 
 def test_a_liar_without_an_occasion_proves_nothing():
     result = result_of("yes-though-nobody-lied")
-    first, second = (one.en for one in answer_of(RunFacts(result)).sentences)
+    answer = answer_of(RunFacts(result))
     assert result.finding is Finding.NOT_TESTED
-    assert first.startswith("The 3 honest offices")
-    assert pattern("observed.strikes.never-lied", offices="QX").search(second)
+    assert answer.law.en.startswith("The 3 honest offices")
+    assert pattern("observed.strikes.never-lied", offices="QX").search(answer.sentences[-1].en)
 
 
 def test_a_late_entry_is_valid_against_its_schema_and_an_unreadable_one_is_not(monkeypatch):
@@ -217,13 +261,31 @@ def test_a_late_entry_is_valid_against_its_schema_and_an_unreadable_one_is_not(m
 def test_a_frozen_mark_is_sold_after_unfreeze():
     result = result_of("unfreeze")
     assert result.ok
-    sold = wording("answer.act-sale", right="AURORA", to="Buyer Ltd")
-    assert f"{sold} has effect" in answer_to(result).law.en
+    answer_to(result)
+    assert reply(result, owner=result.scenario.steps[0].right).answer.startswith("Buyer Ltd, on the record and in law")
 
 
 def test_upheld_without_an_opposition_gets_advice_and_the_answer_says_that_the_patent_ended():
     assert [one.code for one in examine(path_of("upheld-ends-patent"))[1]] == ["W640"]
-    assert '"pump" is discontinued at JPO' in answer_to(result_of("upheld-ends-patent")).text()
+    assert "No: it is discontinued" in answer_to(result_of("upheld-ends-patent")).text()
+
+
+@pytest.mark.parametrize(("law", "in_trace"), [("2027-01", "yes"), ("2027-02", "no")])
+@pytest.mark.parametrize(
+    ("office", "later"),
+    [
+        ("EM", [sale(at_office="IB", to="cem", territory=["DE"]), {"jump": "11 years"}]),
+        ("DE", [act("end", "surrender", "DE", consent=["bob"]), sale(to="cem", part_of=[9])]),
+    ],
+)
+def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office, later, law, in_trace):
+    """The trace of a released edition stays as it was."""
+    steps = act("abroad", "extend", to=["IB", "DE", "CN"]), licence(territory=[office]), *later
+    result = played(story(*steps, law=law, expect=[{"at_end": {"right": "nova/2", "owner": "cem"}}]))
+
+    answer_to(result)
+    assert reply(result, legal_effect="licence").value == {office: "ended"}
+    assert [one.has_effect for one in legal_model.Model(result).of("EffectShown") if one.act == "licence"] == [in_trace]
 
 
 # ---- what drawn stories seldom reach -------------------------------------------------------------
@@ -271,16 +333,12 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
     assert said in lines_of(answer_to(played(story(*steps))))[step]
 
 
-def all_of(answer):
-    return " ".join(one.en for one in (*answer.sentences, answer.law, *answer.remarks, *answer.left_out))
-
-
 @pytest.mark.parametrize(
     ("steps", "said"),
     [
         ([act("one", "oppose", by="bob"), act("two", "oppose", by="cem")], "of Bob to NOVA at EUIPO is pending"),
-        ([{"jump": "1 year"}, act("late", "oppose", by="bob")], "opposition to NOVA at EUIPO was 1 April 2026"),
-        ([{"jump": "10 years"}, act("again", "renew")], "term of NOVA at EUIPO runs until 1 January 2046"),
+        ([{"jump": "1 year"}, act("late", "oppose", by="bob")], "last day: 1 April 2026"),
+        ([{"jump": "10 years"}, act("again", "renew")], "until 1 January 2046"),
         (
             [
                 filing(),
@@ -291,7 +349,7 @@ def all_of(answer):
         ),
         ([{"jump": "121 months"}], "ended with 1 January 2036, and it can be renewed until 1 July 2036"),
         ([{"jump": "11 years"}], "ended with 1 January 2036, and it was not renewed by 1 July 2036"),
-        ([licence(), {"jump": "11 years"}], "where the right ended on 2 January 2036"),
+        ([licence(), {"jump": "11 years"}], "the right ended here on 2 January 2036"),
         (
             [
                 {"jump": "1 year"},
@@ -301,16 +359,16 @@ def all_of(answer):
                 {"jump": "1 year"},
                 act("verdict", "decide", upheld=True),
             ],
-            "where the right ended on 1 January 2033",
+            "no effect at EUIPO since 1 January 2033",
         ),
-        ([{"jump": "11 years"}, act("late", "renew")], "the renewal of NOVA at EUIPO was 1 July 2036"),
+        ([{"jump": "11 years"}, act("late", "renew")], "last day: 1 July 2036"),
         (
             [
                 filing(at_office="DE", kind="patent"),
                 {"jump": "4 years"},
                 act("late", "extend", "DE", right="later", to=["CN"]),
             ],
-            'the extension of "later" at CNIPA was 1 September 2028',
+            "last day: 1 September 2028",
         ),
         (
             [
@@ -318,7 +376,7 @@ def all_of(answer):
                 filing("rival", owner="bob", nice_classes=[9]),
                 filing(priority_of="nova", nice_classes=[9]),
             ],
-            '("later") ranks from 1 January 2026 at CNIPA',
+            "From 1 January 2026: the priority counts",
         ),
         (
             [
@@ -327,7 +385,7 @@ def all_of(answer):
                 act("end", "surrender"),
                 filing(transforms="nova"),
             ],
-            "NOVA ranks from 1 January 2026 at CNIPA",
+            "From 1 January 2026: the day of the earlier right counts",
         ),
     ],
 )
@@ -359,10 +417,27 @@ def test_a_refusal_says_whose_consent_is_missing():
 
 def test_an_answer_begins_with_the_owner_beside_a_claim_and_with_the_classes_that_are_left():
     rivals = story({"jump": "1 year"}, sale(), sale("first", to="cem", signed="2026-06-01"))
-    owner = wording("answer.owner-everywhere", count=4, owners="Bob", number="owner", right="NOVA")
-    assert answer_to(played(rivals)).text().startswith(f"{owner[0].upper()}{owner[1:]}.")
+    answer = answer_to(played(rivals))
+    assert answer.questions[0].value["nova"]["record"] == {"bob": "1/1"}
+    assert "kept as a claim" in lines_of(answer)["first"]
     clash = story(filing("rival", owner="bob", nice_classes=[9]), filing(nice_classes=[9, 25]))
-    assert '("later") keeps class 25 at CNIPA' in answer_to(played(clash)).text()
+    assert "for class 25 only" in answer_to(played(clash)).text()
+
+
+def test_goods_that_were_sold_are_answered_for_too():
+    steps = YEAR, sale(part_of=[9]), {"jump": "9 years"}, act("again", "renew", right="nova/2"), YEAR
+    result = played(story(*steps))
+    answer_to(result)
+    said = reply(result, status="nova").answer
+    assert said.startswith("for class 25: no")
+    assert "for class 9: yes, until 1 January 2046" in said
+
+
+def test_a_mark_whose_term_ended_under_a_challenge_is_not_said_to_be_in_force():
+    result = played(
+        story(filing(at_office="DE"), act("attack", "oppose", "DE", right="later", by="bob"), {"jump": "12 years"})
+    )
+    assert answer_to(result).questions[0].value["DE"] == {"is": "unknown", "day": "2036-01-01", "classes": []}
 
 
 def test_what_the_buyer_from_a_thief_grants_is_contested_and_the_check_of_its_effect_knows():
@@ -383,7 +458,8 @@ def test_an_ended_licence_fails_its_check_and_an_old_edition_keeps_its_verdict_w
     result = played(story(licence(term="1 year"), {"jump": "2 years"}, law=law, expect=expect))
     answer = answer_to(result)
     assert result.finding is finding
-    assert "ended on 1 January 2027" in answer.text()
+    assert answer.questions[0].value == {"EM": "ended"}
+    assert "ended on 1 January 2027" in answer.law.en
     assert any("legal_effect" in one.en for one in answer.left_out) == (law == "2026-12")
 
 
@@ -417,7 +493,8 @@ def test_an_order_of_a_court_counts_in_the_replay():
     offices = {"EM": {}, "DE": {}, "QP": {"name": "Court", "near": "EM", "role": "court"}}
     result = played(story(licence(), act("order", "freeze", "QP"), sale(), offices=offices))
     assert RunFacts(result).results["sale"].reason == "frozen"
-    assert "has effect" in answer_to(result).law.en
+    answer_to(result)
+    assert reply(result, legal_effect="licence").value == {"EM": "in-effect"}
 
 
 def test_the_load_counts_in_the_replay_where_it_moves_the_day_of_a_step_that_waited():
@@ -525,7 +602,7 @@ TOUCHING = {
 @pytest.mark.parametrize("row", OMISSIONS, ids=lambda row: row.key)
 def test_an_omission_is_told_before_and_after_a_run_that_touches_it(row):
     result, said = played(TOUCHING[row.key]), section("en", "left-out")[row.key]
-    answer = (answer_of_ledgers if result.parts else answer_of)(RunFacts(result))
+    answer = answer_of(RunFacts(result))
     assert any(said in one for one in left_out(result.scenario))
     assert any(said in one.en for one in answer.left_out)
 
@@ -562,5 +639,5 @@ def test_a_plain_story_touches_no_omission(law):
 
 def test_every_fourth_drawn_story_is_under_an_old_edition_and_some_have_each_fault():
     stories = [story_of(seed) for seed in SEEDS]
-    assert {one["law"] for one in stories} == set(LAWS)
+    assert {one["law"] for one in stories} == {*LAWS, "2027-02"}
     assert {"key", "crash", "partition"} <= {key for one in stories for fault in one["faults"] for key in fault}

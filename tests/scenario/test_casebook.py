@@ -69,6 +69,19 @@ def test_a_case_is_complete_and_gets_its_answer(name):
     result = ipchain.run(name, strict=True, keep_messages=False)
     assert result.verdict == "holds", result
     assert without_grounds(refusals(result)) == []
+    assert result.answer.questions
+    assert all(one.question.en.endswith("?") and one.answer.zh.endswith("。") for one in result.answer.questions)
+
+
+def test_a_right_that_was_sold_for_one_office_names_both_owners():
+    (asked,) = ipchain.run("sold-for-one-member", keep_messages=False).answer.questions
+    assert {name: one["record"] for name, one in asked.value.items()} == {
+        "nova": {"alder": "1/1"},
+        "nova/2": {"birch": "1/1"},
+    }
+    for said in (asked.answer.en, asked.answer.zh):
+        assert ("Alder" in said, "Birch" in said) == (True, True)
+    assert "Swiss IPI: on the record Birch" in asked.answer.en
 
 
 def test_a_refusal_without_its_rule_or_its_day_is_found():
