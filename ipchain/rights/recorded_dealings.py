@@ -98,6 +98,8 @@ class Known(Struct, frozen=True):
     by_class_alone: bool
     inherited: Mapping[RightId, Collection[Digest]]
     """For a shared right that was split off another, the entries that it inherits, those of other ledgers included."""
+    by_any_division: bool
+    """As in the traces before 2027-02: a division without a part at an office keeps a dealing alive there."""
 
 
 def effects_at(
@@ -240,7 +242,8 @@ def _end(
         goods = licence.goods if licence else action.part_of
         has_it = held is right or any(at.entry == act.entry for at in one.history)
         has_it = has_it or act.entry in known.inherited.get(one.id, ())
-        if has_it and goods_overlap(goods, one.scope):
+        is_here = held is right or known.by_any_division or one.part(office, known.on) or one.designation(office)
+        if has_it and is_here and goods_overlap(goods, one.scope):
             if isinstance(action, License):
                 ends.append(one.end_of(licence or _as_asked(act, action), office, known.on))
             else:

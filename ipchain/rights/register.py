@@ -264,7 +264,8 @@ class Registers:
         inherited = {
             name: record.value(FILING).inherits for name, record in self.records.items() if name in self._rights
         }
-        known = Known(rights, day, found, ranked, flaws is None and not profile.has(clauses.RANK), inherited)
+        lacks_rank, lacks_own_end = (flaws is None and not profile.has(one) for one in (clauses.RANK, clauses.OWN_END))
+        known = Known(rights, day, found, ranked, lacks_rank, inherited, lacks_own_end)
         return effects_at(office, tuple(self._acts), law_of, known)
 
     def _sold_at(self, office: OfficeId) -> dict[RightId, Right]:
