@@ -11,7 +11,6 @@ A replay writes no file, and runs only the check that its answer needs.
 Not here: which changes are worth a try (`suspects`), and the sentences (`ipchain.report.answer.causes`).
 """
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -22,7 +21,7 @@ from msgspec import structs
 
 from ipchain.checkers.guarantees import when_of
 from ipchain.experiment.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.experiment.runner import deadline_after, left_until, run
 from ipchain.experiment.suspects import steps_on_subject
 from ipchain.metrics.legal_calendar import LegalCalendar
 from ipchain.names import DAY, SECOND, Micros
@@ -96,7 +95,7 @@ def can_replay(facts: RunFacts) -> bool:
 def deadline_of(facts: RunFacts) -> int | None:
     """When the run's budget is used up, on the monotonic clock. A stored run has its whole budget again."""
     left_us = facts.scenario.budget.wall_time_us if facts.result.left_us is None else facts.result.left_us
-    return None if left_us is None else time.monotonic_ns() + 1000 * left_us
+    return deadline_after(left_us)
 
 
 class Replays(Generic[A]):
@@ -210,8 +209,8 @@ class Replays(Generic[A]):
         return self._kept(facts, self._read(facts, question), question.as_of)
 
     def _run(self, story: Scenario) -> RunFacts:
-        left_us = None if self._until_ns is None else (self._until_ns - time.monotonic_ns()) // 1000
-        if left_us is not None and left_us <= 0:
+        left_us = left_until(self._until_ns)
+        if left_us == 0:
             raise _Inconclusive("out-of-time")
         try:
             keeps = _needs_messages(story, self._question)

@@ -269,7 +269,17 @@ def _is_past(until_ns: int | None) -> bool:
 
 def time_limit(left_us: Micros | None) -> Callable[[], bool]:
     """A function that tells whether so much real time has passed since this call; never for None."""
-    return partial(_is_past, None if left_us is None else time.monotonic_ns() + 1000 * left_us)
+    return partial(_is_past, deadline_after(left_us))
+
+
+def deadline_after(left_us: Micros | None) -> int | None:
+    """When a budget is used up, in nanoseconds of the monotonic clock. None stands for no budget."""
+    return None if left_us is None else time.monotonic_ns() + 1000 * left_us
+
+
+def left_until(until_ns: int | None) -> Micros | None:
+    """What remains of the budget with this deadline; at least 0."""
+    return None if until_ns is None else max(0, until_ns - time.monotonic_ns()) // 1000
 
 
 def _share_costs(ledgers: Mapping[str, _Ledger], outcomes: Mapping[str, "_Outcome"]) -> None:
@@ -366,7 +376,7 @@ def _judged(
         live=live,
         parts=parts,
         folds=ledger.folds,
-        left_us=None if until_ns is None else max(0, until_ns - time.monotonic_ns()) // 1000,
+        left_us=left_until(until_ns),
     )
 
 
