@@ -16,10 +16,11 @@ from wording import pattern, with_grounds
 
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.problems import ScenarioError
 from ipchain.report.answer import queries
 from ipchain.report.answer.compose import draft_of
 from ipchain.scenario.describing.writer import resolved
-from ipchain.scenario.loader import examine, load, load_text, parse, text_of
+from ipchain.scenario.loader import examine, load, load_text, parse, question_of, text_of
 from ipchain.sentences.clauses import day, law, say
 
 WITHOUT_HUB = {"use-cases/office-joins", "governance/who-may-join"}
@@ -48,7 +49,7 @@ def test_every_use_case_has_a_scenario_and_every_stream_a_use_case():
 @pytest.mark.parametrize("row", ON_ONE_LEDGER, ids=lambda row: row.name)
 def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
     result = played(row.name)
-    answer, hub = answer_to(result), under_hub(row.name, central_of(result))
+    answer, hub = answer_to(result, central_of(result)), under_hub(row.name, central_of(result))
     cause, central = central_cause(answer), answer_to(hub)
     (own, other), *_ = (
         pair for pair in zip(answer.questions, central.questions, strict=True) if cause in pair[0].but_for
@@ -56,9 +57,10 @@ def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
 
     assert result.ok
     assert judged(result, answer)[0] == judged(hub, central)[0] == []
-    assert judge(Run(result), failure_of(result))[1:] == ([], [])
+    reading = Run(result)
+    assert judge(reading, failure_of(result))[1:] == ([], [])
     for reply in draft_of(RunFacts(result)).replies:
-        assert judge(Run(result), (reply.question, reply.answer)).false == judge(Run(result), reply.because).false == []
+        assert judge(reading, (reply.question, reply.answer)).false == judge(reading, reply.because).false == []
     assert cause.value == other.value
     assert own.kind == "metric" or (cause.finding == "same") == (own.value == other.value)
     assert ("◆" in row.answer) == (cause.finding == "decides")
@@ -115,7 +117,9 @@ def test_the_day_of_receipt_decides_the_double_sale_and_is_told():
     assert [bool(told.search(all_of(answer))) for answer in (slow, right)] == [True, False]
 
 
-@pytest.mark.parametrize("name", ["part-of-a-mark", "customs-asks", "who-may-join", "double-sale", "lying-office"])
+@pytest.mark.parametrize(
+    "name", ["part-of-a-mark", "customs-asks", "who-may-join", "cross-office-transfer", "two-registers"]
+)
 def test_every_changed_fact_of_a_first_line_is_noticed(name):
     first, noticed = judged_first(played(name))
     assert (first.unjudged, first.false) == ([], [])
@@ -138,7 +142,7 @@ def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise
 
 def test_the_central_database_follows_the_changes_of_the_command_line():
     def findings(*overrides):
-        (asked,) = answer_to(played("asia-cut-off", *overrides)).questions
+        (asked,) = answer_to(played("asia-cut-off", *overrides), "central=JP").questions
         return [one.finding for one in asked.but_for if one.change.startswith("central=")]
 
     assert findings() == ["decides"]
@@ -147,8 +151,12 @@ def test_the_central_database_follows_the_changes_of_the_command_line():
 
 
 def test_a_story_that_no_hub_can_play_says_so():
-    _, problems = examine("customs-asks", overrides=("steps.at-once.query.latest=yes",))
-    assert any("central=" in one.message for one in problems)
+    """Where the command line makes it so, the change goes, and nothing is said of a central database."""
+    scenario = load("customs-asks", overrides=("steps.at-once.query.latest=yes",))
+    with pytest.raises(ScenarioError, match="'central=DE' cannot be played"):
+        question_of({"outcome": "at-once", "but_for": ["central=DE"]}, scenario)
+    assert "central=DE" in load("customs-asks").ask[0].but_for
+    assert "central=DE" not in scenario.ask[0].but_for
 
 
 def test_the_central_office_must_take_part_and_survives_the_resolved_file():

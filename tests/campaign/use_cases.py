@@ -33,7 +33,9 @@ from raw_run import Run
 
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.report.answer.causes import but_for
 from ipchain.report.answer.compose import answer_of, draft_of
+from ipchain.report.answer.replies import reply_to
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.files import shipped
 from ipchain.scenario.loader import cells_of, load
@@ -57,8 +59,14 @@ def rows():
     return sorted(Row(int(number), *rest) for number, *rest in _ROW.findall(index))
 
 
-def answer_to(result):
-    return answer_of(RunFacts(result))
+def answer_to(result, *changes):
+    """With only these of the changes under `but_for`; `test_but_for.py` judges all."""
+    facts = RunFacts(result)
+    questions = (
+        replace(one, but_for=tuple(change for change in one.but_for if change in changes))
+        for one in questions_of(result.scenario)
+    )
+    return answer_of(facts, [but_for(facts, one, reply_to(facts, one)) for one in questions])
 
 
 def failure_of(result):
@@ -115,10 +123,10 @@ def judged_first(result):
 
 
 def played(scenario):
-    """The result, its answer, and the processor time of both."""
+    """The result, its answer with the central database, and the processor time of both."""
     began = time.process_time()
     result = run(scenario)
-    return result, answer_to(result), time.process_time() - began
+    return result, answer_to(result, central_of(result)), time.process_time() - began
 
 
 def main():

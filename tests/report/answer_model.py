@@ -2,8 +2,9 @@
 
 Like `legal_model.py`, it imports nothing from `ipchain.rights` or of the code that writes answers. It works out by
 itself: shares, contests, the effect of an act by the office's file, royalties, priority, votes, blocking, waits. From
-what each office reports of its own copy at the end it takes states, the rank of rival deals, and fees. The end of a
-term is the day on which the state changes when the story is played on. `answer_reader.py` judges the sentence.
+what each office reports of its own copy at the end it takes states, the rank of rival deals, fees, and effects across
+ledgers. The end of a term is the day on which the state changes when the story is played on.
+`answer_reader.py` judges the sentence.
 """
 
 from datetime import date, timedelta
@@ -15,7 +16,7 @@ from types import SimpleNamespace
 from legal_model import LIVE, PENDING, PROTECTED, balance, ended, has_since, parties, plus
 
 ONE_DAY = timedelta(days=1)
-NO_ENTRY = {"query", "certify", "verify", "prove", "disclose"}
+NO_ENTRY = {"query", "certify", "verify", "prove", "disclose", "upgrade"}
 CHALLENGED = {"challenged", "post-grant-challenge"}
 ENDS = {"term", "parent", "discharge", "right", "goods"}
 
@@ -159,7 +160,10 @@ def is_end_of_term(model, right, office, last):
         )
         return any(last == date(day.year + term.value.years, 12, 31) for day in deaths)
     terms = (SimpleNamespace(years=count * term.value.years, months=0, days=0) for count in range(1, 12))
-    return any(plus(start, one) in {last, last + ONE_DAY} for one in terms for start in starts)
+    ends = [plus(start, one) for one in terms for start in starts]
+    if (rule := model.fact(office, f"registers.{kind}.protection.ends")) and rule.value == "month-end":
+        return (last + ONE_DAY).day == 1 and last.replace(day=1) in {end.replace(day=1) for end in ends}
+    return bool({last, last + ONE_DAY} & set(ends))
 
 
 def is_last_day(model, right, office, day, states):
@@ -299,8 +303,9 @@ def effect_words(model, step, office):
 
 
 def legal_effect(model, question, value):
-    need(not model.result.parts, "an effect across ledgers")
     step = model.steps[question.of]
+    if model.result.parts:
+        return effect_across_ledgers(model, step, question.at_office, value or {})
     if step.id not in model.entries or step.right not in model.shown:
         return value is None
     named = step.act.to if step.verb == "extend" else getattr(step.act, "territory", ())
@@ -318,8 +323,35 @@ def legal_effect(model, question, value):
     return all(word in effect_words(model, step, office) for office, word in (value or {}).items())
 
 
+def reported(model, step, office):
+    """What an office of several ledgers says of an act. One that came in a packet is known by its right and verb."""
+    rows = [one for one in model.at(office).of("EffectShown") if (one.office, one.right) == (office, step.right)]
+    heirs = [one.id for one in model.steps.values() if getattr(one.act, "entry_of", "") == step.id]
+    own = [one for one in rows if one.act in heirs] or [one for one in rows if one.act == step.id]
+    return own or [one for one in rows if one.verb == step.verb and one.act not in model.steps]
+
+
+def effect_across_ledgers(model, step, at_office, value):
+    """Only by what the offices report at the end."""
+    need(model.result.scenario.law >= "2027-01", "an effect across ledgers, before offices reported ends")
+    need(not any(one.is_divided(step.right) for one in model.ledgers), "an effect across ledgers, on a division")
+    need("contested" not in value.values(), "an effect across ledgers, contested")
+    words = {"yes": {"in-effect"}, "no": {"no-effect", "ended"}, "unknown": {"unknown"}}
+    for office in [at_office] if at_office else model.files:
+        need(model.at(office).is_current(office), "an office is stopped or behind")
+        rows = reported(model, step, office)
+        if office in value and not any(value[office] in words[one.has_effect] for one in rows):
+            return False
+        if office not in value and any(one.act in model.steps for one in rows):
+            return False
+    return True
+
+
 def is_day_of_effect(model, question, word, day):
     """The day since which an act binds, or has ended, at the office of the question."""
+    if model.result.parts:
+        rows = reported(model, model.steps[question.of], question.at_office)
+        return any(day.isoformat() in {one.since, dict(one.facts).get("on")} for one in rows)
     claim = SimpleNamespace(model=model, steps=[question.of], day=day, stands=lambda *_: True)
     claim.everywhere = lambda holds: holds(question.at_office)
     return has_since(claim) if word == "in-effect" else ended(*ENDS)(claim)

@@ -286,7 +286,11 @@ class Reader:
         if question.deal:
             is_whole = value["entered"] == value["of"]
             numbers = {value["of"]} | ({value["entered"]} - {0})
-            return self.begins(clause, "yes") == is_whole and set(self.numbers(clause)) - {0} == numbers
+            parts = (one for one in self.model.steps.values() if one.deal == question.deal)
+            done = (one for one in parts if one.id in self.model.decided)
+            offices = {one.office for one in done if self.model.decided[one.id][0].outcome == "final"}
+            is_placed = clause.key != "deal-part" or self.lists(clause, offices)
+            return self.begins(clause, "yes") == is_whole and set(self.numbers(clause)) - {0} == numbers and is_placed
         if isinstance(value, dict):
             said = {one.key: one for one in clauses_in(clause)}
             states = (one for one in clauses_in(clause) if one.key == "asked-state")

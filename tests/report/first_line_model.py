@@ -123,9 +123,12 @@ class Judged(NamedTuple):
 def judge(run, line):
     """`line` has the sentences of a first line."""
     clauses = [one for one in parts_of(line) if is_clause(one) and one.key not in JOINS]
-    known = (one for one in claims(run.model, line) if not run.model.result.parts or one.key in BETWEEN_LEDGERS)
+    # An answer speaks of the step in its question.
+    steps = [value(one.facts["act"]) for one in clauses if one.key == "did-query"]
+    every = claims(run.model, line, about={"steps": steps})
+    known = (one for one in every if not run.model.result.parts or one.key in BETWEEN_LEDGERS)
     legal = {id(claim.facts): claim for claim in known}
-    unjudged, said = [], {"keys": []}
+    unjudged, said = [], {"keys": []} | ({"step": steps[0]} if steps else {})
     false = [f"the name {one}" for one in parts_of(line) if tag_of(one) and not holds(is_named_rightly, run, one)]
     for clause in clauses:
         if not clause.key.startswith("while-"):
@@ -423,7 +426,12 @@ def refused(run, _said):
 @rule("ask.no-because")
 def why_not(run, said):
     step = run.steps.get(said.get("act"))
-    yield {"why": because(run.refused_for(step))} if step and step.verb in WITH_LAW else {}
+    if step is None or step.verb not in WITH_LAW:
+        yield {}
+    elif run.decided[step.id].reason == "not-endorsed":
+        yield from ({"why": because({"not-endorsed"})} for _ in endorsed(run, said))
+    else:
+        yield {"why": because(run.refused_for(step))}
 
 
 @rule("deal")
