@@ -80,7 +80,8 @@ def register(act: Register, case: Case) -> Ruling:
 def extend(act: Extend, case: Case, right: Right, part: Part) -> Ruling:
     """The office of origin records which offices are asked to take the right.
 
-    An international registration of a mark that has outlived its basis is still open to further offices.
+    An international registration of a mark that has outlived its basis is still open to further offices,
+    as far as the treaty reaches them for this holder.
     """
     is_independent = (
         right.international is not None and right.international.route == "madrid" and not right.fall(case.today)
@@ -109,6 +110,9 @@ def extend(act: Extend, case: Case, right: Right, part: Part) -> Ruling:
     extended = routes.designate(right, replace(act, route=routes.route_from(case.law, act.route)), case)
     if isinstance(extended, Refused):
         return extended
+    is_direct = any(not one.route for one in extended.awaiting if one.office in act.to)
+    if is_direct and not part.allows(Event.EXTEND) and case.law.has(clauses.ENTITLEMENT):
+        return Refused("life-cycle")
     concerned = (*act.to, *((extended.international.keeper,) if extended.international else ()))
     return Entered(extended if neighbours.laws.keys().isdisjoint(concerned) else shared(extended))
 

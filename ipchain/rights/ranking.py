@@ -27,6 +27,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, License, Pledge, Record
 from ipchain.rights.calendar import is_ordinal, last_day
 from ipchain.rights.items import Interest
@@ -119,16 +120,20 @@ def standing(right: Right, acts: Sequence[Act], profile: LegalProfile, on: date)
         contest = _Contest(before, deals, law)
         ranked += contest.ranked.values()
         owners = contest.owners if _shares(right.title.owners()) == after else right.title.owners()
-    if _is_decided_last(right, acts):
+    if _is_decided_last(right, acts, profile):
         owners = right.title.owners()
     is_known = profile.is_known and (right.title_place == "here" or right.is_shared)
     return Standing(owners if is_known else None, tuple(ranked))
 
 
-def _is_decided_last(right: Right, acts: Sequence[Act]) -> bool:
-    """True if a decision on the whole title follows the last sale. It may have named that sale's buyer again."""
+def _is_decided_last(right: Right, acts: Sequence[Act], profile: LegalProfile) -> bool:
+    """True if a decision on the whole title follows the last sale. It may have named that sale's buyer again.
+
+    A decision on some classes splits them off. Before 2027-02, one did not count if a class had been lost before.
+    """
+    scope, is_any_enough = set(right.scope), profile.has(clauses.FORGED_SALE)
     upheld = (one for one in right.items.challenges if one.ground == "title" and one.is_upheld)
-    decisions = {one.decision for one in upheld if set(one.lost) >= set(right.scope)}
+    decisions = {one.decision for one in upheld if scope <= set(one.lost) or (is_any_enough and scope & set(one.lost))}
     sales = {act.entry for act in acts if isinstance(act.action, Assign)} if decisions else set()
     changes = [at.entry for at in right.history if at.entry in decisions or at.entry in sales] if decisions else []
     return bool(changes) and changes[-1] in decisions

@@ -91,7 +91,7 @@ def test_an_option_about_faults_is_a_mistake(option, capsys):
     assert option[0] in capsys.readouterr().err
 
 
-PARTIES = "parties: {ann: {name: Ann, home: DE}, bob: {name: Bob, home: DE}}"
+PARTIES = "parties: {ann: {name: Ann, home: DE}, bob: {name: Bob, home: DE}, cem: {name: Cem, home: BO}}"
 
 
 def holds(lines):
@@ -286,3 +286,38 @@ steps:
     assert expired_on.year == decided_on.year + 5
     now = balance(right.items.duties[0], right, facts.day, facts.files["GB"].legal)
     assert now.stopped_on == (decided_on if follows_the_decision else expired_on)
+
+
+def test_a_decision_on_the_title_settles_earlier_claims_also_after_a_class_was_given_up():
+    holds("""\
+offices: [US]
+consensus: hub
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: US, owner: ann, nice_classes: [9, 25]}
+  - jump: 1 year
+  - surrender: {right: nova, at_office: US, part_of: [9]}
+  - assign: {right: nova, at_office: US, from: ann, to: bob, signed: 2026-12-01}
+  - assign: {right: nova, at_office: US, from: ann, to: cem, signed: 2026-11-20}
+  - challenge: {right: nova, at_office: US, by: ann, ground: title}
+  - assign: {right: nova, at_office: US, from: bob, to: ann}
+  - decide: {right: nova, at_office: US, upheld: yes}
+expect:
+  - always: register-rules
+""")
+
+
+def test_an_ended_mark_is_not_extended_directly_because_the_treaty_is_closed_to_its_holder():
+    holds("""\
+offices: [DE, FR, GB]
+consensus: hub
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: DE, owner: ann}
+  - extend: {right: nova, at_office: DE, to: [FR]}
+  - jump: 6 years
+  - assign: {right: nova, at_office: DE, from: ann, to: cem}
+  - surrender: {right: nova, at_office: DE}
+  - {id: further, extend: {right: nova, at_office: DE, to: [GB]}}
+expect:
+  - outcome: {step: further, is: refused}
+  - always: due-dates
+""")
