@@ -314,6 +314,7 @@ steps:
   - register: {right: nova, kind: trade-mark, at_office: DE, owner: ann}
   - extend: {right: nova, at_office: DE, to: [FR]}
   - jump: 6 years
+  - surrender: {right: nova, at_office: FR}
   - assign: {right: nova, at_office: DE, from: ann, to: cem}
   - surrender: {right: nova, at_office: DE}
   - {id: further, extend: {right: nova, at_office: DE, to: [GB]}}

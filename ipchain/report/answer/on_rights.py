@@ -214,6 +214,7 @@ def _standing(run: RunFacts, right: Right, part: Part) -> tuple[dict[str, Any], 
     else:
         word = "yes"
         said = ask("in-force", day=day(on)) if on else ask("in-force-open")
+        said = ask("if-duties-done", what=said) if part.lapse and part.lapse.day <= (on or date.max) else said
     if classes and classes != right.scope:
         said = ask("only-classes", what=said, classes=classes, count=len(classes))
     return {"is": word, "day": on and on.isoformat(), "classes": list(classes)}, said

@@ -77,7 +77,8 @@ def what_changed(before: RunFacts, after: RunFacts) -> WhatChanged:
         was, now = reply_to(before, pairs[question]), reply_to(after, question)
         if not _is_telling(question, was, now):
             continue
-        if was.value == now.value:
+        # A right that reaches another office has another value of `owner`, and may have the same owner.
+        if was.value == now.value or (question.kind == "owner" and was.answer == now.answer):
             same += 1
         else:
             # A run that lacks a right does not know what it is called.
@@ -90,8 +91,12 @@ def _questions(run: RunFacts) -> Iterator[Question]:
     """The standard questions, and those of the file that ask something else."""
     yield from standard_questions(run)
     for one in questions_of(run.scenario):
-        if one.kind in {"settles", "confidential", "power"} or one.deal or one.as_of:
+        if one.kind in {"settles", "confidential", "power"} or one.deal or one.as_of or _is_at_office(one):
             yield replace(one, but_for=())
+
+
+def _is_at_office(question: Question) -> bool:
+    return question.kind != "metric" and bool(question.at_office)
 
 
 def _renamed(question: Question, ids: Mapping[str, str]) -> Question | None:
