@@ -101,6 +101,8 @@ def in_law(model, right, office, record):
     flawed = [one for one in sales if one.id in model.flaws().keys() - model.overturned().keys()]
     if any(model.is_entered(one.id) and one.act.assignee in {*record, *shown} for one in flawed):
         return ["contested"]
+    if not model.files[office].is_known:
+        return ["unknown"]
     if office != "IB" and not any(one.id in model.entries for one in sales) and not model.taken("challenge", right):
         return [record]
     return [record, "unknown"] if office == "IB" else [shown or "unknown"]

@@ -125,3 +125,10 @@ def test_the_table_is_not_read_for_offices_with_files():
     with patch("ipchain.scenario.data.st3._rows", side_effect=AssertionError):
         listed_offices.cache_clear()
         assert read("{EM: {}, DE: {}, QM: {name: M, near: US}}")[0] is not None
+
+
+@pytest.mark.parametrize("law", ["2026-12", "2027-01"])
+def test_no_owner_in_law_is_named_under_an_unknown_law(law):
+    result = played(STORY | {"law": law, "steps": STORY["steps"][:1], "ask": {"owner": "aurora"}})
+    (asked,) = answer_of(RunFacts(result)).questions
+    assert asked.value["aurora"]["in_law"] == {"KE": "unknown"}

@@ -75,7 +75,8 @@ def _title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[str, Any],
     live = [part.office for part in _territorial(right, run.day, at_office) if part.is_live]
     # An edition before 2027-01 keeps no owner in law. Until a sale is handed in, it is the one on the record.
     is_unsold = not any(run.outcome(step.id) for step in _sales(run, right))
-    found = dict(shown.owners_in_law) if shown else dict.fromkeys(live if is_unsold else (), record)
+    known = (office for office in live if is_unsold and run.files[office].legal.is_known)
+    found = dict(shown.owners_in_law) if shown else dict.fromkeys(known, record)
     in_law = {office: _in_law(run, right, found.get(office, ())) for office in live}
     burdens = [(sort, holder, at) for at, _, sort, holder, _ in (shown.interests if shown else ()) if at in live]
     value: dict[str, Any] = {
