@@ -295,6 +295,8 @@ class Model:
         asked = [one for one in self.taken("extend", right) if office in one.act.to][-1:]
         member = self.fact(office, "madrid.member")
         is_member = self.files[office].since_2027 and (member is None or member.value)
+        # The route begins at an office of origin that is known to be a member.
+        asked = [one for one in asked if self.files[one.act.at_office].is_known]
         return is_member and any(
             self.entries[one.id].kind == "trade-mark" and one.act.route != "direct" for one in asked
         )
