@@ -271,7 +271,7 @@ def _granted(case: Case, right: Right, part: Part) -> Ruling:
 
 def _limited(part: Part, before: Part, case: Case, right: Right) -> Part:
     """A part that has waited for this entry. The window that it opens for a designation may be short, or over."""
-    if not before.awaits or not part.route or right.international is None or ADVERTISE in part.awaits:
+    if not before.awaits or not part.route or right.international is None:
         return part
     until = within_time_to_refuse(part, right.kind, case.law).opposable_until
     return replace(part, opposable_until=until and max(until, case.today))

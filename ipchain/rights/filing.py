@@ -17,7 +17,7 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import FEES
 from ipchain.rights.law import TABLES, OfficeLaw
 from ipchain.rights.legal_profile import Kind, OppositionMode
-from ipchain.rights.lifecycle import Event
+from ipchain.rights.lifecycle import Event, Phase
 from ipchain.rights.parts import Part, awaiting, declined_part, without_classes
 from ipchain.rights.reasons import LINK_REASONS, REASONS
 from ipchain.rights.right import Basis, Designation, Right, shared
@@ -155,7 +155,10 @@ def _answered_part(act: Answer, case: Case, right: Right, asked: Designation) ->
     part = None
     if act.accept and not asked.inherits:
         opened = routes.designated_part(right, asked, case.law, case.today)
-        part = without_clashes(awaiting(opened, case.law.kinds[right.kind], asked.awaits), case, right)
+        opened = awaiting(opened, case.law.kinds[right.kind], asked.awaits)
+        if opened.route and right.international and opened.phase is Phase.PROTECTED:
+            opened = routes.within_time_to_refuse(opened, right.kind, case.law)
+        part = without_clashes(opened, case, right)
     if part is not None:
         return part
     parent = case.ledger.right(right.divided_from) if act.accept and asked.inherits else None

@@ -26,8 +26,9 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.law import KindLaw, OfficeLaw
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term, TermStart
-from ipchain.rights.lifecycle import State
+from ipchain.rights.lifecycle import Phase, State
 from ipchain.rights.parts import (
+    ADVERTISE,
     Part,
     Stay,
     first_day_to_renew,
@@ -255,7 +256,9 @@ def designated_part(right: Right, asked: Designation, law: OfficeLaw, today: dat
 
 def within_time_to_refuse(part: Part, kind: Kind, law: OfficeLaw) -> Part:
     """No opposition to a designation leads to a refusal after the time to refuse, unless the office has declared so."""
-    has_window = law.kinds[kind].mode is OppositionMode.PRE or part.opposable_until is not None
+    mode = law.kinds[kind].mode
+    is_unpublished = mode is OppositionMode.POST and ADVERTISE in part.awaits and part.phase is Phase.PROTECTED
+    has_window = mode is OppositionMode.PRE or part.opposable_until is not None or is_unpublished
     if not has_window or law.value(f"{part.route}.opposition_after_18"):
         return part
     over = _refusal_over(Designation(part.office, part.filed_on, route=part.route), law)

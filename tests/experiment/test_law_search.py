@@ -322,3 +322,22 @@ expect:
   - outcome: {step: further, is: refused}
   - always: due-dates
 """)
+
+
+@pytest.mark.parametrize("granted", ["", "  - grant: {right: nova, at_office: CH}\n"])
+def test_a_designation_that_is_not_yet_published_can_be_opposed_only_within_the_time_to_refuse(granted):
+    holds(f"""\
+offices: [DE, CH]
+consensus: hub
+steps:
+  - register: {{right: nova, kind: trade-mark, at_office: DE, owner: ann}}
+  - extend: {{right: nova, at_office: DE, to: [CH]}}
+{granted}  - jump: 62 months
+  - {{id: opposition, oppose: {{right: nova, at_office: CH, by: bob}}}}
+  - {{id: unused, challenge: {{right: nova, at_office: CH, by: bob, ground: non-use}}}}
+  - advertise: {{right: nova, at_office: CH}}
+expect:
+  - outcome: {{step: opposition, is: refused}}
+  - outcome: {{step: unused, is: refused}}
+  - always: due-dates
+""")

@@ -2,7 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
-from trace_hashes import LAWS, RELEASED, listed, scenario_files, trace_hash
+from trace_hashes import LAWS, PINNED, RELEASED, listed, scenario_files, trace_hash
 
 from ipchain.encoding import size_bytes
 from ipchain.interop.certificate import Certificate
@@ -57,7 +57,7 @@ def test_every_twenty_fifth_drawn_story_has_its_released_hash(files):
 
 
 def test_a_planted_change_of_the_law_is_found(files, monkeypatch):
-    monkeypatch.setitem(LAWS, "02b1c81b", "2026-12")
+    monkeypatch.setitem(PINNED, "02b1c81b", "2026-12")
     run = ("priority-race", "hub", "1")
     found = trace_hash(run, files["02b1c81b"], "02b1c81b")
     assert found.isalnum(), found
