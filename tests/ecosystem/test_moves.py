@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from ipchain.report.answer.ledgers import answer_of_ledgers
 from test_ledgers_reports import command
 from two_ledgers import FILED, outcomes, played, scenario_of, seen, steps, text_of
 from wording import with_grounds
@@ -13,6 +12,7 @@ from ipchain.checkers.verdict import Finding
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.metrics.packets import Journeys
 from ipchain.names import SECOND
+from ipchain.report.answer.compose import answer_of
 from ipchain.report.data.title_places import title_places
 from ipchain.report.summary import TERRITORIAL
 from ipchain.scenario.describing.writer import resolved
@@ -67,7 +67,7 @@ def refusals(result):
 
 
 def answer(result):
-    return answer_of_ledgers(RunFacts(result))
+    return answer_of(RunFacts(result))
 
 
 def remarks(result):
@@ -351,7 +351,7 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
     folder = tmp_path / "runs" / "short"
 
     assert code == 0
-    assert re.match(r"Under hash-lock links with sender faults a right had two titles .* known hole", said)
+    assert re.match(r"With a hash lock and a stopped sender a right had two titles .* known hole", said)
     assert "it belongs to the owner on the ledger that keeps the title" in said
     for report in (said, *((folder / name).read_text(encoding="utf-8") for name in REPORTS)):
         assert TERRITORIAL in report

@@ -118,7 +118,8 @@ def test_every_writer_begins_with_question_and_answer(tmp_path, monkeypatch, cap
     assert "<b>" not in (folder / "summary.md").read_text()
     assert {one.text for one in ET.parse(folder / "junit.xml").iter("system-out")} == {" ".join(first)}
     assert ipchain.compare("vote.ipchain.yaml", jobs=1).answer.text() == " ".join(first)
-    assert [one.en for one in Workbench().play("vote", VOTE, {}).answer.sentences] == first
+    questions = Workbench().play("vote", VOTE, {}).answer.questions
+    assert [text.en for one in questions for text in (one.question, *one.answer)] == first
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
