@@ -79,7 +79,9 @@ def _wordings(replies: Sequence[ReplyInCell], variants: Variants, words: Words) 
     for key in dict.fromkeys(map(_key, replies)):
         alike = [one for one in replies if _key(one) == key]
         texts = list(dict.fromkeys(words.said(one.answer) for one in alike))
-        found[key] = words.say("ask.no") if texts[1:] and alike[0].value == "no" else variants.either(texts, "or-else")
+        found[key] = (
+            words.say("ask.no") if texts[1:] and alike[0].value == "no" else variants.either(texts, "compared.or-else")
+        )
     return found
 
 

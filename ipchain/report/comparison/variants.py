@@ -53,7 +53,9 @@ class Variants:
         """`under Raft with equal votes`: these cells, and no other of `among` (all cells)."""
         among = among or self._choices
         own = [name for name in self._choices if name in cells]
-        return self.either([self._under(self._telling(some, among)) for some in self._parts(own, among)], "or-else")
+        return self.either(
+            [self._under(self._telling(some, among)) for some in self._parts(own, among)], "compared.or-else"
+        )
 
     def beside(self, cells: Collection[str], told: Collection[str]) -> str:
         """As `where`; but cells without a common name are the others, if all the rest were `told`."""
@@ -69,10 +71,10 @@ class Variants:
         """`a, b and c`; of many, the first."""
         return format_fact(self._first(names), "and", self._words.language)
 
-    def either(self, names: Sequence[str], key: str = "or") -> str:
+    def either(self, names: Sequence[str], key: str = "compared.or") -> str:
         """`a, b or c`; of many, the first."""
         *first, last = self._first(names)
-        return self._say(f"compared.{key}", first=self._words.list(first), last=last) if first else last
+        return self._say(key, first=self._words.list(first), last=last) if first else last
 
     def _first(self, names: Sequence[str]) -> tuple[str, ...]:
         if len(names) > MOST_NAMED + 1:

@@ -67,8 +67,13 @@ def answered(answer: Answer, title: str, scenario: str, say: Writer, notes: Iter
     law, remarks = tuple(filter(None, (layout.law,))), layout.remarks
     if not layout.questions:
         law, remarks = (*law, *remarks), ()
-    told = (("note", answer.left_out), ("law", law), ("remarks", remarks), ("expected", (answer.expected,)))
-    lines = [(say(f"verdict.{label}"), say.sentences(*map(say.said, texts))) for label, texts in told if texts]
+    told = {
+        "verdict.note": answer.left_out,
+        "verdict.law": law,
+        "verdict.remarks": remarks,
+        "verdict.expected": (answer.expected,),
+    }
+    lines = [(say(label), say.sentences(*map(say.said, texts))) for label, texts in told.items() if texts]
     return Top(
         tab=f"{answer.tab(say.language)} · {scenario}",
         question=title,
