@@ -293,6 +293,11 @@ class RunFacts:
         """How a step ended; empty if it did not."""
         return self.results[step].outcome if step in self.results else ""
 
+    def ruling(self, step: str) -> str:
+        """As `outcome`; for a step whose office has stopped or is cut off, what the others have made of its entry."""
+        request = self.requests.get(step)
+        return self.outcome(step) or (request.entry.outcome if request and request.entry else "")
+
     @cached_property
     def entries(self) -> Mapping[str, Executed]:
         """Every entry by its digest, where it was first executed."""

@@ -306,6 +306,8 @@ def effect_words(model, step, office):
 
 def legal_effect(model, question, value):
     step = model.steps[question.of]
+    if step.verb == "pledge" and step.act.at_office == "IB" and model.at("IB").is_entered(step.id):
+        return value == "unknown"  # no office's file has law on that
     if model.result.parts:
         return effect_across_ledgers(model, step, question.at_office, value or {})
     if step.id not in model.entries or step.right not in model.shown:
@@ -315,7 +317,7 @@ def legal_effect(model, question, value):
     concerned = set(named or parts) - {"IB"}
     concerned &= {question.at_office} if question.at_office else concerned
     if step.verb == "pledge" and not named:
-        concerned &= {step.act.at_office} if step.act.at_office != "IB" else concerned
+        concerned &= {step.act.at_office}
     # A dealing in the whole right concerns the parts that it had then.
     has_changed = model.is_divided(step.right) or model.taken("extend", step.right, step.id)
     least = concerned if named else {at for at in concerned if model.state(step.right, at) in LIVE and not has_changed}

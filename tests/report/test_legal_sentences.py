@@ -641,3 +641,14 @@ def test_every_fourth_drawn_story_is_under_an_old_edition_and_some_have_each_fau
     stories = [story_of(seed) for seed in SEEDS]
     assert {one["law"] for one in stories} == {*LAWS, "2027-02"}
     assert {"key", "crash", "partition"} <= {key for one in stories for fault in one["faults"] for key in fault}
+
+
+@pytest.mark.parametrize(
+    "seed",
+    [
+        pytest.param(5221, id="a thief sells while the office is down"),
+        pytest.param(5518, id="a pledge is recorded at WIPO"),
+    ],
+)
+def test_a_story_that_once_had_a_wrong_answer(seed):
+    assert list(falsehoods_of(seed, Counter())) == []

@@ -35,7 +35,7 @@ def standing(row: EffectShown) -> Standing:
 def is_told(run: RunFacts, step: str) -> bool:
     """True if the act was entered, or counts in law although it was not."""
     rows = run.effects.get(step, ())
-    is_entered = run.outcome(step) not in ("", "refused")
+    is_entered = run.ruling(step) not in ("", "refused")
     return any(is_entered or row.has_effect == "yes" or row.reason == "crossed" for row in rows)
 
 

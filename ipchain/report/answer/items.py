@@ -145,7 +145,7 @@ def _sold_apart(run: RunFacts, shown: ItemsShown, alike: Sequence[Right]) -> Ite
 
 
 def _sales(run: RunFacts, shown: ItemsShown) -> Iterator[Assign]:
-    steps = (step for step in run.steps_on(shown.right) if run.outcome(step.id) == "final")
+    steps = (step for step in run.steps_on(shown.right) if run.ruling(step.id) == "final")
     return (step.act for step in steps if isinstance(step.act, Assign))
 
 

@@ -61,7 +61,7 @@ def owner(run: RunFacts, question: Question) -> Reply:
     )
     steps = [step for one in found for step in _changed_by(run, one, lambda right, _: right.title.owners())]
     value = {name: title for name, (title, _) in found.items()}
-    if not any(run.outcome(step.id) for step in sales):
+    if not any(run.ruling(step.id) for step in sales):
         because = because or (ask("never-sold"),)
     elif question.right not in run.items:
         because = (*because, ask("edition-without-owners", edition=run.scenario.law.partition(" ")[0]))
@@ -74,7 +74,7 @@ def _title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[str, Any],
     record, shown = right.title.owners(), run.items.get(right.id)
     live = [part.office for part in _territorial(right, run.day, at_office) if part.is_live]
     # An edition before 2027-01 keeps no owner in law. Until a sale is handed in, it is the one on the record.
-    is_unsold = not any(run.outcome(step.id) for step in _sales(run, right))
+    is_unsold = not any(run.ruling(step.id) for step in _sales(run, right))
     known = (office for office in live if is_unsold and run.files[office].legal.is_known)
     found = dict(shown.owners_in_law) if shown else dict.fromkeys(known, record)
     in_law = {office: _in_law(run, right, found.get(office, ())) for office in live}
@@ -119,7 +119,7 @@ def _in_law(run: RunFacts, right: Right, owners: Owners) -> Owners | str:
     if run.parts and len(set(map(frozenset, window.owners_by_ledger(run, right.id).values()))) > 1:
         return "contested"
     for step in _sales(run, right) if run.flaws else ():
-        stands = run.outcome(step.id) == "final" and not effects.is_undone(run, step)
+        stands = run.ruling(step.id) == "final" and not effects.is_undone(run, step)
         if isinstance(step.act, Assign) and stands and step.id in run.flaws and step.act.assignee in holders:
             return "contested"
     return owners or "unknown"
@@ -341,8 +341,10 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
     rows = _at(shown.values(), office)
     refusals = [clause for one in (step, *heirs) for clause in _refused(run, one)]
     refusals += [moves.of_crossing(run, one).first for one in heirs if run.parts and run.outcome(one.id) != "final"]
+    if not rows and (step.verb, step.office, run.ruling(step.id)) == ("pledge", INTERNATIONAL_BUREAU, "final"):
+        return Reply(asked, "unknown", ask("unknown"), (ask("pledge-at-wipo"),), (step.id,))
     if not rows:
-        is_known = run.law.is_known and run.outcome(step.id) and step.right in run.law.rights
+        is_known = run.law.is_known and run.ruling(step.id) and step.right in run.law.rights
         said = ask(("not-concerned" if office else "nowhere") if is_known else "unknown")
         said = ask("no-such-act") if run.results[step.id].due_us is None else said
         because = tuple(refusals) if run.law.is_known else (say("law-not-known"),)
@@ -364,7 +366,7 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
         said = ask("nowhere-for", what=told) if is_nowhere else told
     records = (one for one in run.steps_on(step.right) if step.verb == "assign" and one.verb == "record")
     entered = (one for one in records if any(row.office == row.recorded_at == one.office for row in rows))
-    steps = tuple(one.id for one in (step, *heirs, *entered) if run.outcome(one.id))
+    steps = tuple(one.id for one in (step, *heirs, *entered) if run.ruling(one.id))
     rivals = tuple(dict.fromkeys(plain(other) for row in rows for other in row.conflicts))
     conflict = [ask("conflicting", steps=listed(rivals))] if rivals else []
     grounds = (*effects.grounds_of_effect(run, rows), *conflict)
