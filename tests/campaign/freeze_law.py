@@ -1,6 +1,6 @@
 """Freeze the office files as the newest edition of the law: write its rows in nodes/law-editions.csv anew.
 
-Add the edition to `EDITIONS` first. Run this again after every change of the files, until the edition is released:
+Add the edition to `EDITIONS` first. Run this again after every change of the files, until its hashes are pinned:
 
     python tests/campaign/freeze_law.py
 """

@@ -2,7 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
-from trace_hashes import LAWS, PINNED, RELEASED, listed, scenario_files, trace_hash
+from trace_hashes import PINNED, RELEASED, listed, scenario_files, trace_hash
 
 from ipchain.encoding import size_bytes
 from ipchain.interop.certificate import Certificate
@@ -25,12 +25,13 @@ CHOSEN = {
         "title-in-transit members+sender 1",
     ),
     "02b1c81b": ("priority-race hub 1", "draw-3 hub 3", "draw-3 pbft 2", "draw-3 ledgers 2"),
+    "2027-02": ("priority-race hub 1", "late-refusal hub 1"),
 }
 
 
 @pytest.fixture(scope="module")
 def files(tmp_path_factory):
-    return {release: scenario_files(release, tmp_path_factory.mktemp(release)) for release in LAWS}
+    return {release: scenario_files(release, tmp_path_factory.mktemp(release)) for release in PINNED}
 
 
 def changed(release, runs, files):
@@ -38,16 +39,17 @@ def changed(release, runs, files):
     return [run for run in runs if trace_hash(run, files[release], release) != known[run]]
 
 
-@pytest.mark.parametrize(("release", "run"), [(release, run) for release in LAWS for run in CHOSEN[release]])
+@pytest.mark.parametrize(("release", "run"), [(release, run) for release in PINNED for run in CHOSEN[release]])
 def test_a_run_has_its_released_hash(files, release, run):
     assert not changed(release, [tuple(run.split())], files)
 
 
-def test_every_eighth_case_has_its_released_hash(files):
-    cases = {name for name, file in files["02b1c81b"].items() if file.parts[-3] == "cases"}
-    runs = [run for run in listed("02b1c81b") if run[0] in cases]
+@pytest.mark.parametrize(("release", "every"), [("02b1c81b", 8), ("2027-02", 16)])
+def test_a_slice_of_the_cases_has_its_released_hashes(files, release, every):
+    cases = {name for name, file in files[release].items() if file.parts[-3] == "cases"}
+    runs = [run for run in listed(release) if run[0] in cases]
     assert len(runs) == len(cases) > 200
-    assert not changed("02b1c81b", runs[::8], files)
+    assert not changed(release, runs[::every], files)
 
 
 def test_every_twenty_fifth_drawn_story_has_its_released_hash(files):

@@ -46,14 +46,15 @@ expect:
 """
 
 
-def test_the_rows_of_a_released_edition_never_change():
+def test_the_rows_of_a_frozen_edition_never_change():
     rows = (shipped("nodes") / "law-editions.csv").read_bytes().splitlines()
-    released = EDITIONS[: EDITIONS.index("2027-01") + 1]
-    digests = [hashlib.sha256(b"".join(row for row in rows if row.startswith(one.encode()))) for one in released]
+    frozen = EDITIONS[: EDITIONS.index("2027-02") + 1]
+    digests = [hashlib.sha256(b"".join(row for row in rows if row.startswith(one.encode()))) for one in frozen]
     assert [digest.hexdigest()[:16] for digest in digests] == [
         "362451310f75d3e7",
         "7419efe02a69f217",
         "a5f42719499a76b4",
+        "db8cc02e2974cbe8",
     ]
 
 
