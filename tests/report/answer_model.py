@@ -324,7 +324,15 @@ def legal_effect(model, question, value):
     most = set(model.files) if has_changed and not named else concerned
     if model.is_entered(step.id) and not least <= set(value or ()) <= most:
         return False
-    return all(word in effect_words(model, step, office) for office, word in (value or {}).items())
+    answers = (one for one in model.of("EntryExecuted") if (one.verb, one.right) == ("answer", step.right))
+    before = {one.signer for one in answers if one.height <= model.entries[step.id].height}
+    # No office's file has law on a sale while a designation is unanswered.
+    asked = {office for one in model.taken("extend", step.right) for office in one.act.to}
+    unanswered = asked - before if step.verb == "assign" else ()
+    return all(
+        word in effect_words(model, step, office) or (word == "unknown" and office in unanswered)
+        for office, word in (value or {}).items()
+    )
 
 
 def reported(model, step, office):

@@ -112,6 +112,7 @@ def _on_another_day(run, model, story, questions, dice, seen):
     before = [one for one in _entered(model) if not count or model.entered_on[one[0]] <= first.isoformat()]
     # A theft that comes to light only after the day would be known in the other run.
     is_alike = _entered(other) == before and other.day == day and not (count and _is_theft_told_later(model, first))
+    is_alike = is_alike and _answers(other, day) == _answers(model, day)
     then = run.as_of(day)
     steps, rights = other.steps.keys() | {""}, {step.right for step in other.steps.values()} | {""}
     for question in questions:
@@ -123,6 +124,17 @@ def _on_another_day(run, model, story, questions, dice, seen):
             else:
                 why = "a step that had not been taken" if is_alike else "the other run takes another course"
                 seen.update([("not judged", f"{question.kind} as_of"), ("why not", why)])
+
+
+def _answers(model, day):
+    """The answers to extensions that were entered by this day. They are no steps, and a fault can put them off."""
+    found = set()
+    for _, event in model.result.trace.compact:
+        if type(event).__name__ == "CalendarJumped" and event.to > day.isoformat():
+            break
+        if type(event).__name__ == "EntryExecuted" and event.verb == "answer":
+            found.add((event.signer, event.right))
+    return found
 
 
 def _is_theft_told_later(model, day):

@@ -343,13 +343,17 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
     refusals += [moves.of_crossing(run, one).first for one in heirs if run.parts and run.outcome(one.id) != "final"]
     if not rows and (step.verb, step.office, run.ruling(step.id)) == ("pledge", INTERNATIONAL_BUREAU, "final"):
         return Reply(asked, "unknown", ask("unknown"), (ask("pledge-at-wipo"),), (step.id,))
+    silent = dict.fromkeys((one for one in _unanswered_at_sale(run, step, office) if one not in shown), "unknown")
+    doubts = [ask("sold-unanswered", offices=run.names.offices(silent))] if silent else []
+    if silent and not rows:
+        return Reply(asked, silent, ask("unknown"), tuple(doubts), (step.id,))
     if not rows:
         is_known = run.law.is_known and run.ruling(step.id) and step.right in run.law.rights
         said = ask(("not-concerned" if office else "nowhere") if is_known else "unknown")
         said = ask("no-such-act") if run.results[step.id].due_us is None else said
         because = tuple(refusals) if run.law.is_known else (say("law-not-known"),)
         return Reply(asked, None if run.law.is_known else "unknown", said, because)
-    value = {row.office: effects.standing(row) for row in rows}
+    value = {row.office: effects.standing(row) for row in rows} | silent
     if office:
         (row,) = rows
         since = row.since or dict(row.facts).get("on", "")
@@ -361,6 +365,7 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
         }
         for row in rows:
             groups[value[row.office]].append(run.names.marked(row.office, unverified=effect_is_unverified(row)))
+        groups["unknown"] += map(run.names.office, silent)
         is_nowhere = set(value.values()) <= {"no-effect", "ended"}
         told = joined(ask(f"where-{word}", offices=listed(some)) for word, some in groups.items() if some)
         said = ask("nowhere-for", what=told) if is_nowhere else told
@@ -369,9 +374,22 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
     steps = tuple(one.id for one in (step, *heirs, *entered) if run.ruling(one.id))
     rivals = tuple(dict.fromkeys(plain(other) for row in rows for other in row.conflicts))
     conflict = [ask("conflicting", steps=listed(rivals))] if rivals else []
-    grounds = (*effects.grounds_of_effect(run, rows), *conflict)
+    grounds = (*effects.grounds_of_effect(run, rows), *conflict, *doubts)
     because = (*refusals, *grounds) if run.outcome(step.id) == "refused" else (*grounds, *refusals)
     return Reply(asked, value, said, because, steps)
+
+
+def _unanswered_at_sale(run: RunFacts, step: Step, at_office: str) -> list[OfficeId]:
+    """The offices that were designated before a sale of the whole right, and took it only on a later day."""
+    right, sold_on = run.law.rights.get(step.right), run.results[step.id].decided_on
+    if (
+        not (right and sold_on and isinstance(step.act, Assign))
+        or step.act.territory
+        or run.outcome(step.id) != "final"
+    ):
+        return []
+    parts = (part for part in _territorial(right, run.day, at_office) if part.office != INTERNATIONAL_BUREAU)
+    return [part.office for part in parts if part.is_live and part.filed_on <= sold_on < part.stays[0].since]
 
 
 def owed(run: RunFacts, question: Question) -> Reply:
