@@ -242,9 +242,13 @@ def _end(
         goods = licence.goods if licence else action.part_of
         has_it = held is right or any(at.entry == act.entry for at in one.history)
         has_it = has_it or act.entry in known.inherited.get(one.id, ())
-        is_here = held is right or known.by_any_division or one.part(office, known.on) or one.designation(office)
+        asked = one.designation(office)
+        is_here = held is right or known.by_any_division or one.part(office, known.on) or asked
         if has_it and is_here and goods_overlap(goods, one.scope):
-            if isinstance(action, License):
+            is_undivided = asked and asked.inherits and held is not right and not known.by_any_division
+            if is_undivided and (end := right.end_at(office, known.on)):
+                ends.append(end)  # until the office has divided its part, that part stands for both
+            elif isinstance(action, License):
                 ends.append(one.end_of(licence or _as_asked(act, action), office, known.on))
             else:
                 interest = next((it for it in one.items.interests if it.reference == act.reference), None)
