@@ -407,6 +407,9 @@ def ended(*ways):
             is_right = "right" in ways and (
                 model.is_divided(step.right) or model.ended_on(step.right, office, claim.day)
             )
+            goods = set(model.goods(step)) if "goods" in ways else set()
+            given_up = (one for one in model.taken("surrender", step.right) if one.act.at_office == office)
+            days |= {day for one in given_up if goods and goods <= set(one.act.part_of) for day in model.days[one.id]}
             return claim.day in days or is_right or "goods" in model.standings(step.id, office) & set(ways)
 
         steps = [model.steps[one] for one in claim.steps]
