@@ -156,6 +156,12 @@ def is_end_of_term(model, right, office, last):
     days = {step.id: {day for own in model.whole.ledgers for day in own.days.get(step.id, ())} for step in steps}
     starts |= {day for step in steps if step.verb in {"register", "extend"} for day in days[step.id]}
     need(kind != "variety" and term and not term.value.months, "a term that runs to the end of a year")
+    if kind == "secret":  # it ends with the day of its publication
+        deposits = [step for step in steps if step.verb == "deposit"]
+        need(not any(step.confidential.release for step in deposits), "a secret that is released by the calendar")
+        opened = (one for one in model.steps.values() if one.verb == "publish")
+        named = (one.id for one in opened if one.act.contents_of in {step.id for step in deposits})
+        return any(last in own.days.get(name, ()) for name in named for own in model.whole.ledgers)
     if kind == "work":
         deaths = (
             day for step in model.taken("death", right) for day in [step.act.day] * bool(step.act.day) or days[step.id]
@@ -272,7 +278,8 @@ def ranks_from(model, question, value):
         copies = [{one.shown[name].owners for one in model.ledgers if name in one.shown} for name in (right, other)]
         need(not is_alike or all(len(owners) == 1 for owners in copies), "ledgers that name different owners")
         if is_alike and own.state(other, office) in LIVE and set(shown.owners) != set(own.shown[right].owners):
-            need(not (own.is_divided(other) or own.is_divided(right)), "the classes of a division")
+            is_divided = any(one.is_divided(name) for one in model.ledgers for name in (other, right))
+            need(not is_divided, "the classes of a division")
             if set(theirs.act.nice_classes) & set(filing.act.nice_classes):
                 on = rank_of(model, other, office)
                 rivals[other] = "before" if day < on else "behind" if day > on else "level"

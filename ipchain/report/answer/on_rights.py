@@ -284,8 +284,8 @@ def ranks_from(run: RunFacts, question: Question) -> Reply:
 def _rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tuple[str, date]]:
     """The living marks of other owners with the same words and a common class, each with the day of its rank."""
     for other in run.namesakes[comparable(right.words)] if right.words else ():
-        is_alike = other.kind == right.kind
-        is_rival = is_alike and other.title.owners() != right.title.owners() and set(other.scope) & set(right.scope)
+        is_alike = other.kind == right.kind and set(other.scope) & set(right.scope)
+        is_rival = is_alike and set(other.title.owners()) != set(right.title.owners())
         if is_rival and (part := other.part(office, run.day)) and part.is_live:
             yield other.id, other.ranks_from(part)
 
