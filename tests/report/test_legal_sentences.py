@@ -44,7 +44,7 @@ FOUND_BY = {
     31: ("owed",),
 }
 """The first seed that finds each planted mistake, as `legal_sentences.py --planted` prints it."""
-SEEDS = (*FOUND_BY, 282, 303, 492, 1166)
+SEEDS = (*range(1, 32), 282, 303, 492, 1166)
 """The last four each found a mistake."""
 
 
