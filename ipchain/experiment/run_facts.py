@@ -8,6 +8,7 @@ Not here: checkers, which must be independent, and metrics, which read a run as 
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from functools import cached_property
 from operator import itemgetter
@@ -41,6 +42,9 @@ from ipchain.metrics.priority import PriorityClaim, priority_claims
 from ipchain.metrics.replayed_registers import WATCHED
 from ipchain.metrics.requests import TAKES_EFFECT, Requests
 from ipchain.names import Height, Micros, OfficeId
+from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.right import Right
+from ipchain.scenario.changes import steps_named_by
 from ipchain.scenario.checking.times import latest_start
 from ipchain.scenario.completing.guarantees import byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
@@ -75,6 +79,7 @@ from ipchain.trace import (
     Requested,
     StepDecided,
     StoreOpened,
+    Trace,
 )
 from ipchain.trace.events import Lied
 
@@ -187,13 +192,14 @@ class Motion(Struct):
 class RunFacts:
     """The facts of one run. Steps and rights cover all its ledgers; `parts` has each ledger's own facts."""
 
-    def __init__(self, result: Result, whole: "RunFacts | None" = None) -> None:
+    def __init__(self, result: Result, whole: "RunFacts | None" = None, day: date | None = None) -> None:
         self._whole = whole
+        self._day = day
         self.result = result
         self.scenario = scenario = result.scenario
         self.trace = result.trace
         self.end_us = result.ended_at_us
-        self.parts = {name: RunFacts(part, self) for name, part in result.parts.items()}
+        self.parts = {name: RunFacts(part, self, day) for name, part in result.parts.items()}
         self.steps = {step.id: step for step in scenario.steps}
         self.profiles = {office.code: office for office in scenario.offices}
         self.files = {office.code: office for office in scenario.whole.offices}
@@ -201,6 +207,10 @@ class RunFacts:
         self.liars = byzantine_offices(scenario)
         self.honest = tuple(code for code in self.profiles if code not in self.liars)
         self._events: dict[type[Event], Any] = {}
+
+    def as_of(self, day: date | None) -> "RunFacts":
+        """The run as it stood on this legal day. After its last day, nothing more is entered."""
+        return self if day is None or day == self.day else RunFacts(_until(self.result, day), day=day)
 
     def events(self, kind: type[E]) -> Sequence[tuple[Micros, E]]:
         """The events of one kind, in order, without those that a dishonest office reports of the ledger."""
@@ -271,9 +281,22 @@ class RunFacts:
     def _steps_by_right(self) -> Mapping[str, Sequence[Step]]:
         return _grouped(self.steps.values(), lambda step: step.right)
 
+    def steps_naming(self, step: str) -> Sequence[Step]:
+        """The steps that are about the certificate, text, entry or motion of this one."""
+        return [one for _, one in self._steps_by_named.get(step, ())]
+
+    @cached_property
+    def _steps_by_named(self) -> Mapping[str, Sequence[tuple[str, Step]]]:
+        return _grouped(((name, step) for step in self.steps.values() for name in steps_named_by(step)), itemgetter(0))
+
     def outcome(self, step: str) -> str:
         """How a step ended; empty if it did not."""
         return self.results[step].outcome if step in self.results else ""
+
+    def ruling(self, step: str) -> str:
+        """As `outcome`; for a step whose office has stopped or is cut off, what the others have made of its entry."""
+        request = self.requests.get(step)
+        return self.outcome(step) or (request.entry.outcome if request and request.entry else "")
 
     @cached_property
     def entries(self) -> Mapping[str, Executed]:
@@ -523,9 +546,19 @@ class RunFacts:
         )
 
     @cached_property
+    def families(self) -> Mapping[str, Sequence[Right]]:
+        """Each undivided right with its divisions."""
+        return _grouped(self.law.rights.values(), lambda right: right.id.partition("/")[0])
+
+    @cached_property
+    def namesakes(self) -> Mapping[str, Sequence[Right]]:
+        """The rights by their `comparable` words."""
+        return _grouped(self.law.rights.values(), lambda right: comparable(right.words))
+
+    @cached_property
     def copy(self) -> RunLaw:
         """The rights that the scenario names, from the longest copy of this one ledger, or the refounded one."""
-        return RunLaw(self.scenario, self._longest_copy(), self.calendar.on(self.end_us), self._flaws)
+        return RunLaw(self.scenario, self._longest_copy(), self._day or self.calendar.on(self.end_us), self._flaws)
 
     def _longest_copy(self) -> list[tuple[Micros, Event]]:
         if refoundings := self.held.refoundings:
@@ -628,6 +661,17 @@ class RunFacts:
         if self.parts:
             return tuple(pair for part in self.parts.values() for pair in part.identical_marks)
         return coexisting_marks(self.scenario, self.trace.compact)
+
+
+def _until(result: Result, day: date) -> Result:
+    """The result without what came after the calendar had jumped beyond this day."""
+    trace = Trace()
+    for record in result.trace.compact:
+        if type(event := record[1]) is CalendarJumped and date.fromisoformat(event.to) > day:
+            break
+        trace.compact.append(record)
+    parts = {name: _until(part, day) for name, part in result.parts.items()}
+    return replace(result, trace=trace, parts=parts, ended_at_us=trace.compact[-1][0] if trace.compact else 0)
 
 
 def _grouped(items: Iterable[Item], key: Callable[[Item], str]) -> dict[str, list[Item]]:

@@ -17,7 +17,7 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import FEES
 from ipchain.rights.law import TABLES, OfficeLaw
 from ipchain.rights.legal_profile import Kind, OppositionMode
-from ipchain.rights.lifecycle import Event
+from ipchain.rights.lifecycle import Event, Phase
 from ipchain.rights.parts import Part, awaiting, declined_part, without_classes
 from ipchain.rights.reasons import LINK_REASONS, REASONS
 from ipchain.rights.right import Basis, Designation, Right, shared
@@ -80,7 +80,8 @@ def register(act: Register, case: Case) -> Ruling:
 def extend(act: Extend, case: Case, right: Right, part: Part) -> Ruling:
     """The office of origin records which offices are asked to take the right.
 
-    An international registration of a mark that has outlived its basis is still open to further offices.
+    An international registration of a mark that has outlived its basis is still open to further offices,
+    as far as the treaty reaches them for this holder.
     """
     is_independent = (
         right.international is not None and right.international.route == "madrid" and not right.fall(case.today)
@@ -109,6 +110,9 @@ def extend(act: Extend, case: Case, right: Right, part: Part) -> Ruling:
     extended = routes.designate(right, replace(act, route=routes.route_from(case.law, act.route)), case)
     if isinstance(extended, Refused):
         return extended
+    is_direct = any(not one.route for one in extended.awaiting if one.office in act.to)
+    if is_direct and not part.allows(Event.EXTEND) and case.law.has(clauses.ENTITLEMENT):
+        return Refused("life-cycle")
     concerned = (*act.to, *((extended.international.keeper,) if extended.international else ()))
     return Entered(extended if neighbours.laws.keys().isdisjoint(concerned) else shared(extended))
 
@@ -151,7 +155,10 @@ def _answered_part(act: Answer, case: Case, right: Right, asked: Designation) ->
     part = None
     if act.accept and not asked.inherits:
         opened = routes.designated_part(right, asked, case.law, case.today)
-        part = without_clashes(awaiting(opened, case.law.kinds[right.kind], asked.awaits), case, right)
+        opened = awaiting(opened, case.law.kinds[right.kind], asked.awaits)
+        if opened.route and right.international and opened.phase is Phase.PROTECTED:
+            opened = routes.within_time_to_refuse(opened, right.kind, case.law)
+        part = without_clashes(opened, case, right)
     if part is not None:
         return part
     parent = case.ledger.right(right.divided_from) if act.accept and asked.inherits else None

@@ -19,16 +19,18 @@ from msgspec import structs
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId
-from ipchain.problems import Position, Problem, ScenarioError, Source, has_errors, in_order
+from ipchain.problems import OPTION, Position, Problem, ScenarioError, Source, has_errors, in_order
 from ipchain.rights import clauses
 from ipchain.rights.clauses import EDITION_2026, EDITION_2027, FIRST_EDITION, NEWEST_EDITION
 from ipchain.rights.law import law_in
 from ipchain.rights.legal_profile import DatedBy, LegalProfile
+from ipchain.scenario.changes import Edit
 from ipchain.scenario.checking.advice import advise, advise_comparison
 from ipchain.scenario.checking.currencies import check_currencies
 from ipchain.scenario.checking.edition import new_keys
 from ipchain.scenario.checking.limits import check_caps
 from ipchain.scenario.checking.placement import ALL_LEDGERS, SECTIONS, Placement, check_one_ledger
+from ipchain.scenario.checking.questions import parse_questions
 from ipchain.scenario.checking.references import check_comparison, check_references
 from ipchain.scenario.checking.registry_rules import check_registry
 from ipchain.scenario.checking.texts_abroad import check_texts_abroad, with_readers_everywhere
@@ -64,9 +66,9 @@ from ipchain.scenario.files import (
     with_code,
 )
 from ipchain.scenario.model import Budget, Scenario
-from ipchain.scenario.plugins.naming import with_plugins
+from ipchain.scenario.plugins.naming import with_known_plugins, with_plugins
 from ipchain.scenario.plugins.section import DESCRIPTIONS, descriptions_file, plugins_of
-from ipchain.scenario.reading.binding import Context, read_fields, read_value
+from ipchain.scenario.reading.binding import Context, Group, read_fields, read_value
 from ipchain.scenario.reading.corrections import corrected
 from ipchain.scenario.reading.overrides import extended, overridden
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
@@ -95,6 +97,7 @@ from ipchain.scenario.sections.governance import parse_governance, with_observer
 from ipchain.scenario.sections.identities import check_holder_steps, registries_in
 from ipchain.scenario.sections.ledgers import Ledger, block_time_us, check_links, parse_links, parse_seats
 from ipchain.scenario.sections.network import parse_network_settings
+from ipchain.scenario.sections.questions import ASK, QUESTION, Question, written_questions
 from ipchain.scenario.sections.settings import check_emergency
 from ipchain.scenario.sections.steps import (
     Step,
@@ -106,7 +109,8 @@ from ipchain.scenario.sections.steps import (
 )
 from ipchain.scenario.sections.top_level import HEADER, TOP
 from ipchain.scenario.sections.voters import parse_voting
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, tree_and_problems
+from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode, tree_and_problems
+from ipchain.scenario.yaml.writing import Data, one_line
 from ipchain.suggestions import listed
 
 _LAW_LINE = re.compile(rb"^law: (.*)\n", re.MULTILINE)
@@ -155,6 +159,38 @@ def parse(
     return _examined(Found(name, name, raw, no_neighbour), tuple(overrides), allow_large=False)
 
 
+def question_of(data: Mapping[str, object], scenario: Scenario) -> Question:
+    """The question that this data would be under `ask`, such as `{"status": {"right": "nova", "as_of": "2046-03-01"}}`.
+
+    A key whose value is None is left out. Raises ScenarioError with the problems that it would have in the file.
+    """
+    node, problems = tree_and_problems(one_line(_as_data(data)), "question")
+    report = ProblemReport([*problems])
+    questions: tuple[Question, ...] = ()
+    if node is not None and not has_errors(problems):
+        shape = Group(QUESTION.name, (ASK,))
+        entry = Entry(ScalarNode(node.spot, ASK.key), with_known_plugins(node, scenario.plugins))
+        top = read(corrected(MapNode(node.spot, (entry,)), report, shape), shape, report)
+        if top is not None and not has_errors(report.problems):
+            stories = cells_of(scenario.whole, allow_large=True)
+            questions = parse_questions(written_questions(top), stories, reread, report)
+    if has_errors(report.problems):
+        raise ScenarioError(in_order(report.problems))
+    return questions[0]
+
+
+def _as_data(value: object) -> Data:
+    if isinstance(value, Mapping):
+        return {str(key): _as_data(one) for key, one in value.items() if one is not None}
+    return [*map(_as_data, value)] if isinstance(value, list | tuple) else str(value)
+
+
+def questions_left(found: Found) -> tuple[Question, ...] | None:
+    """The questions and changes of a file that its story still fits; None if it has an error besides those."""
+    scenario, _ = _examined(found, (), allow_large=False, drops_questions=True)
+    return None if scenario is None else scenario.ask
+
+
 def cells_of(scenario: Scenario, *, allow_large: bool = False) -> tuple[Scenario, ...]:
     """The scenario of every cell, in the order of the comparison; the scenario alone where it compares nothing."""
     if scenario.compare is None:
@@ -175,6 +211,34 @@ def load_text(text: ScenarioText) -> Scenario:
     if scenario is None:
         raise ScenarioError(problems)
     return scenario
+
+
+def reread(scenario: Scenario, edit: Edit | None = None) -> Scenario:
+    """The story of a scenario or cell, read again after an edit: no questions, no checks. Raises ScenarioError."""
+    found, report = from_text(text_of(scenario)), ProblemReport()
+    choice = scenario.cell if scenario.compare is None else scenario.compare.baseline.choice
+    tree = _tree(found, scenario.overrides, report, allow_large=True, edit=partial(_story, choice, edit))
+    top = read(tree, TOP, report) if tree is not None else None
+    story = None if top is None else _scenario(top, found, report, allow_large=True)
+    if edit is not None and top is not None and story is not None and not _is_large(top, scenario):
+        check_caps(top, story, report)
+    if story is None or has_errors(report.problems):
+        raise ScenarioError(report.problems)
+    return story
+
+
+def _is_large(top: ParsedMapping, scenario: Scenario) -> bool:
+    """True if it is beyond the caps, which the user has then lifted."""
+    report = ProblemReport()
+    check_caps(top, scenario, report)
+    return has_errors(report.problems)
+
+
+def _story(choice: Choice, edit: Edit | None, tree: Node, report: ProblemReport) -> Node:
+    assert isinstance(tree, MapNode), tree
+    entries = cell_tree(tree, choice).entries if choice else tree.entries
+    story = MapNode(tree.spot, tuple(one for one in entries if one.key.text not in {"ask", "answers", "expect"}))
+    return story if edit is None else corrected(edit(story, report), report)
 
 
 def load_stored(text: ScenarioText, resolved: bytes | None = None) -> Scenario:
@@ -247,6 +311,7 @@ def _cell_loader(text: ScenarioText) -> Callable[[Choice], Scenario]:
     """Playing a comparison and writing its files ask for the same cells several times."""
     found, of_text = from_text(text), ProblemReport()
     tree = _tree(found, text.overrides, of_text, allow_large=text.allow_large)
+    asked = _questions_in(tree)
 
     @cache
     def load_cell(choice: Choice) -> Scenario:
@@ -254,9 +319,17 @@ def _cell_loader(text: ScenarioText) -> Callable[[Choice], Scenario]:
         cell = _cell(tree, choice, found, report, allow_large=text.allow_large) if isinstance(tree, MapNode) else None
         if cell is None or has_errors(report.problems):
             raise ScenarioError(report.problems)
-        return replace(cell, overrides=text.overrides, beside=text.beside)
+        cell = replace(cell, overrides=text.overrides, beside=text.beside)
+        return replace(cell, ask=parse_questions(asked, [cell], reread, ProblemReport()))
 
     return load_cell
+
+
+def _questions_in(tree: Node | None) -> list[ParsedMapping]:
+    """The questions of a tree; none if one is invalid."""
+    entry, report = tree.entry(ASK.key) if isinstance(tree, MapNode) else None, ProblemReport()
+    top = entry and read(MapNode(entry.key.spot, (entry,)), Group(QUESTION.name, (ASK,)), report)
+    return written_questions(top) if top and not has_errors(report.problems) else []
 
 
 def inheriting_ledgers(cell: Scenario, key: str) -> tuple[str, ...]:
@@ -268,7 +341,7 @@ def inheriting_ledgers(cell: Scenario, key: str) -> tuple[str, ...]:
 
 
 def _examined(
-    found: Found, overrides: tuple[str, ...], *, allow_large: bool
+    found: Found, overrides: tuple[str, ...], *, allow_large: bool, drops_questions: bool = False
 ) -> tuple[Scenario | None, tuple[Problem, ...]]:
     report = ProblemReport()
     beside: dict[str, bytes] = {}
@@ -276,24 +349,47 @@ def _examined(
     tree = _tree(found, overrides, report, allow_large=allow_large)
     top = read(tree, TOP, report) if tree is not None else None
     scenario: Scenario | None = None
+    cells: Sequence[Scenario] = ()
     if top is not None:
         check_answers(top, report)
     if isinstance(tree, MapNode) and top is not None and "compare" in top.key_positions:
-        scenario = _compared(tree, top, found, overrides, report, allow_large=allow_large)
+        scenario, cells = _compared(tree, top, found, overrides, report, allow_large=allow_large)
     elif top is not None:
         check_comparison(top, report)
         check_without(top, report)
         scenario = _scenario(top, found, report, allow_large=allow_large)
         advise(top, scenario, (), report)
-    problems = in_order(report.problems)
-    if scenario is None or has_errors(problems):
-        return None, problems
+    if scenario is None or top is None or has_errors(report.problems):
+        return None, in_order(report.problems)
     if scenario.plugins:
         beside[DESCRIPTIONS] = descriptions_file(scenario.plugins)
-    return replace(scenario, overrides=overrides, beside=tuple(sorted(beside.items()))), problems
+    scenario = replace(scenario, overrides=overrides, beside=tuple(sorted(beside.items())))
+    if asked := written_questions(top):
+        stories = [replace(cell, overrides=overrides, beside=scenario.beside) for cell in cells] or [scenario]
+        own = ProblemReport()
+        scenario = replace(scenario, ask=parse_questions(asked, stories, reread, own))
+        if not (drops_questions or found.code.is_stored):
+            report.problems.extend(_of_the_author(own.problems, found, overrides, allow_large=allow_large))
+    return None if has_errors(report.problems) else scenario, in_order(report.problems)
 
 
-def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport, *, allow_large: bool) -> Node | None:
+def _of_the_author(
+    problems: Sequence[Problem], found: Found, overrides: tuple[str, ...], *, allow_large: bool
+) -> list[Problem]:
+    """The problems of questions that were wrong as written.
+
+    An override or an extending file may remove the subject of a question, which then goes with it.
+    """
+    in_file = [one for one in problems if one.spot.source.name == found.path]
+    if in_file and overrides:
+        before = {(one.code, one.place) for one in _examined(found, (), allow_large=allow_large)[1]}
+        in_file = [one for one in in_file if (one.code, one.place) in before]
+    return in_file + [one for one in problems if one.spot.source.name == OPTION]
+
+
+def _tree(
+    found: Found, overrides: tuple[str, ...], report: ProblemReport, *, allow_large: bool, edit: Edit | None = None
+) -> Node | None:
     """The file's tree, merged with its base and the overrides, and corrected; None if it cannot be parsed."""
     tree, problems, repairs, _ = repaired_tree(found.raw, found.path, allow_large=allow_large)
     report.problems.extend((*repairs, *problems))
@@ -301,6 +397,8 @@ def _tree(found: Found, overrides: tuple[str, ...], report: ProblemReport, *, al
         tree = _with_base(tree, found, report, allow_large=allow_large)
     # Without its base, a file would only get misleading errors about missing keys.
     tree = corrected(overridden(tree, overrides, report), report) if tree is not None else None
+    if tree is not None and edit is not None:
+        tree = edit(tree, report)
     return with_plugins(with_counted_offices(tree), found, report) if isinstance(tree, MapNode) else tree
 
 
@@ -312,13 +410,13 @@ def _compared(
     report: ProblemReport,
     *,
     allow_large: bool,
-) -> Scenario | None:
-    """The baseline's scenario with the comparison plan. Reports the problems of every cell and variant."""
+) -> tuple[Scenario | None, list[Scenario]]:
+    """The baseline with the comparison plan, and the cells. Reports the problems of every cell and variant."""
     check_comparison(top, report)
     advise_comparison(top, report)
     plan = parse_comparison(top, report)
     if plan is None:
-        return None
+        return None, []
     asked = {figure.metric for figure in plan.figures}
     more = (Compared(one.name, "mean") for one in plugins_of(top) if one.kind == "metric" and one.name not in asked)
     plan = replace(plan, figures=(*plan.figures, *more))
@@ -332,6 +430,7 @@ def _compared(
     known = {(problem.code, problem.place) for problem in report.problems}
     told: dict[Problem, list[str]] = {}
     baseline: Scenario | None = None
+    played: list[Scenario] = []
     for choice in (*cells, *probes(tree, plan.baseline.choice, cells)):
         own = ProblemReport()
         scenario = _cell(tree, choice, found, own, allow_large=allow_large)
@@ -339,10 +438,13 @@ def _compared(
             told.setdefault(problem, []).append("+".join(variant for _, variant in choice))
         if choice == plan.baseline.choice and scenario is not None:
             baseline = replace(scenario, compare=plan, cell=())
+            played.insert(0, scenario)
+        elif choice in cells and scenario is not None:
+            played.append(scenario)
     for problem, names in told.items():
         if (problem.code, problem.place) not in known:
             report.problems.append(_in_cells(problem, names, len(cells)))
-    return baseline
+    return baseline, played
 
 
 def _cell(tree: MapNode, choice: Choice, found: Found, report: ProblemReport, *, allow_large: bool) -> Scenario | None:
@@ -409,7 +511,9 @@ def _fetched(leaf: Leaf, found: Found, report: ProblemReport) -> bytes | None:
 
 
 def _scenario(top: ParsedMapping, found: Found, report: ProblemReport, *, allow_large: bool) -> Scenario:
-    """Build the scenario from the valid parts of the file, and report the rest."""
+    """Build the scenario from the valid parts of the file, and report the rest. It has no questions yet."""
+    # Nothing that is played may depend on them: a right of the holdings is traced once the file names it.
+    top = replace(top, fields={key: value for key, value in top.fields.items() if key != ASK.key})
     check_holder_steps(top, report)
     if "ledgers" in top.key_positions:
         scenario = from_first_act(_of_several_ledgers(top, found, report), top, report)

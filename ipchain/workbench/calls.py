@@ -8,6 +8,7 @@ import re
 import shlex
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from itertools import pairwise
 from typing import Final
 
 import msgspec
@@ -21,18 +22,24 @@ from ipchain.experiment.advice.search import advise
 from ipchain.experiment.comparison import Standing, compare
 from ipchain.experiment.workers import WorkerPool
 from ipchain.names import Micros
-from ipchain.problems import MOST_PROBLEMS, ScenarioError
+from ipchain.problems import MOST_PROBLEMS, Problem, ScenarioError
 from ipchain.report.advice.sheet import advice_page
 from ipchain.report.advice.wording import facts, headline, runs_made
+from ipchain.report.answer.layout import Texts, layout_of
 from ipchain.report.answer.model import RegisterState, StepLine
 from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.page import comparison_page
+from ipchain.report.comparison.questions import short_reply
+from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.files import SUFFIX, in_memory, is_needs
+from ipchain.scenario.loader import questions_left
 from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.needs.reading import load_needs
 from ipchain.scenario.sections.holdings import Holdings
+from ipchain.scenario.sections.questions import question_data
+from ipchain.scenario.yaml.writing import one_line
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import reason
 from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
@@ -68,12 +75,25 @@ class RegisterRead(Struct, frozen=True):
     remarks: tuple[LocalizedText, ...]
 
 
+class QuestionShown(Struct, frozen=True):
+    """A question with its answer. `facts` are `because` and the causes, under labels. `fold` unfolds `further`."""
+
+    question: LocalizedText
+    answer: Texts
+    because: Texts = ()
+    facts: tuple[tuple[LocalizedText, Texts], ...] = ()
+    fold: LocalizedText | None = None
+    further: Texts = ()
+
+
 class Answered(Struct, frozen=True, kw_only=True, rename="camel"):
     """The answer of a run, a comparison or advice."""
 
     title: LocalizedText
     sentences: tuple[LocalizedText, ...]
+    """Those before the `questions`, such as a failure of the register."""
     register: RegisterState
+    questions: tuple[QuestionShown, ...] = ()
     facts: tuple[tuple[LocalizedText, LocalizedText], ...] = ()
     """Each with its label, such as what the law makes of the run."""
     basis: LocalizedText | None = None
@@ -104,10 +124,16 @@ class Verified(Struct, frozen=True):
 
 
 class Workbench:
-    """The calls, and the last result, whose page may be asked for. `progress` is told finished and planned runs."""
+    """The calls, and the last result, whose page may be asked for. `progress` is told finished and planned runs.
 
-    def __init__(self, progress: Callable[[int, int], None] = lambda _done, _total: None) -> None:
+    The changes under `but_for` are played only `with_causes`, since each would make the user wait for more runs.
+    """
+
+    def __init__(
+        self, progress: Callable[[int, int], None] = lambda _done, _total: None, *, with_causes: bool = False
+    ) -> None:
         self._progress = progress
+        self._with_causes = with_causes
         self._page: Callable[[Language], str] = lambda _: ""
         self._answered: tuple[str, str, Files] | None = None
 
@@ -128,7 +154,7 @@ class Workbench:
     def play(self, name: str, text: str, files: Files, seeds: int = 0, wall_time_us: Micros | None = None) -> Reply:
         """Play a scenario or a comparison, or advise on needs. A comparison plays its first `seeds`; 0 means all."""
         try:
-            loaded = _loaded(name, text, files)
+            loaded, remarks = _loaded(name, text, files)
             answer: Answered | None
             if isinstance(loaded, Needs):
                 answer = self._advise(loaded)
@@ -138,6 +164,7 @@ class Workbench:
             return _refusal(error, name)
         if answer is not None:
             self._answered = (name, text, files)
+            answer = structs.replace(answer, remarks=(*remarks, *answer.remarks))
         return Reply(answer=answer)
 
     def page(self, language: Language, name: str, text: str, files: Files, **limits: int) -> str:
@@ -156,17 +183,25 @@ class Workbench:
 
     def _run(self, scenario: Scenario, wall_time_us: Micros | None) -> Answered | None:
         # A change usually fails an expectation, and a second run under the older law would double the wait.
-        result = run(replace(scenario.value, older_editions=()), wall_time_us=wall_time_us)
+        story = replace(scenario.value, older_editions=())
+        if not self._with_causes:
+            story = replace(story, ask=tuple(structs.replace(one, but_for=()) for one in questions_of(story)))
+        result = run(story, wall_time_us=wall_time_us)
         if result.ended == "budget" and scenario.value.budget.events is None:
             return None
         self._page = lambda language: result.report(language).html
         answer = result.answer
+        layout = layout_of(answer)
         return Answered(
             title=_title(scenario),
-            sentences=answer.sentences,
+            sentences=layout.opening,
             register=answer.register,
-            facts=((say("law").stored(), answer.law),) if answer.law.en else (),
-            remarks=(*answer.remarks, *answer.left_out),
+            questions=tuple(
+                QuestionShown(one.question, one.answer, one.because, tuple(one.lines()), one.fold(), one.further)
+                for one in layout.questions
+            ),
+            facts=() if layout.law is None else ((say("law").stored(), layout.law),),
+            remarks=(*layout.remarks, *answer.left_out),
             steps=tuple(structs.replace(line, became=_with_reasons(line.became)) for line in answer.steps),
             rights=_rights(result),
             registers=tuple(map(_register_read, scenario.value.holdings)),
@@ -176,16 +211,22 @@ class Workbench:
 
     def _compare(self, scenario: Scenario, seeds: int) -> Answered:
         chosen = scenario.seeds[: seeds or None]
-        made = compare(scenario.value, seeds=chosen, where=WorkerPool(1), progress=self._tell)
+        made = compare(scenario.value, seeds=chosen, where=WorkerPool(1), progress=self._tell, reader=short_reply)
         summary = comparison_summary(made)
         command = shlex.join(["ipchain", "run", scenario.path, "--seeds", ",".join(map(str, chosen))])
         self._page = lambda language: comparison_page(gather_comparison(made, summary, command), language).decode()
         answer = answer_of(summary)
+        asked = {one.question.en for one in summary.questions}
+        starts = [*(place for place, one in enumerate(answer.sentences) if one.en in asked), len(answer.sentences)]
         played = say("seeds-played", count=len(chosen), total=len(scenario.seeds)).stored()
         return Answered(
             title=_title(scenario),
-            sentences=answer.sentences,
+            sentences=answer.sentences[: starts[0]],
             register=answer.register,
+            questions=tuple(
+                QuestionShown(answer.sentences[start], answer.sentences[start + 1 : end])
+                for start, end in pairwise(starts)
+            ),
             basis=played,
             remarks=(*answer.differences, *answer.unknown),
             duration_s=scenario.duration_us // 1_000_000,
@@ -207,9 +248,28 @@ class Workbench:
         self._progress(standing.over, standing.total)
 
 
-def _loaded(name: str, text: str, files: Files) -> Scenario | Needs:
-    found = in_memory(name + SUFFIX, text.encode(errors="surrogatepass"), {})
-    return load_needs(found) if is_needs(found) else load_text(text, found.path, files)
+def _loaded(name: str, text: str, files: Files) -> tuple[Scenario | Needs, tuple[LocalizedText, ...]]:
+    """What the text says, with a remark on each part of `ask` that is left out.
+
+    `ask` has no slots, and the first thing that a user removes is the fault that it names.
+    """
+    raw = text.encode(errors="surrogatepass")
+    found = in_memory(name + SUFFIX, raw, {})
+    if is_needs(found):
+        return load_needs(found), ()
+    try:
+        return load_text(text, found.path, files), ()
+    except ScenarioError as error:
+        if (left := questions_left(in_memory(found.path, raw, files))) is None:
+            raise
+        remarks = tuple(_not_asked(one, found.path) for one in error.problems if one.severity == "error")
+    asked = one_line([question_data(one) for one in left])
+    return load_text(text, found.path, files, overrides=(f"ask={asked}",)), remarks
+
+
+def _not_asked(problem: Problem, file: str) -> LocalizedText:
+    why = slot_error(problem, file).message
+    return in_every_language(lambda language: say("not-asked", why=why.in_language(language)).text(language))
 
 
 def _refusal(error: IpchainError, name: str) -> Reply:

@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy slow-link
 ipchain: 1
-title: Does one slow line hold up everybody?
+title: How long do requests take on either side of one slow line?
 description: >
   Four offices share a register. For two minutes every message from and to Brazil takes
   half a second longer, and a few of them are lost; later all lines lose one message in
@@ -125,5 +125,8 @@ expect:
     at_end: {right: alpina-mark, owner: carioca, at_offices: all}
     workstream: use-cases
 
-# ---- the check that answers the title ---------------------------------------
-answers: the-others-hardly-notice
+# ---- what is asked ----------------------------------------------------------
+ask:
+  - metric: {name: time_to_final, stat: p95, at_office: GB}
+    but_for: [slow-line]
+  - metric: {name: time_to_final, stat: p95, at_office: BR}

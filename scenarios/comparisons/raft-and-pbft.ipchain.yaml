@@ -45,6 +45,8 @@ compare:
   axes:
     consensus: [raft, pbft]
     governance: [equal, weighted]
+  labels:
+    governance: {equal: equal votes, weighted: weighted votes}
   seeds: 1-30                        # the same 30 seeds in all four cells: 120 runs
   baseline: {consensus: raft, governance: equal}
   metrics:
@@ -170,3 +172,8 @@ expect:
     where: {governance: weighted}
     workstream: governance
     why: Without the 30 votes of Meridia only 70 are left, and 75 are needed
+
+# ---- what is asked ----------------------------------------------------------
+ask:
+  - metric: wire_bytes_per_final
+  - decision: suspend-qx

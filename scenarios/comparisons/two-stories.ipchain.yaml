@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy two-stories
 ipchain: 1
-title: Three ways to agree, two ways to vote, one dishonest office
+title: Under which way to agree does the register stay one, if one office is dishonest?
 description: >
   Seven invented offices run the same register under three consensus models and two
   governance models. Office QX leads first, is honest for two minutes, and then tells
@@ -54,6 +54,8 @@ compare:
   axes:
     consensus: [raft, pbft, hotstuff]
     governance: [equal, weighted]
+  labels:
+    governance: {equal: equal votes, weighted: weighted votes}
   seeds: 1-30                      # the same 30 seeds in all six cells
   baseline: {consensus: raft, governance: equal}
   metrics:
@@ -154,3 +156,6 @@ expect:
     power: {veto_players: [QM]}
     where: {governance: weighted}
     workstream: governance
+
+ask:
+  always: same-ledger

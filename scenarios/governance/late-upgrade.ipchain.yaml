@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy late-upgrade
 ipchain: 1
-title: What does an office miss that upgrades late?
+title: How long does a request wait at an office that upgrades late?
 description: >
   Five offices adopt a new schema for their entries, as with a new version of WIPO's ST.96. Germany installs it two minutes late.
   It does not guess what the new entries mean: it stops, and fetches them after its upgrade.
@@ -68,4 +68,6 @@ expect:
     at_end: {right: aurora-mark, owner: borealis}
     workstream: use-cases
 
-answers: {check: nobody-guesses, central: DE}
+ask:
+  metric: {name: time_to_final, stat: max, at_office: DE}
+  but_for: [germany-upgrades, central=DE]

@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy register-six-offices
 ipchain: 1
-title: Does a small office lose its place in the queue while it is cut off?
+title: How long do filings wait at a small office that is cut off, and are they entered in the end?
 description: >
   EUIPO and five national offices keep one register; each enters only what is its own.
   Malta's line is down while its applicants go on filing, and Estonia's machine stops for
@@ -156,5 +156,8 @@ expect:
     at_end: {right: gozo-mark, owner: gozo, at_offices: all}
     workstream: use-cases
 
-# ---- the check that answers the title ---------------------------------------
-answers: {check: malta-is-heard, central: EM}
+# ---- what is asked ----------------------------------------------------------
+ask:
+  - metric: {name: time_to_final, stat: max, at_office: MT}
+    but_for: [malta-cut-off, central=EM]
+  - outcome: file-while-cut-off

@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy late-refusal
 ipchain: 1
-title: Does a refusal count that was sent in time and reached the ledger late?
+title: Does a mark stay protected if its refusal was sent in time and reached the ledger late?
 description: >
   An international registration designates EUIPO, Rospatent and USPTO. The last two each have an earlier mark and
   refuse at once, but nobody hears them for 13 months. USPTO has 18 months to refuse, and Rospatent has 12.
@@ -47,4 +47,6 @@ expect:
     why: The United States have declared 18 months (Madrid Protocol Art. 5(2)(b))
   - {id: dates-are-kept, always: due-dates, workstream: regulation}
   - {id: nothing-lost, always: nothing-lost, workstream: technical-standards}
-answers: {check: one-refusal-counts, central: IB}
+ask:
+  status: {right: international, at_office: RU}
+  but_for: [unheard, central=IB]

@@ -43,6 +43,7 @@ def test_a_run_that_does_not_hold_raises_the_sentences_of_the_report():
     lines = str(told.value).splitlines()
     broken = next(check for check in r.expectations if check["verdict"] == "does-not-hold")
     assert lines[0] == r.answer.text()
+    assert lines[1].startswith(f"Because: {r.answer.law.en}")
     assert lines[2 + len(r.answer.remarks)].startswith(
         "healthy, seed 1: DOES NOT HOLD: " + wording("terminal.expectations-hold", count=6, total=7)
     )
@@ -343,7 +344,7 @@ def test_a_notebook_shows_verdict_checks_and_a_small_timeline_without_any_script
 
     assert found.tags <= HARMLESS | {"small"}
     assert not [name for name in found.attributes if name.startswith("on") or name in {"src", "href", "srcdoc"}]
-    assert "<strong>HOLDS: A sale and a licence while one office is cut off</strong>" in shown
+    assert "<strong>HOLDS: Who owns a mark that is sold twice while one office is cut off?</strong>" in shown
     assert "<circle" in shown
     assert "submarine" in shown or "cable" in shown
     assert len(shown) < 20_000

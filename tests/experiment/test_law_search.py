@@ -17,6 +17,7 @@ from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.rights import dealing
 from ipchain.rights.right import plain
+from ipchain.rights.royalties import balance
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import EntryExecuted
@@ -90,7 +91,7 @@ def test_an_option_about_faults_is_a_mistake(option, capsys):
     assert option[0] in capsys.readouterr().err
 
 
-PARTIES = "parties: {ann: {name: Ann, home: DE}, bob: {name: Bob, home: DE}}"
+PARTIES = "parties: {ann: {name: Ann, home: DE}, bob: {name: Bob, home: DE}, cem: {name: Cem, home: BO}}"
 
 
 def holds(lines):
@@ -256,3 +257,87 @@ def test_two_copies_that_differ_in_a_field_of_2027_02_have_different_digests(fie
     )
     right = RunFacts(run(scenario, measured=False)).law.rights["nova"]
     assert plain(right.with_part(replace(right.parts[0], **field))) != plain(right)
+
+
+@pytest.mark.parametrize(("law", "follows_the_decision"), [("2027-01", True), ("2027-02", False)])
+def test_a_decision_against_a_design_at_one_office_does_not_stop_the_royalty_at_another(law, follows_the_decision):
+    lines = f"""\
+ipchain: 1
+title: Found
+law: {law}
+{PARTIES}
+offices: [FR, GB]
+consensus: hub
+steps:
+  - register: {{right: cup, kind: design, at_office: GB, owner: ann}}
+  - extend: {{right: cup, at_office: GB, to: [FR], route: direct}}
+  - license: {{right: cup, at_office: GB, from: ann, to: bob, territory: [GB, FR],
+              royalty: {{amount: 9 USD, every: 1 year}}}}
+  - challenge: {{right: cup, at_office: GB, by: bob, ground: invalidity}}
+  - decide: {{right: cup, at_office: GB, upheld: yes}}
+  - jump: 7 years
+"""
+    scenario, problems = parse(lines, "found")
+    assert scenario is not None, problems
+    facts = RunFacts(run(scenario, measured=False))
+    right = facts.law.rights["cup"]
+    french, british = (right.part(office, facts.day) for office in ("FR", "GB"))
+    decided_on, expired_on = british.stays[-1].since, right.end(french).day
+    assert expired_on.year == decided_on.year + 5
+    now = balance(right.items.duties[0], right, facts.day, facts.files["GB"].legal)
+    assert now.stopped_on == (decided_on if follows_the_decision else expired_on)
+
+
+def test_a_decision_on_the_title_settles_earlier_claims_also_after_a_class_was_given_up():
+    holds("""\
+offices: [US]
+consensus: hub
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: US, owner: ann, nice_classes: [9, 25]}
+  - jump: 1 year
+  - surrender: {right: nova, at_office: US, part_of: [9]}
+  - assign: {right: nova, at_office: US, from: ann, to: bob, signed: 2026-12-01}
+  - assign: {right: nova, at_office: US, from: ann, to: cem, signed: 2026-11-20}
+  - challenge: {right: nova, at_office: US, by: ann, ground: title}
+  - assign: {right: nova, at_office: US, from: bob, to: ann}
+  - decide: {right: nova, at_office: US, upheld: yes}
+expect:
+  - always: register-rules
+""")
+
+
+def test_an_ended_mark_is_not_extended_directly_because_the_treaty_is_closed_to_its_holder():
+    holds("""\
+offices: [DE, FR, GB]
+consensus: hub
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: DE, owner: ann}
+  - extend: {right: nova, at_office: DE, to: [FR]}
+  - jump: 6 years
+  - surrender: {right: nova, at_office: FR}
+  - assign: {right: nova, at_office: DE, from: ann, to: cem}
+  - surrender: {right: nova, at_office: DE}
+  - {id: further, extend: {right: nova, at_office: DE, to: [GB]}}
+expect:
+  - outcome: {step: further, is: refused}
+  - always: due-dates
+""")
+
+
+@pytest.mark.parametrize("granted", ["", "  - grant: {right: nova, at_office: CH}\n"])
+def test_a_designation_that_is_not_yet_published_can_be_opposed_only_within_the_time_to_refuse(granted):
+    holds(f"""\
+offices: [DE, CH]
+consensus: hub
+steps:
+  - register: {{right: nova, kind: trade-mark, at_office: DE, owner: ann}}
+  - extend: {{right: nova, at_office: DE, to: [CH]}}
+{granted}  - jump: 62 months
+  - {{id: opposition, oppose: {{right: nova, at_office: CH, by: bob}}}}
+  - {{id: unused, challenge: {{right: nova, at_office: CH, by: bob, ground: non-use}}}}
+  - advertise: {{right: nova, at_office: CH}}
+expect:
+  - outcome: {{step: opposition, is: refused}}
+  - outcome: {{step: unused, is: refused}}
+  - always: due-dates
+""")

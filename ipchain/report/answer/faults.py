@@ -14,7 +14,7 @@ from ipchain.report.answer.model import Statement
 from ipchain.scenario.completing.guarantees import ON_STRIKES
 from ipchain.sentences.clauses import as_clause, joined, rounded, say
 from ipchain.sentences.sentence import Sentence
-from ipchain.trace import BlockCommitted, LedgerShown, OfficeStarted
+from ipchain.trace import BlockCommitted, EntryExecuted, LedgerShown, OfficeStarted
 from ipchain.trace.events import EvidenceHeld, Lied
 
 
@@ -75,10 +75,11 @@ def went_on(run: RunFacts, since: Micros) -> Sentence:
     return say("went-on", count=count) if count else say("nothing-after")
 
 
-def cost(run: RunFacts) -> Sentence | None:
-    """The two most telling consequences of the faults; without any, how long requests waited at most."""
+def cost(run: RunFacts, office: str = "") -> Sentence | None:
+    """The two most telling consequences of the faults; without any, the longest wait, at `office` if one is given."""
     clauses = list(islice(_consequences(run), 2))
     asked = [one for one in run.requests.values() if one.decided_us is not None or one.office in run.honest]
+    asked = [one for one in asked if office in {"", one.office}]
     if len(clauses) < 2 and asked and not undecided(run):
         slowest = max(asked, key=run.waited)
         if slowest.decided_us is None:
@@ -95,11 +96,16 @@ def asked_while(run: RunFacts, step: str) -> Sentence:
     return say("asked-while", act=act, circumstance=circumstance) if circumstance else act
 
 
-def overtaken(run: RunFacts, request: Request) -> Sentence | None:
-    """How many later requests stand before a request on the ledger, if it waited long."""
+def wait_of(run: RunFacts, request: Request) -> Sentence | None:
+    """How long a step waited, and how many later requests stand before it on the ledger; None unless that was long."""
     if request.entry is None or run.waited(request) < IN_TIME_US:
         return None
-    place = (request.entry.height, request.entry.index)
+    waited = say("step-waited", act=asked_while(run, request.id), waited=rounded(run.waited(request)))
+    return joined((waited, _overtaken(run, request, request.entry)))
+
+
+def _overtaken(run: RunFacts, request: Request, entry: EntryExecuted) -> Sentence:
+    place = (entry.height, entry.index)
     before = [
         one.office
         for one in run.requests.values()

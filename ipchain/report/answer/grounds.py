@@ -7,10 +7,12 @@ from ipchain.experiment.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.grounds import Grounds
+from ipchain.rights.legal_profile import Term
 from ipchain.rights.reasons import CLAUSE_OF
+from ipchain.scenario.reading.figures import term_text
 from ipchain.scenario.sections.steps import Extend, Step
 from ipchain.sentences.citation import cited
-from ipchain.sentences.clauses import day, joined, plain, reason, say
+from ipchain.sentences.clauses import ask, day, joined, listed, plain, reason, say
 from ipchain.sentences.sentence import Section, Sentence
 
 _WORDS: Final = Section("clauses")
@@ -68,6 +70,24 @@ def rule_of(grounds: Grounds, code: str) -> Sentence:
     return joined((rule, *(say(key, day=day(on)) for key, on in days if on is not None)))
 
 
+def ground_of(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True) -> Sentence:
+    """The rule, the office's periods with their sources, and the day that decides: of an act, or of the right."""
+    stated = ((path.rpartition(".")[2], fact.value) for path, fact in grounds.facts if fact is not None)
+    terms = [
+        ask(f"fact-{key}", term=term_text(value))
+        for key, value in stated
+        if isinstance(value, Term) and f"fact-{key}" in ask
+    ]
+    words = _WORDS(grounds.clause.name)
+    said = ask("rule-with", words=words, facts=listed(terms)) if terms else words
+    if grounds.office and grounds.facts:
+        office = run.names.marked(grounds.office, unverified=grounds.is_unverified)
+        said = ask("rule-at", office=office, rule=said)
+    days = (("first-day", grounds.first_day), ("last-day" if is_of_act else "right-last-day", grounds.last_day))
+    rule = say("by-sources", clause=said, sources=sources_of(grounds))
+    return joined((rule, *(say(key, day=day(on)) for key, on in days if on is not None)))
+
+
 def sources_of(grounds: Grounds) -> Sentence:
     """The article of the treaty, and those of the office's facts, each source once."""
     by_source = {(fact.source, fact.borrowed_from): fact for fact in grounds.stated}
@@ -75,7 +95,7 @@ def sources_of(grounds: Grounds) -> Sentence:
     for key, fact in by_source.items():
         articles = dict.fromkeys(one.article for one in grounds.stated if (one.source, one.borrowed_from) == key)
         finest = (one for one in articles if one and not any(other.startswith(f"{one}(") for other in articles))
-        sources.append(say("plain", text=cited(replace(fact, article=", ".join(finest)))))
+        sources.append(say("source", text=cited(replace(fact, article=", ".join(finest)))))
     if grounds.missing:
         sources.append(say("file-is-silent", office=grounds.office))
     return joined(sources) if sources else say("rule-of-the-model")
