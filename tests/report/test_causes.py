@@ -6,6 +6,7 @@ from typing import get_args
 
 import pytest
 from msgspec import structs
+from wording import wording
 
 import ipchain
 from ipchain.cli import play
@@ -77,7 +78,8 @@ def two_sales(ask="owner: m, but_for: [first]"):
 
 def test_a_cause_is_told_in_both_languages():
     said = causes(load("asia-cut-off"))["cut"].said
-    assert said.en == "Without the cut line: yes, until 14 January 2046."
+    assert said.en.startswith(wording("but-for.without", what=wording("but-for.fault-partition")).capitalize())
+    assert wording("ask.in-force", day="14 January 2046") in said.en
     assert said.in_language("zh").startswith("若没有线路中断：")  # noqa: RUF001
 
 

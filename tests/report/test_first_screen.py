@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 from results import summary
+from wording import wording
 
 import ipchain
 from ipchain.experiment.run_facts import RunFacts
@@ -94,14 +95,15 @@ def test_an_earlier_day_leaves_later_entries_out_and_a_later_one_adds_none():
     assert words == ["yes", "if-renewed", "no"]
 
 
-@pytest.mark.parametrize(
-    ("fees", "condition"), [(", fees: played", ", if all fees and declarations come in time"), ("", "")]
-)
-def test_a_term_that_depends_on_fees_says_so(fees, condition):
+@pytest.mark.parametrize(("fees", "key"), [(", fees: played", "if-duties-done"), ("", "")])
+def test_a_term_that_depends_on_fees_says_so(fees, key):
     patent = f"  - {{register: {{right: pump, kind: patent, at_office: DE, owner: alder{fees}}}}}\n"
     story = f"{STORY}{patent}  - {{grant: {{right: pump, at_office: DE}}}}\n"
     facts = RunFacts(run(ipchain.load(story).value, measured=False))
-    assert reply_to(facts, Question("status", right="pump")).answer == f"yes, until 13 January 2046{condition}"
+    said = wording("ask.in-force", day="13 January 2046")
+    assert reply_to(facts, Question("status", right="pump")).answer == (
+        wording(f"ask.{key}", what=said) if key else said
+    )
 
 
 @pytest.fixture(scope="module")

@@ -186,7 +186,8 @@ def test_designations_fall_with_the_basic_mark_and_wipo_has_no_territory():
     assert result.finding is Finding.DOES_NOT_HOLD
     (asked,) = answer.questions
     assert asked.value == {office: {"is": "no", "day": "2026-01-01", "classes": []} for office in ("DE", "JP", "AU")}
-    assert any("ends with its basic mark (Madrid Protocol Art. 6(3))" in one.en for one in asked.because)
+    ground = wording("clauses.dependency")
+    assert any(ground[1:] in one.en and "Art. 6(3)" in one.en for one in asked.because)
     assert "JPO and IP Australia fall with it" in lines_of(answer)["cancel"]
     assert "WIPO" not in answer.law.en
 

@@ -81,7 +81,7 @@ def test_a_right_that_was_sold_for_one_office_names_both_owners():
     }
     for said in (asked.answer.en, asked.answer.zh):
         assert ("Alder" in said, "Birch" in said) == (True, True)
-    assert "Swiss IPI: on the record Birch" in asked.answer.en
+    assert asked.answer.en.index("Alder") < asked.answer.en.index("Swiss IPI") < asked.answer.en.index("Birch")
 
 
 def test_a_refusal_without_its_rule_or_its_day_is_found():
