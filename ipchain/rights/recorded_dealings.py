@@ -235,7 +235,7 @@ def _end(
     act: Act, action: Assign | License | Pledge, right: Right, office: OfficeId, profile: LegalProfile, known: Known
 ) -> End | None:
     """When a dealing ended at this office. It lives as long as it does in the right, or in goods split off from it."""
-    ends = []
+    ends: list[End | None] = []
     for held in _with_divisions(right, known.rights):
         one = held.for_office(office, known.on, profile)
         licence = next((it for it in one.licences if it.entry == act.entry), None)

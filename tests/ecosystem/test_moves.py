@@ -352,7 +352,8 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
 
     assert code == 0
     assert re.match(r"With a hash lock and a stopped sender a right had two titles .* known hole", said)
-    assert "it belongs to the owner on the ledger that keeps the title" in said
+    assert "With a stopped receiver, in all 3 runs: Aurora Foods, on the record and in law." in said
+    assert "notaries and a stopped sender, in the only run: Kaze Instruments, on the record and in law." in said
     for report in (said, *((folder / name).read_text(encoding="utf-8") for name in REPORTS)):
         assert TERRITORIAL in report
 
