@@ -74,7 +74,7 @@ from ipchain.scenario.reading.overrides import extended, overridden
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.reading.reader import read
 from ipchain.scenario.reading.repair import repaired_tree
-from ipchain.scenario.sections.answers import check_answers, with_answer
+from ipchain.scenario.sections.answers import check_answers, with_answer, with_central
 from ipchain.scenario.sections.comparison import (
     Choice,
     Compared,
@@ -367,7 +367,7 @@ def _examined(
     if asked := written_questions(top):
         stories = [replace(cell, overrides=overrides, beside=scenario.beside) for cell in cells] or [scenario]
         own = ProblemReport()
-        scenario = replace(scenario, ask=parse_questions(asked, stories, reread, own))
+        scenario = replace(scenario, ask=with_central(parse_questions(asked, stories, reread, own), top))
         if not (drops_questions or found.code.is_stored):
             report.problems.extend(_of_the_author(own.problems, found, overrides, allow_large=allow_large))
     return None if has_errors(report.problems) else scenario, in_order(report.problems)

@@ -54,6 +54,14 @@ def test_replacing_the_expectations_drops_the_key_and_naming_an_unknown_one_does
     assert examine("healthy", overrides=("answers=nothing",))[0] is None
 
 
+def test_a_script_can_still_move_the_central_database_of_a_shipped_file():
+    (question,) = load("asia-cut-off", overrides=("answers.central=DE",)).ask
+    assert question.but_for == ("cut", "dated_by=receipt", "central=DE")
+    assert load("asia-cut-off", overrides=("answers.if_holds=no",)).ask == load("asia-cut-off").ask
+    assert examine("asia-cut-off", overrides=("answers.central=US",))[0] is None
+    assert [one.code for one in parsed(answers="{if_holds: no}")[1]] == ["E203"]
+
+
 def test_in_a_comparison_only_the_cells_with_the_check_have_the_mark():
     compared = load("two-stories", overrides=("answers=bft-stays-correct",))
     for scenario in (compared, parse(resolved(compared), "again")[0]):

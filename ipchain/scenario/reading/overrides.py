@@ -25,9 +25,13 @@ ONLY_OF_THE_FILE = frozenset({"extends"})
 def extended(base: MapNode, own: MapNode) -> MapNode:
     """Merge a file over its base: groups by key, and lists by id if all entries have one. Other values are replaced."""
     kept = tuple(entry for entry in own.entries if entry.key.text not in ONLY_OF_THE_FILE)
-    if own.entry("ask") or own.entry("answers"):
+    if own.entry("ask") or _names_a_check(own.get("answers")):
         base = _without_question(base)  # merged, two questions would be one with two kinds
     return _joined(base, MapNode(own.spot, kept))
+
+
+def _names_a_check(answers: Node | None) -> bool:
+    return answers.get("check") is not None if isinstance(answers, MapNode) else answers is not None
 
 
 def _without_question(tree: MapNode) -> MapNode:
@@ -84,7 +88,7 @@ def _one(tree: Node, text: str, report: ProblemReport) -> Node:
     if value is None:
         return tree
     place = ScalarNode(Position(source, 1, 1, len(path)), path)
-    if keys[0] == "answers" and isinstance(tree, MapNode):
+    if isinstance(tree, MapNode) and (keys == ["answers", "check"] or (keys == ["answers"] and _names_a_check(value))):
         tree = _without_question(tree)  # it would take precedence
     for meant in _paths(tree, keys):
         tree = _set(tree, meant, value, place, report)

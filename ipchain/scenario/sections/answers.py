@@ -1,4 +1,4 @@
-"""The key `answers`: which expectation is the subject of the answer. No answer says yes or no.
+"""The key `answers`: which expectation gives the question of a file without `ask`.
 
 The mark is kept on that expectation, so a scenario that loses the expectation loses the key too.
 `if_holds` has no effect on a run. It keeps its released default, because the resolved file states it, and the hash of
@@ -10,10 +10,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final, Literal, cast, get_args
 
+from msgspec import structs
+
 from ipchain.problems import shortened
 from ipchain.scenario.reading.binding import ByForm, Group, Key, OneOf, Scalar
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.expectations import Expectation
+from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import with_ids
 from ipchain.scenario.yaml.writing import Line, quoted
 from ipchain.suggestions import did_you_mean, listed
@@ -27,7 +30,7 @@ ANSWERS: Final = Key(
         group=Group(
             "answers",
             (
-                Key("check", Scalar("name"), "the id of that expectation", required=True),
+                Key("check", Scalar("name"), "the id of that expectation", default="none; only beside 'ask'"),
                 Key(
                     "if_holds",
                     OneOf("answer to the title", dict.fromkeys(get_args(Meaning), "no effect")),
@@ -37,8 +40,8 @@ ANSWERS: Final = Key(
                 Key(
                     "central",
                     Scalar("office"),
-                    "a note tells how the same story ends with a central database at this office",
-                    default="no such note",
+                    "the first question gets the change 'central=' with this office, in place of its own",
+                    default="none",
                 ),
             ),
         ),
@@ -70,9 +73,22 @@ def with_answer(expect: Sequence[Expectation], top: ParsedMapping) -> tuple[Expe
     )
 
 
+def with_central(questions: tuple[Question, ...], top: ParsedMapping) -> tuple[Question, ...]:
+    """The questions under `ask`, the first with the central database that `answers` names."""
+    block = top.block("answers")
+    if not (questions and block and (office := block.get("central", str))):
+        return questions
+    others = (change for change in questions[0].but_for if not change.startswith("central="))
+    return structs.replace(questions[0], but_for=(*others, f"central={office}")), *questions[1:]
+
+
 def check_answers(top: ParsedMapping, report: ProblemReport) -> None:
     """Report a name that no expectation has, unless an override or an extending file replaced the expectations."""
     named, written, variants = _named(top), top.fields.get("expect"), top.block("variants")
+    if (block := top.block("answers")) and "check" not in block.key_positions and "ask" not in top.key_positions:
+        report.add(
+            "E203", block.spot, "'answers' needs the key 'check': the id of an expectation", "write 'check: ...'"
+        )
     if named is None or (variants is not None and "expect" in variants.key_positions):
         return
     source = named.spot.source
