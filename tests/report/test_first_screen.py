@@ -83,6 +83,13 @@ def test_without_ask_the_check_under_answers_or_the_last_step_gives_the_question
     assert questions_of(ipchain.load(STORY + more).value) == (question,)
 
 
+def test_a_licence_that_binds_although_it_was_refused_is_explained_by_the_law_that_lets_it():
+    (told,) = ipchain.run("jp-simple-licence-survives").answer.questions
+    assert told.value == {"JP": "in-effect"}
+    assert "refused" not in told.because[0].en
+    assert any("refused" in one.en for one in told.because)
+
+
 def test_an_earlier_day_leaves_later_entries_out_and_a_later_one_adds_none():
     facts = RunFacts(run(ipchain.load(STORY + JUMP + SALE).value, measured=False))
 

@@ -375,7 +375,8 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
     rivals = tuple(dict.fromkeys(plain(other) for row in rows for other in row.conflicts))
     conflict = [ask("conflicting", steps=listed(rivals))] if rivals else []
     grounds = (*effects.grounds_of_effect(run, rows), *conflict, *doubts)
-    because = (*refusals, *grounds) if run.outcome(step.id) == "refused" else (*grounds, *refusals)
+    refusal_decides = run.outcome(step.id) == "refused" and "in-effect" not in value.values()
+    because = (*refusals, *grounds) if refusal_decides else (*grounds, *refusals)
     return Reply(asked, value, said, because, steps)
 
 
