@@ -15,10 +15,9 @@ from ipchain.version import VERSION
 if TYPE_CHECKING:
     from ipchain.api.advice import Advice, advise, tolerance
     from ipchain.api.certificates import certify, verify
-    from ipchain.api.changes import what_changed
     from ipchain.api.comparison import Comparison, compare
     from ipchain.api.play import arun, run
-    from ipchain.api.result import Result, explain
+    from ipchain.api.result import Result, explain, what_changed
     from ipchain.api.scenario import Scenario, load, load_text
     from ipchain.api.stored_runs import load_runs
     from ipchain.checkers.verdict import Verdict
@@ -62,7 +61,7 @@ _HOMES: Final = {
     "run": "ipchain.api.play",
     "tolerance": "ipchain.api.advice",
     "verify": "ipchain.api.certificates",
-    "what_changed": "ipchain.api.changes",
+    "what_changed": "ipchain.api.result",
 }
 
 old_names.install()

@@ -39,8 +39,11 @@ from ipchain.report import office_tables, run_tables, tables
 from ipchain.report.answer.asking import Offers, answer_to, kind_of, offers_of, question_from
 from ipchain.report.answer.causes import Causes, causes_of
 from ipchain.report.answer.model import Answer, Asked
+from ipchain.report.answer.what_changed import WhatChanged
+from ipchain.report.answer.what_changed import what_changed as changed_answers
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
+from ipchain.report.data.stored import StoredFacts
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.folder import point_latest, ready
 from ipchain.report.markdown import ENDED, VERDICTS, answer_lines, expected, headword, how_many_hold
@@ -567,6 +570,26 @@ def explain(result: Result, check: str = "") -> Diagram | None:
     if check:
         one_of(check, "check", tuple(verdict.id for verdict in result.verdicts))
     return explanation(result._played, check) if check else result._diagram  # noqa: SLF001 - beside its class
+
+
+def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:
+    """The answers that differ, the most important first. Print it, or read `changed`, `new`, `gone` and `same`.
+
+    Each run is a result or the folder of a stored run. One that was stored without its events is played again.
+    Raises UsageError.
+    """
+    return changed_answers(_facts_of(before), _facts_of(after))
+
+
+def _facts_of(run: object) -> RunFacts:
+    if isinstance(run, str | Path):
+        return StoredFacts(Path(run)).facts()
+    if not isinstance(run, Result):
+        raise UsageError(f"name the result of ipchain.run, or the folder of a run; a {type(run).__name__} is neither")
+    facts = reading_of(run)[1]
+    if facts.scenario.part_of is not None:
+        raise UsageError("this is one of several ledgers; compare the whole runs")
+    return facts
 
 
 def reading_of(result: Result) -> tuple[Summary, RunFacts]:

@@ -11,7 +11,7 @@ from typing import Final
 from msgspec.structs import asdict
 
 from ipchain.experiment.run_facts import RunFacts
-from ipchain.rights.acts import verbs_where
+from ipchain.rights.acts import kind_of
 from ipchain.scenario.changes import steps_named_by
 from ipchain.scenario.checking.questions import checked_guarantees
 from ipchain.scenario.completing.guarantees import ON_STRIKES
@@ -21,7 +21,6 @@ from ipchain.scenario.sections.steps import Step
 
 ON_RIGHTS: Final[tuple[QuestionKind, ...]] = ("owner", "status", "ranks_from")
 
-_WITH_EFFECT: Final = frozenset(verbs_where(lambda act: act.has_legal_effect))
 _GENERATED: Final = re.compile(r"step-\d+(-x)*(-part-\d+)?")
 """An id that follows the position. A stored scenario writes every id, so only its form tells."""
 _FROM_OTHER_STEPS: Final = frozenset({"awaits", "homes", "together"})
@@ -37,7 +36,7 @@ def standard_questions(run: RunFacts) -> Iterator[Question]:
     for right in run.law.rights:
         debtors = dict.fromkeys(party for account in run.law.accounts(right) for party in account.debtors)
         yield from (Question("owed", by=party, right=right) for party in debtors)
-    yield from (Question("legal_effect", of=step.id) for step in steps if step.verb in _WITH_EFFECT)
+    yield from (Question("legal_effect", of=step.id) for step in steps if kind_of(step.verb).has_legal_effect)
     yield from (Question("decision", proposal=step.id) for step in steps if step.verb == "propose")
     yield from (Question("outcome", step=step.id) for step in steps)
 

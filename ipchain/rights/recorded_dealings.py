@@ -236,24 +236,28 @@ def _end(
 ) -> End | None:
     """When a dealing ended at this office. It lives as long as it does in the right, or in goods split off from it."""
     ends: list[End | None] = []
-    for held in _with_divisions(right, known.rights):
-        one = held.for_office(office, known.on, profile)
-        licence = next((it for it in one.licences if it.entry == act.entry), None)
+    for one in _with_divisions(right, known.rights):
+        licence = next((held for held in one.licences if held.entry == act.entry), None)
         goods = licence.goods if licence else action.part_of
-        has_it = held is right or any(at.entry == act.entry for at in one.history)
+        has_it = one is right or any(at.entry == act.entry for at in one.history)
         has_it = has_it or act.entry in known.inherited.get(one.id, ())
-        asked = one.designation(office)
-        is_here = held is right or known.by_any_division or one.part(office, known.on) or asked
-        if has_it and is_here and goods_overlap(goods, one.scope):
-            is_undivided = asked and asked.inherits and held is not right and not known.by_any_division
-            if is_undivided and (end := right.end_at(office, known.on)):
-                ends.append(end)  # until the office has divided its part, that part stands for both
-            elif isinstance(action, License):
-                ends.append(one.end_of(licence or _as_asked(act, action), office, known.on))
-            else:
-                interest = next((it for it in one.items.interests if it.reference == act.reference), None)
-                discharged = End("discharged", interest.ended_on) if interest and interest.ended_on else None
-                ends.append(discharged or one.end_at(office, known.on, goods))
+        if not has_it or not goods_overlap(goods, one.scope):
+            continue
+        if one is not right and not known.by_any_division:
+            asked = one.designation(office)
+            if not asked and not one.part(office, known.on):
+                continue
+            # Until the office has divided its part, that part stands for the division too.
+            if asked and asked.inherits and (end := right.end_at(office, known.on)):
+                ends.append(end)
+                continue
+        here = one.for_office(office, known.on, profile)
+        if isinstance(action, License):
+            ends.append(here.end_of(licence or _as_asked(act, action), office, known.on))
+        else:
+            interest = next((held for held in one.items.interests if held.reference == act.reference), None)
+            discharged = End("discharged", interest.ended_on) if interest and interest.ended_on else None
+            ends.append(discharged or here.end_at(office, known.on, goods))
     return None if None in ends else max(filter(None, ends), key=lambda end: end.day, default=None)
 
 

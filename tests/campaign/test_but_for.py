@@ -10,11 +10,24 @@ from msgspec import structs
 from ipchain.experiment import replays
 from ipchain.report.answer import causes
 
-QUICK = """
-asia-cut-off basic-mark-falls court-order cross-office-transfer customs-asks day-of-receipt double-sale
-goods-at-customs late-refusal licence-before-the-sale licence-conflict lying-office part-of-a-mark recorded-use
-stolen-key two-of-five
-""".split()  # noqa: SIM905
+QUICK = (
+    "asia-cut-off",
+    "basic-mark-falls",
+    "court-order",
+    "cross-office-transfer",
+    "customs-asks",
+    "day-of-receipt",
+    "double-sale",
+    "goods-at-customs",
+    "late-refusal",
+    "licence-before-the-sale",
+    "licence-conflict",
+    "lying-office",
+    "part-of-a-mark",
+    "recorded-use",
+    "stolen-key",
+    "two-of-five",
+)
 
 
 def wrong(name):

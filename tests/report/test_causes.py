@@ -80,7 +80,9 @@ def test_a_cause_is_told_in_both_languages():
     said = causes(load("asia-cut-off"))["cut"].said
     assert said.en.startswith(wording("but-for.without", what=wording("but-for.fault-partition")).capitalize())
     assert wording("ask.in-force", day="14 January 2046") in said.en
-    assert said.in_language("zh").startswith("若没有线路中断：")  # noqa: RUF001
+    assert said.in_language("zh").startswith(
+        wording("but-for.without", "zh", what=wording("but-for.fault-partition", "zh"))
+    )
 
 
 def test_without_its_payment_a_fee_is_still_due():

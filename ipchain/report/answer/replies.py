@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.report.answer import on_rights, on_run
 from ipchain.report.answer.model import Asked, Cause, Reply
-from ipchain.scenario.sections.questions import SLOTS, Question, QuestionKind
+from ipchain.scenario.sections.questions import Question, QuestionKind, slots_of
 from ipchain.sentences.clauses import as_sentence
 
 _READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], Reply]]] = {
@@ -37,7 +37,7 @@ def asked(question: Question, reply: Reply, but_for: tuple[Cause, ...] = ()) -> 
     """The reply in every language."""
     return Asked(
         kind=question.kind,
-        slots={slot: str(value) for slot in SLOTS[question.kind] if (value := getattr(question, slot))},
+        slots=slots_of(question),
         question=as_sentence(reply.question, "question"),
         value=reply.value,
         answer=as_sentence(reply.answer),

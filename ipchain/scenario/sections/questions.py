@@ -166,9 +166,14 @@ def parse_question(block: ParsedMapping) -> Question:
     return Question(cast("QuestionKind", block.word), **slots)
 
 
+def slots_of(question: Question) -> dict[str, str]:
+    """The slots that it fills, as `ask` writes them."""
+    return {slot: str(value) for slot in SLOTS[question.kind] if (value := getattr(question, slot))}
+
+
 def question_data(question: Question) -> dict[str, Data]:
     """The question as plain data, which `loader.question_of` reads."""
-    slots: dict[str, Data] = {slot: str(value) for slot in SLOTS[question.kind] if (value := getattr(question, slot))}
+    slots: dict[str, Data] = {**slots_of(question)}
     return {question.kind: slots, **({"but_for": [*question.but_for]} if question.but_for else {})}
 
 
