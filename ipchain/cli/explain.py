@@ -50,7 +50,7 @@ def _is_scenario(what: str) -> bool:
     """True for a path and for the name of a shipped scenario; words and codes are neither."""
     if what.endswith((SUFFIX, ".yaml", ".yml")) or "/" in what or "\\" in what:
         return True
-    shipped = {name.rpartition("/")[2] for name, _ in shipped_scenarios()}
+    shipped = {name.rpartition("/")[2] for name, _ in shipped_scenarios(with_large=True)}
     return what in shipped or ("\0" not in what and Path(what).is_file())
 
 

@@ -115,8 +115,8 @@ def _reasons() -> Iterable[Row]:
 
 
 def _examples() -> Iterable[Row]:
-    for name in indexed(name for name, _ in shipped_scenarios()):
-        scenario, _ = examine(name.rpartition("/")[2])
+    for name in indexed(name for name, _ in shipped_scenarios(with_large=True)):
+        scenario, _ = examine(name.rpartition("/")[2], allow_large=True)
         yield name, scenario.title if scenario is not None else "does not load; see 'ipchain check'"
 
 

@@ -29,10 +29,10 @@ _HOW_TO_COPY: Final = re.compile(rb"\A# To change this scenario: .*\n")
 
 def example(name: str) -> tuple[str, bytes]:
     """The file name and the bytes of a shipped scenario or case, with or without its group. Raises UsageError."""
-    every = (*shipped_scenarios(), *shipped_cases(), *shipped_needs())
+    every = (*shipped_scenarios(with_large=True), *shipped_cases(), *shipped_needs())
     found = {where: file for where, file in every if name in (where, where.rpartition("/")[2])}
     if not found:
-        names = [where.rpartition("/")[2] for where, _ in shipped_scenarios()]
+        names = [where.rpartition("/")[2] for where, _ in shipped_scenarios(with_large=True)]
         near = get_close_matches(name, names, n=1)
         hint = f"did you mean '{near[0]}'?" if near else f"there are: {', '.join(names)}"
         raise UsageError(f"there is no shipped scenario '{name}'; {hint}")

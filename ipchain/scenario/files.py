@@ -32,6 +32,8 @@ SUFFIX = ".ipchain.yaml"
 NEEDS_SUFFIX: Final = ".needs.yaml"
 EXCLUSIONS: Final = "exclusions"
 """Where the folder of advice has the scenarios that fail."""
+LARGE: Final = "large/"
+"""The group of the shipped scenarios that take minutes. They are played only when asked for by name."""
 
 
 def shipped(kind: Literal["cases", "nodes", "scenarios"]) -> Traversable:
@@ -42,9 +44,10 @@ def shipped(kind: Literal["cases", "nodes", "scenarios"]) -> Traversable:
     return Path(__file__).parents[2] / kind
 
 
-def shipped_scenarios() -> tuple[tuple[str, Traversable], ...]:
-    """All shipped scenarios as (`group/name`, file), sorted by name. Names are unique across groups."""
-    return tuple(sorted(_scenarios_below(shipped("scenarios"), ""), key=lambda found: found[0]))
+def shipped_scenarios(*, with_large: bool = False) -> tuple[tuple[str, Traversable], ...]:
+    """The shipped scenarios as (`group/name`, file), sorted by name. Names are unique across groups."""
+    every = sorted(_scenarios_below(shipped("scenarios"), ""), key=lambda found: found[0])
+    return tuple(found for found in every if with_large or not found[0].startswith(LARGE))
 
 
 def indexed(names: Iterable[str]) -> dict[str, str]:
@@ -154,7 +157,7 @@ def find(name_or_path: str | Path) -> Found:
     path = Path(wanted)
     if _is_file(path):
         return Found(short_name(path.name), wanted, _read(path), _beside(path.parent), _folders_beside(path.parent))
-    shipped = shipped_scenarios()
+    shipped = shipped_scenarios(with_large=True)
     same = [(name, file) for name, file in shipped if wanted in {name, name.rpartition("/")[2]}]
     if len(same) > 1:
         raise UsageError(f"'{shortened(wanted)}' means several scenarios: {listed(name for name, _ in same)}")

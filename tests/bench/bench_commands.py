@@ -104,7 +104,7 @@ def row(name: str, costs: Sequence[Cost], figure: str = "processor_s", unit: str
 
 def checks(sides: Sequence[Side], rounds: int) -> None:
     """`cable-cut`, and the three shipped files that take longest in a first round."""
-    paths = sorted((ROOT / "scenarios").rglob("*.ipchain.yaml"))
+    paths = sorted(path for path in (ROOT / "scenarios").rglob("*.ipchain.yaml") if path.parent.name != "large")
     names = [path.name.removesuffix(".ipchain.yaml") for path in paths]
     first = {name: sides[0].cost(("check", name)).processor_s for name in names}
     for name in dict.fromkeys(("cable-cut", *sorted(names, key=first.get, reverse=True)[:3])):

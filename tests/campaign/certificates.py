@@ -43,7 +43,7 @@ def misses_at_offices(model):
 
 def misses_in_scenarios(count):
     answers = Counter()
-    paths = sorted(SCENARIOS.rglob("*.ipchain.yaml"))
+    paths = sorted(path for path in SCENARIOS.rglob("*.ipchain.yaml") if path.parent.name != "large")
     for path in paths[:: max(1, len(paths) // count)] if count else ():
         scenario = load(path)
         rights = [step.right for step in scenario.steps if getattr(step.act, "right", "")]

@@ -76,9 +76,9 @@ def mistake():
 def shipped():
     """Every shipped scenario as a case; of a comparison, every cell."""
     import ipchain
-    from ipchain.scenario.files import SUFFIX, shipped
+    from ipchain.scenario.files import shipped_scenarios
 
-    names = sorted(file.name.removesuffix(SUFFIX) for file in shipped("scenarios").glob(f"*/*{SUFFIX}"))
+    names = sorted(name.rpartition("/")[2] for name, _ in shipped_scenarios())
     loaded = {name: ipchain.load(name) for name in names}
     return [
         ("scenario", name, cell) for name, one in loaded.items() for cell in (one.cells if one.compares else [None])

@@ -92,7 +92,11 @@ def digest(*folders):
 
 def cases(scenarios, law, schedules):
     """What a side needs to make each case, by its name."""
-    files = {file.name.partition(".")[0]: file for file in sorted(scenarios.glob("*/*.ipchain.yaml"))}
+    files = {
+        file.name.partition(".")[0]: file
+        for file in sorted(scenarios.glob("*/*.ipchain.yaml"))
+        if file.parent.name != "large"
+    }
     plain = {name: (name, "--seeds 1-2" * ("\ncompare:" in file.read_text("utf-8"))) for name, file in files.items()}
     paths = {name: str(file.relative_to(scenarios.parent)) for name, file in files.items()} | {"liars": LIARS.name}
     inputs = {"inputs": digest(scenarios), "files": {LIARS.name: LIARS.read_text("utf-8")}}

@@ -171,7 +171,7 @@ def _fault_of_argument(words):
     name = words[2] if words[1] in {"run", "check", "explain"} and len(words) > 2 else ""
     if not re.fullmatch(r"[a-z0-9-]+", name):
         return f"no file {name}" if "/" in name and not (ROOT / name).is_file() else ""
-    examples = {name.rpartition("/")[2] for name, _ in (*shipped_scenarios(), *shipped_cases())}
+    examples = {name.rpartition("/")[2] for name, _ in (*shipped_scenarios(with_large=True), *shipped_cases())}
     return "" if name in examples else f"no scenario {name}"
 
 

@@ -44,7 +44,8 @@ def unpack(archive, folder):
 def scenario_files(release, folder):
     """The scenarios and cases of a release by their names, unpacked into this folder."""
     unpack(RELEASED / release / "scenarios.tar.xz", folder)
-    return {file.name.partition(".")[0]: file for file in sorted(Path(folder).glob("*/*/*.ipchain.yaml"))}
+    files = sorted(Path(folder).glob("*/*/*.ipchain.yaml"))
+    return {file.name.partition(".")[0]: file for file in files if file.parent.name != "large"}
 
 
 def as_released(scenario, release):

@@ -122,7 +122,7 @@ def test_a_case_fails_under_a_wrong_fact(tmp_path, name, office, path, value):
 
 
 def test_no_name_stands_twice_among_cases_and_scenarios():
-    names = [name.rpartition("/")[2] for name, _ in (*shipped_cases(), *shipped_scenarios())]
+    names = [name.rpartition("/")[2] for name, _ in (*shipped_cases(), *shipped_scenarios(with_large=True))]
     assert len(names) == len(set(names))
 
 

@@ -46,7 +46,7 @@ def as_text(node):
             return node.text
 
 
-FILES = {name: file.read_bytes() for name, file in shipped_scenarios()} | {
+FILES = {name: file.read_bytes() for name, file in shipped_scenarios(with_large=True)} | {
     path.name: path.read_bytes() for path in DATA.glob("*.ipchain.yaml")
 }
 

@@ -51,7 +51,7 @@ def test_an_unknown_name_is_answered_with_the_nearest():
 
 def test_an_ambiguous_name_lists_what_it_may_mean(monkeypatch):
     shipped = tuple((f"{group}/healthy", None) for group in ("a", "b"))
-    monkeypatch.setattr(files, "shipped_scenarios", lambda: shipped)
+    monkeypatch.setattr(files, "shipped_scenarios", lambda **_: shipped)
     with pytest.raises(UsageError, match="means several scenarios: a/healthy, b/healthy"):
         find("healthy")
 

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.scenario.files import SUFFIX, indexed, shipped, shipped_scenarios
+from ipchain.scenario.files import LARGE, SUFFIX, indexed, shipped, shipped_scenarios
 from ipchain.scenario.loader import cells_of, examine, load
 
-NAMES = [name for name, _ in shipped_scenarios()]
+NAMES = [name for name, _ in shipped_scenarios(with_large=True)]
 
 
 def test_the_folder_of_the_checkout_is_the_one_that_is_read():
@@ -26,20 +26,24 @@ def test_the_five_first_scenarios_are_there():
     } <= set(NAMES)
 
 
+def test_only_the_large_scenarios_are_left_out_of_what_plays_every_shipped_one():
+    assert [name for name, _ in shipped_scenarios()] == [name for name in NAMES if not name.startswith(LARGE)]
+
+
 def test_short_names_are_unique():
     short = [name.rpartition("/")[2] for name in NAMES]
     assert len(short) == len(set(short))
 
 
-FOR_PBFT = [name for name in NAMES if len((one := load(name)).offices) >= 4 and one.compare is None]
+FOR_PBFT = [name for name in NAMES if len((one := load(name, allow_large=True)).offices) >= 4 and one.compare is None]
 """A comparison says itself which models it is for."""
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_a_shipped_scenario_is_valid_and_without_advice(name):
-    scenario, problems = examine(name)
+    scenario, problems = examine(name, allow_large=True)
     # A scenario that shows a model breaking may get the warning about it.
-    expected = {one.id: one for cell in cells_of(scenario) for one in cell.expect}
+    expected = {one.id: one for cell in cells_of(scenario, allow_large=True) for one in cell.expect}
     shows_a_limit = {name for name, one in expected.items() if one.kind == "violates"}
     assert [one for one in problems if not (shows_a_limit and one.code == "W601")] == []
     assert scenario.description
@@ -50,15 +54,15 @@ def test_a_shipped_scenario_is_valid_and_without_advice(name):
 
 @pytest.mark.parametrize("name", FOR_PBFT)
 def test_a_shipped_scenario_with_four_offices_is_valid_under_pbft_too(name):
-    scenario, problems = examine(name, overrides=("consensus.model=pbft",))
+    scenario, problems = examine(name, overrides=("consensus.model=pbft",), allow_large=True)
     assert problems == ()
     assert scenario.consensus.model == "pbft"
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_every_step_and_fault_of_a_shipped_scenario_has_a_caption_of_its_own(name):
-    raw = dict(shipped_scenarios())[name].read_bytes().decode()
-    scenario = load(name)
+    raw = dict(shipped_scenarios(with_large=True))[name].read_bytes().decode()
+    scenario = load(name, allow_large=True)
     assert raw.count("say: ") >= len(scenario.steps) + len(scenario.faults)
 
 
@@ -72,7 +76,9 @@ def test_the_index_links_every_scenario_by_its_question_or_its_name():
     index = (shipped("scenarios") / "README.md").read_text(encoding="utf-8")
     texts = {name: text for text, name in re.findall(r"\[([^]]+)\]\(([\w/-]+)\.ipchain\.yaml\)", index)}
     assert set(texts) == set(NAMES)
-    assert [name for name in NAMES if texts[name] not in {load(name).title, name.rpartition("/")[2]}] == []
+    assert [
+        name for name in NAMES if texts[name] not in {load(name, allow_large=True).title, name.rpartition("/")[2]}
+    ] == []
 
 
 def test_lists_follow_the_index_and_end_with_what_it_lacks():

@@ -20,7 +20,8 @@ CHINESE = translations("zh")
 HAN = re.compile("[\u4e00-\u9fff]")
 LATIN_SENTENCE = re.compile(r"[A-Za-z]+,? [a-z]+,? [a-z]+")
 SHIPPED = {
-    name: yaml.load(file.read_bytes(), yaml.CBaseLoader) for name, file in (*shipped_scenarios(), *shipped_needs())
+    name: yaml.load(file.read_bytes(), yaml.CBaseLoader)
+    for name, file in (*shipped_scenarios(with_large=True), *shipped_needs())
 }
 CABLE_CUT = find("cable-cut").raw.decode()
 
@@ -67,9 +68,7 @@ def test_the_lines_are_pairs_whose_chinese_takes_only_values_of_its_english():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", [name for name, tree in SHIPPED.items() if "filings" not in tree and "compare" not in tree]
-)
+@pytest.mark.parametrize("name", [name for name, _ in shipped_scenarios() if "compare" not in SHIPPED[name]])
 def test_the_chinese_page_of_a_shipped_scenario_has_no_english_sentence(name):
     page = ipchain.run(name).report("zh").html
     assert english_sentences(page, texts(SHIPPED[name], "words")) == []

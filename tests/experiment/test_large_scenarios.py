@@ -1,0 +1,20 @@
+"""The scenarios of `scenarios/large` take minutes, so the tests play a shortened copy of each."""
+
+import pytest
+
+from ipchain.experiment.runner import run
+from ipchain.scenario.files import LARGE, shipped_scenarios
+from ipchain.scenario.loader import load
+
+SHORTENED: dict[str, tuple[str, ...]] = {}
+"""For each large scenario, what `--set` makes it a run of a few seconds."""
+
+
+def test_every_large_scenario_has_a_shortened_copy():
+    assert {name for name, _ in shipped_scenarios(with_large=True) if name.startswith(LARGE)} == set(SHORTENED)
+
+
+@pytest.mark.parametrize("name", SHORTENED)
+def test_a_shortened_copy_holds(name):
+    result = run(load(name, overrides=SHORTENED[name], allow_large=True))
+    assert (result.complete, result.ok) == (True, True)
