@@ -7,6 +7,7 @@ Not here: whether the law allows it (`rights`); votes, keys and confidential tex
 """
 
 import asyncio
+import shlex
 from collections.abc import Callable, Collection, Mapping
 from datetime import UTC, date, datetime
 from fractions import Fraction
@@ -217,8 +218,6 @@ _READ: Final[Mapping[Any, tuple[Callable[[str], Any], str]]] = {
     ),
 }
 
-_AGAIN: Final = "Nothing is entered twice if you give the same command again with"
-
 
 def file(
     office: Running,
@@ -242,15 +241,25 @@ def file(
 
 
 def enter(
-    office: str, place: Path, action: Action | DepositRequest, reference: str | None = None, on: date | None = None
+    office: str,
+    place: Path,
+    action: Action | DepositRequest,
+    reference: str | None = None,
+    on: date | None = None,
+    *,
+    has_option: bool = True,
 ) -> Exit:
-    """Submit a request to the office with this data folder, and print the outcome."""
+    """Submit a request to the office with this data folder, and print the outcome.
+
+    `has_option`: the command takes `--reference`. One that does not must be harmless to repeat.
+    """
     if reference is not None and not reference.isprintable():
         raise UsageError("a reference is plain text in one line")
     name = reference or f"filed/{datetime.now(UTC):%Y-%m-%dT%H:%M:%S.%f}"
 
+    outcome = _Outcome(office, name, has_option=has_option)
+
     async def exchange() -> Exit:
-        outcome = _Outcome(office, name)
         async with connect_when_ready(place, outcome) as client:
             _check_registers(action, (await check_office(client, office, place)).registers)
             return await _entered(client, office, action, on or datetime.now(UTC).date(), outcome)
@@ -258,9 +267,9 @@ def enter(
     try:
         return answered(office, exchange())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {_AGAIN} --reference {name}") from None
+        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {outcome.again}") from None
     except KeyboardInterrupt:
-        print(visible_text(f"{office} may have stored it. {_AGAIN} --reference {name}"))
+        print(visible_text(f"{office} may have stored it. {outcome.again}"))
         raise
 
 
@@ -274,8 +283,13 @@ _REFUSED: Final[Mapping[str, str]] = {
 class _Outcome:
     """Collects the office's events about one entry."""
 
-    def __init__(self, office: str, reference: str) -> None:
+    def __init__(self, office: str, reference: str, *, has_option: bool = True) -> None:
         self._office = office
+        self.again = (
+            f"Nothing is entered twice if you give the same command again with --reference {shlex.quote(reference)}"
+            if has_option
+            else "It does no harm to give the same command again."
+        )
         self.reference: Final = reference
         self.executed: EntryExecuted | None = None
         self.refused = ""
@@ -302,10 +316,10 @@ async def _entered(
             taken = await client.hand_in(on, outcome.reference, action)
     except OfficeGone:
         problem = f"{office} ended before it answered, and may have stored it. Start it."
-        raise ComputerError(f"{problem} {_AGAIN} --reference {outcome.reference}") from None
+        raise ComputerError(f"{problem} {outcome.again}") from None
     if taken.was_in and taken.refusal:
         why = f"{OF_REGISTERS.get(taken.refusal, taken.refusal)} ({taken.refusal})"
-        print(visible_text(f"'{outcome.reference}' was refused before: {why} Use another --reference to try again."))
+        print(visible_text(f"'{outcome.reference}' was refused before: {why} Use another reference to try again."))
         return Exit.NOT_HELD
     if taken.was_in:
         print(visible_text(f"{office} already has the reference '{outcome.reference}': nothing new is entered."))

@@ -4,10 +4,13 @@ Not here: the node itself (`ipchain.node`).
 """
 
 import asyncio
+import atexit
 import os
 import resource
 import signal
 import sys
+from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -24,7 +27,7 @@ from ipchain.node.failpoints import Failpoint
 from ipchain.node.first_store import give_store, remember_store
 from ipchain.node.keys import open_cipher, open_signer, read_consortium
 from ipchain.node.keys.event_keys import event_keys
-from ipchain.node.log import Log
+from ipchain.node.log import Log, LogStream
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.node import Node
 from ipchain.node.presence import present
@@ -42,6 +45,8 @@ EXITS: Final = (
 
 FAILPOINT: Final = "IPCHAIN_FAILPOINT"
 """Names a crash point. Only an office with test keys obeys it."""
+
+_STANDARD_ERROR: Final = 2
 
 
 def run(
@@ -86,6 +91,7 @@ def run(
     if test_keys and not is_loopback(address.host):
         raise UsageError("--test-keys is for offices that all run on this computer")
     secret = None if test_keys else passphrase.read()
+    drain_log = _unblock_standard_error()
     log = Log(me, sys.stderr.write)
     # Before the keys: a passphrase takes a second for each of them, and many on a busy computer.
     log.note("starting", folder=str(data))
@@ -126,10 +132,20 @@ def run(
             asyncio.run(run_node(config, identity, log, ready))
     except StorageStopped as error:
         print(visible_text(f"ipchain: the store of {me} failed: {error}"), file=sys.stderr)
-        print(f"(exit {error.exit_code})", file=sys.stderr, flush=True)
+        print(f"(exit {error.exit_code})", file=sys.stderr)
+        drain_log()
         # At once: closing a store that failed would write to its disk again.
         os._exit(error.exit_code)
     return Exit.HELD
+
+
+def _unblock_standard_error() -> Callable[[], None]:
+    """Replace it for good: libraries and the last error write there too. Returns what waits for its reader."""
+    with suppress(OSError):  # a caller in this process may have redirected it
+        if sys.stderr.fileno() == _STANDARD_ERROR:
+            sys.stderr = stream = LogStream(_STANDARD_ERROR)
+            return atexit.register(stream.drain)
+    return sys.stderr.flush
 
 
 class _StopOnSignal:

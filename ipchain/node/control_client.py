@@ -17,7 +17,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any, Final, TypeVar
 
-from msgspec import Struct, msgpack
+from msgspec import MsgspecError, Struct, msgpack
 
 from ipchain.encoding import decode, encode
 from ipchain.errors import ComputerError, IpchainError
@@ -106,6 +106,14 @@ class RequestRefused(IpchainError):
         self.reason = reason
 
 
+class OfficeOutdated(RequestRefused):
+    """The office cannot read the request, or its reply cannot be read here. The connection has ended."""
+
+    def __init__(self, which: str = "an older") -> None:
+        words = f"it runs {which} release of ipchain than this command; stop it, and start it with this release"
+        super().__init__("older-release", words)
+
+
 class OfficeGone(IpchainError):
     """No office listens on the control socket."""
 
@@ -152,6 +160,8 @@ class ControlClient(asyncio.Protocol):
         self._decoder: msgpack.Decoder[Told] = msgpack.Decoder(Told)
         self._numbers = count(1)
         self._open: dict[int, asyncio.Future[Any]] = {}
+        self._refusal: RequestRefused | None = None
+        """Why the connection ends, if the office goes on."""
         self.gone = asyncio.Event()
         """Set when the connection has ended and all notifications were delivered."""
 
@@ -270,7 +280,7 @@ class ControlClient(asyncio.Protocol):
 
     async def _ask(self, put: Callable[[int], Struct], expected: type[Reply]) -> Reply:
         if self.gone.is_set():
-            raise OfficeGone("the office is gone")
+            raise self._refusal or OfficeGone("the office is gone")
         call = next(self._numbers)
         answered: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
         self._open[call] = answered
@@ -293,20 +303,29 @@ class ControlClient(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         """Decode and dispatch complete messages."""
         for body in self._incoming.bodies(data):
-            self._take(self._decoder.decode(body))
+            try:
+                message = self._decoder.decode(body)
+            except MsgspecError:
+                self._refusal = OfficeOutdated("another")
+                self._transport.close()
+                return
+            self._take(message)
 
     def connection_lost(self, exc: Exception | None) -> None:
         """Fail all open calls."""
         self.gone.set()
         for answered in self._open.values():
             if not answered.done():
-                answered.set_exception(OfficeGone("the office was gone before it answered"))
+                answered.set_exception(self._refusal or OfficeGone("the office was gone before it answered"))
         self._open.clear()
 
     def _take(self, message: Told) -> None:
         if isinstance(message, Happened | Spoke | Heard):
             self._told(message)
             return
+        if isinstance(message, Refused) and not message.call:
+            is_unknown = message.reason == "unreadable"
+            self._refusal = OfficeOutdated() if is_unknown else RequestRefused(message.reason, message.words)
         answered = self._open.pop(message.call, None)
         if answered is None or answered.done():
             return  # the call was cancelled

@@ -1,15 +1,14 @@
 """The control socket of a running office: a Unix socket in its data folder.
 
 Only the owner can connect: the folder has mode 0700, the socket 0600. A client may send several requests at once and
-subscribe to events. A client's mistake never stops the office; a client that sends garbage or does not read is
-disconnected.
+subscribe to events. A client's mistake never stops the office (`control_connections`).
 
 A request is acknowledged only after it is on disk.
 """
 
 import asyncio
 import socket
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, date, datetime, timedelta
 from fractions import Fraction
@@ -18,16 +17,16 @@ from itertools import islice
 from pathlib import Path
 from typing import Final, Protocol, assert_never
 
-from msgspec import MsgspecError, Struct, msgpack
+from msgspec import msgpack
 
 from ipchain.encoding import encode
-from ipchain.errors import ComputerError, EncodingError, IpchainError
+from ipchain.errors import ComputerError, EncodingError
 from ipchain.identity.confidential import MOST_TEXT_BYTES, TextCipher
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
+from ipchain.node.control_connections import Client, Clients, Owner
 from ipchain.node.control_messages import (
-    MOST_ASKED_BYTES,
     Answered,
     Asked,
     Begin,
@@ -37,8 +36,6 @@ from ipchain.node.control_messages import (
     EntryTold,
     FileTold,
     Follow,
-    FrameReader,
-    FrameWriter,
     HandIn,
     Happened,
     Heard,
@@ -63,7 +60,6 @@ from ipchain.node.control_messages import (
     StatusQuery,
     Stop,
     TakeKey,
-    TooLong,
     WantCertificate,
     WantCertificateFile,
     WantContents,
@@ -78,7 +74,8 @@ from ipchain.node.control_messages import (
 )
 from ipchain.node.endorsing import Endorsing
 from ipchain.node.host import AsyncOfficeHost, Submitted
-from ipchain.node.listening import stop_listening
+from ipchain.node.listening import ACCEPTS_A_TURN, let_many_wait, stop_listening
+from ipchain.node.storage.errors import StorageStopped
 from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, sealed
 from ipchain.office.disclosure import BEHIND, Disclosure
 from ipchain.office.endorsements import NOT_ENDORSED, Endorsed
@@ -95,12 +92,11 @@ from ipchain.office.queries import (
     answer,
 )
 from ipchain.office.state import Request, as_endorsed, decode_request, encode_request, with_endorsements
-from ipchain.rights.extracts import Extract
 from ipchain.rights.right import Right
 from ipchain.trace import Event
 
 
-class ControlledNode(Protocol):
+class ControlledNode(Owner, Protocol):
     """What the control server needs from the node. No method blocks."""
 
     @property
@@ -197,10 +193,6 @@ class ControlledNode(Protocol):
         """Stop cleanly."""
         ...
 
-    def fail(self, error: BaseException) -> None:
-        """Stop with an error."""
-        ...
-
 
 _FIRST_ZONE: Final = timedelta(hours=14)
 """The offset of the earliest time zone."""
@@ -237,8 +229,8 @@ NAME: Final = "window"
 
 PAGE_EXTRACTS: Final = 500
 
-MOST_BEHIND_BYTES: Final = 256 * 1024 * 1024
-"""A client with more unread output than this is disconnected."""
+MOST_POSTPONED: Final = 10_000
+"""Requests that wait while the office catches up."""
 
 
 class ControlServer:
@@ -248,8 +240,8 @@ class ControlServer:
         self._node = node
         self._path = folder / NAME
         self._server: asyncio.Server | None = None
-        self._clients: set[_Client] = set()
-        self._postponed: list[tuple[_Client, HandIn]] = []
+        self._clients = Clients(self._handle, node)
+        self._postponed: list[tuple[Client, HandIn]] = []
         self._decoder: msgpack.Decoder[Asked] = msgpack.Decoder(Asked)
 
     async def open(self) -> None:
@@ -262,7 +254,10 @@ class ControlServer:
             # Before `listen`, so that no client can connect earlier.
             self._path.chmod(0o600)
             loop = asyncio.get_running_loop()
-            self._server = await loop.create_unix_server(self._new_client, sock=listening)
+            self._server = await loop.create_unix_server(
+                partial(Client, self._clients), sock=listening, backlog=ACCEPTS_A_TURN
+            )
+            let_many_wait(self._server)
         except OSError as error:
             listening.close()
             raise ComputerError(f"cannot open the control socket {self._path}: {error.strerror or error}") from error
@@ -273,13 +268,13 @@ class ControlServer:
             return
         stop_listening(self._server)
         for _turn in range(3):  # until a client that was just accepted is among them
-            for client in tuple(self._clients):
+            for client in tuple(self._clients.connected):
                 client.close()
             await asyncio.sleep(0)
         with suppress(TimeoutError):
             async with asyncio.timeout(_CLOSE_TIMEOUT_S):
-                await asyncio.gather(*(client.gone.wait() for client in tuple(self._clients)))
-        for client in tuple(self._clients):
+                await asyncio.gather(*(client.gone.wait() for client in tuple(self._clients.connected)))
+        for client in tuple(self._clients.connected):
             client.drop()
         self._path.unlink(missing_ok=True)
 
@@ -287,7 +282,7 @@ class ControlServer:
 
     def publish_event(self, at: Micros, event: Event) -> None:
         """Send an event to all subscribers."""
-        followers = [client for client in self._clients if client.follows]
+        followers = [client for client in self._clients.connected if client.follows]
         if followers:
             told = frame(Happened(at, packed(event)))
             for client in followers:
@@ -295,7 +290,7 @@ class ControlServer:
 
     def publish_message(self, message: Spoke | Heard) -> None:
         """Report a sent or received message to the subscribers of messages."""
-        followers = [client for client in self._clients if client.follows_messages]
+        followers = [client for client in self._clients.connected if client.follows_messages]
         if followers:
             told = frame(message)
             for client in followers:
@@ -303,10 +298,7 @@ class ControlServer:
 
     # ---- who asks --------------------------------------------------------------------------------
 
-    def _new_client(self) -> "_Client":
-        return _Client(self._handle, self._node.fail, self._clients)
-
-    def _handle(self, client: "_Client", body: bytes) -> None:
+    def _handle(self, client: Client, body: bytes) -> None:
         """Handle one request. Raises MsgspecError if it cannot be decoded."""
         asked = self._decoder.decode(body)
         node = self._node
@@ -399,7 +391,7 @@ class ControlServer:
             for client, request in postponed:
                 self._hand_in(client, request)
 
-    def _hand_in(self, client: "_Client", asked: HandIn) -> None:
+    def _hand_in(self, client: Client, asked: HandIn) -> None:
         host, call = self._node.host, asked.call
         if host is None:
             client.reply(_not_begun(call))
@@ -407,6 +399,9 @@ class ControlServer:
         refusal = self._node.refuses_work()
         if refusal is not None:
             client.reply(Refused(call, *refusal))
+            return
+        if len(self._postponed) >= MOST_POSTPONED:
+            client.reply(Refused(call, "overloaded", "too many requests wait for this office to catch up; try later"))
             return
         if self._postponed or self._node.is_catching_up:
             self._postponed.append((client, asked))
@@ -441,7 +436,7 @@ class ControlServer:
 
         host.submit(Submitted(asked.legal_day, asked.reference, request), told)
 
-    def _gathers(self, client: "_Client", asked: HandIn, request: Request | ConfidentialRequest) -> bool:
+    def _gathers(self, client: Client, asked: HandIn, request: Request | ConfidentialRequest) -> bool:
         """True if the request waits for endorsements. It is handed in again when it has them."""
 
         def done(result: Endorsed | str) -> None:
@@ -456,7 +451,7 @@ class ControlServer:
             endorsing.gather(asked.reference, seen, done)
         return is_needed
 
-    def _read_register(self, client: "_Client", asked: ReadRegister) -> None:
+    def _read_register(self, client: Client, asked: ReadRegister) -> None:
         """Answer with one page, so that a large register does not keep the office from its peers."""
         if self._node.host is None:
             client.reply(_not_begun(asked.call))
@@ -478,14 +473,14 @@ class ControlServer:
             raise EncodingError(f"a confidential text has at most {MOST_TEXT_BYTES:,} bytes")
         return sealed(asked, reference, cipher, is_new=not office.knows(reference))
 
-    def _copied(self, client: "_Client", call: int, copied: asyncio.Future[None]) -> None:
+    def _copied(self, client: Client, call: int, copied: asyncio.Future[None]) -> None:
         error = copied.exception()
-        if error is None or isinstance(error, IpchainError):
-            client.reply(Done(call) if error is None else Refused(call, "copy", str(error)))
-        else:
+        if isinstance(error, StorageStopped):
             self._node.fail(error)
+        else:
+            client.reply(Done(call) if error is None else Refused(call, "copy", str(error)))
 
-    def _answer(self, client: "_Client", call: int, question: Question) -> None:
+    def _answer(self, client: Client, call: int, question: Question) -> None:
         """Answer a query from the office's own copy of the ledger."""
         host = self._node.host
         if host is None:
@@ -522,72 +517,3 @@ def _not_begun(call: int) -> Refused:
 
 
 _CLOSE_TIMEOUT_S: Final = 5
-
-
-class _Client(asyncio.Protocol):
-    """One connection."""
-
-    def __init__(
-        self,
-        handle: Callable[["_Client", bytes], None],
-        fail: Callable[[BaseException], None],
-        clients: "set[_Client]",
-    ) -> None:
-        self._handle = handle
-        self._fail = fail
-        self._clients = clients
-        self._transport: asyncio.Transport | None = None
-        self._incoming = FrameReader(MOST_ASKED_BYTES)
-        self.follows = False
-        self.follows_messages = False
-        self.register: tuple[date, Iterator[Extract]] | None = None
-        """The day and the rest of the register that it is reading."""
-        self.gone = asyncio.Event()
-
-    def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        assert isinstance(transport, asyncio.Transport)
-        self._transport = transport
-        self._outgoing = FrameWriter(transport)
-        self._clients.add(self)
-
-    def connection_lost(self, exc: Exception | None) -> None:
-        self._transport = None
-        self._clients.discard(self)
-        self.gone.set()
-
-    def data_received(self, data: bytes) -> None:
-        try:
-            for body in self._incoming.bodies(data):
-                if self._transport is None:
-                    return
-                self._handle(self, body)
-        except TooLong as error:
-            self._end("too-long", str(error))
-        except (MsgspecError, UnicodeDecodeError, RecursionError) as error:
-            self._end("unreadable", f"this is no question: {error}")
-        except Exception as error:  # noqa: BLE001 - whatever else it is, it is our bug
-            self._fail(error)
-
-    def reply(self, message: Struct) -> None:
-        self.write(frame(message))
-
-    def write(self, told: bytes) -> None:
-        if self._transport is None:
-            return
-        if self._transport.get_write_buffer_size() > MOST_BEHIND_BYTES:
-            self.drop()
-            return
-        self._outgoing.write(told)
-
-    def close(self) -> None:
-        if self._transport is not None:
-            self._outgoing.flush()
-            self._transport.close()
-
-    def drop(self) -> None:
-        if self._transport is not None:
-            self._transport.abort()
-
-    def _end(self, reason: str, words: str) -> None:
-        self.reply(Refused(0, reason, words))
-        self.close()

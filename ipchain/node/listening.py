@@ -1,14 +1,58 @@
-"""Close a listening socket without losing a connection that it has just accepted.
+"""Listening sockets of an office: how many connections they keep, and how they close.
 
-asyncio makes a connection's transport one turn of the loop after accepting it. If the server is closed by then, the
-connection stays open until it is collected, and its client waits.
+Every connection takes a file descriptor, and an office without one cannot write to its disk. So a socket keeps a
+limited number. A new client is always served, at the cost of an old one, since clients that leak connections never
+free a place.
 """
 
 import asyncio
+import os
+import socket
+from collections.abc import Callable
+from itertools import islice
+from typing import Final
+
+ACCEPTS_A_TURN: Final = 4
+"""The `backlog` for asyncio, which opens so many connections before any of them is counted."""
+
+
+class Connections:
+    """At most `most` connections, and fewer in proportion where the process may open under 1,024 files."""
+
+    def __init__(self, most: int, on_drop: Callable[[], None] = lambda: None) -> None:
+        self._most = max(2, min(most, most * os.sysconf("SC_OPEN_MAX") // 1024))
+        self._on_drop = on_drop
+        self._ranks: dict[asyncio.WriteTransport, int] = {}
+        """The least recently used first."""
+
+    def use(self, transport: asyncio.WriteTransport, rank: int = 0) -> None:
+        """Note a new or active connection. Above the limit, close the lowest in rank of the less active half."""
+        self.forget(transport)
+        self._ranks[transport] = rank
+        if len(self._ranks) > self._most:
+            dropped = min(islice(self._ranks, self._most // 2), key=self._ranks.__getitem__)
+            self.forget(dropped)
+            dropped.abort()
+            self._on_drop()
+
+    def forget(self, transport: asyncio.WriteTransport) -> None:
+        """Free the place of a connection that has ended."""
+        self._ranks.pop(transport, None)
+
+
+def let_many_wait(server: asyncio.Server) -> None:
+    """Lengthen the kernel's queue, which asyncio makes as short as `ACCEPTS_A_TURN`. Who waits there costs nothing."""
+    for listening in server.sockets:
+        with listening.dup() as same:
+            same.listen(socket.SOMAXCONN)
 
 
 def stop_listening(server: asyncio.Server) -> None:
-    """Accept no more, and close the server in the next turn. One turn later, all protocols have their connection."""
+    """Accept no more, and close the server in the next turn. One turn later, all protocols have their connection.
+
+    asyncio makes a connection's transport one turn after accepting it. If the server is closed by then, the connection
+    stays open until it is collected, and its client waits.
+    """
     loop = server.get_loop()
     for listening in server.sockets:
         loop.remove_reader(listening.fileno())

@@ -4,10 +4,15 @@ Lines are rate-limited per reason, and suppressed lines are counted. Non-ASCII t
 responses cannot control a terminal or forge a line. No reason has a field for a secret.
 """
 
+import io
 import json
+import os
+import threading
 import time
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from datetime import UTC, datetime
+from queue import Queue
 from types import MappingProxyType
 from typing import Final, Literal
 
@@ -53,6 +58,8 @@ REASONS: Final[Mapping[str, tuple[Level, str]]] = MappingProxyType(
         "state-differs": ("error", "a peer has another block at the same height"),
         "peer-outdated": ("error", "a peer's version cannot apply the adopted law; it is cut off"),
         "little-room": ("warning", "the disk has little room left: it refuses new requests"),
+        "client-dropped": ("warning", "a connection to the control socket was closed at a limit"),
+        "request-failed": ("error", "a bug while it answered a client, whose connection is closed; the office goes on"),
         "stands-for-leader": ("info", "the broker has lost the office that led, and this one is next"),
         "stopping": ("info", "the office ends, as it was asked to"),
         "stopped": ("info", "the office has stopped cleanly"),
@@ -67,11 +74,12 @@ WITHIN_S: Final = 10
 
 
 class Log:
-    """Lines about one office."""
+    """Lines about one office. `write` returns 0 for a line that it drops."""
 
     def __init__(self, office: OfficeId, write: Callable[[str], object]) -> None:
         self._office = office
         self._write = write
+        self._lost = 0
         self._spans: dict[str, tuple[float, int]] = {}
         """Per reason: the start of the current interval, and the number of lines in it."""
 
@@ -91,4 +99,46 @@ class Log:
         if count < MOST_LINES:
             at = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
             line = {"at": at, "level": known[0], "office": self._office, "reason": reason, **facts}
-            self._write(json.dumps(line) + "\n")
+            if self._lost:
+                line["lost_before"] = self._lost
+            self._lost = self._lost + 1 if self._write(json.dumps(line) + "\n") == 0 else 0
+
+
+MOST_WAITING: Final = 1_000
+"""Texts that wait for a slow reader."""
+
+_WAIT_S: Final = 0.1
+_LAST_WAIT_S: Final = 2
+
+
+class LogStream(io.TextIOBase):
+    """Writes to a descriptor from a thread, so that a reader that blocks or ends costs lines and never the office."""
+
+    def __init__(self, descriptor: int) -> None:
+        self._descriptor = descriptor
+        self._waiting: Queue[tuple[str, threading.Event]] = Queue()
+        self._last_written = threading.Event()
+        self._last_written.set()
+        threading.Thread(target=self._pass_on, name="log", daemon=True).start()
+
+    def write(self, text: str) -> int:
+        """Queue the text, or drop it and return 0. Waits for a reader that keeps up, so that a kill loses no line."""
+        if self._waiting.qsize() >= MOST_WAITING:
+            return 0
+        keeps_up, self._last_written = self._last_written.is_set(), threading.Event()
+        self._waiting.put((text, self._last_written))
+        self._last_written.wait(_WAIT_S if keeps_up else 0)
+        return len(text)
+
+    def drain(self) -> None:
+        """Give the reader a last moment, before the process ends."""
+        self._last_written.wait(_LAST_WAIT_S)
+
+    def _pass_on(self) -> None:
+        while True:
+            text, written = self._waiting.get()
+            rest = text.encode(errors="backslashreplace")
+            with suppress(OSError):
+                while rest:
+                    rest = rest[os.write(self._descriptor, rest) :]
+            written.set()

@@ -397,6 +397,8 @@ class Node:
 
     def show_end(self, on: date) -> tuple[Event, ...]:
         """The events that describe the office's state at the end of a run."""
+        if not self._config.waits:  # what is due by that day is erased
+            on = min(on, max(self._today(), self.office.registers.today))
         shown: list[Event] = []
         at_end = AtEnd(self._config.me, self.office, (), self._config.cipher)
         record_end_state(

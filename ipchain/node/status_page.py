@@ -14,7 +14,7 @@ from ipchain.errors import ComputerError
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.broker.expiry import RENEW, Expiry
 from ipchain.node.control_messages import NodeStatus
-from ipchain.node.listening import stop_listening
+from ipchain.node.listening import ACCEPTS_A_TURN, Connections, let_many_wait, stop_listening
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.recovery.restart import State
 
@@ -116,6 +116,7 @@ ADDRESS: Final = "127.0.0.1"
 HOSTS: Final = frozenset({"127.0.0.1", "localhost"})
 
 _MOST_BYTES: Final = 8192
+_MOST_CLIENTS: Final = 64
 _PATIENCE_S: Final = 5
 _TEXT: Final = "text/plain; version=0.0.4; charset=utf-8"
 _REASONS: Final = {
@@ -137,12 +138,16 @@ class StatusPage:
         self._figures = figures
         self._ailment = ailment
         self._fail = fail
+        self._connections = Connections(_MOST_CLIENTS)
         self._server: asyncio.Server | None = None
 
     async def open(self, port: int) -> int:
         """Listen there; 0 lets the system choose. Returns the port. Raises ComputerError."""
         try:
-            self._server = await asyncio.start_server(self._serve, ADDRESS, port, limit=_MOST_BYTES)
+            self._server = await asyncio.start_server(
+                self._serve, ADDRESS, port, limit=_MOST_BYTES, backlog=ACCEPTS_A_TURN
+            )
+            let_many_wait(self._server)
         except (OSError, OverflowError) as error:
             why = getattr(error, "strerror", "") or error
             raise ComputerError(f"cannot open the status page on port {port}: {why}") from error
@@ -156,6 +161,7 @@ class StatusPage:
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Answer one request and close the connection."""
+        self._connections.use(writer.transport)
         try:
             async with asyncio.timeout(_PATIENCE_S):
                 asked = await reader.readuntil(b"\r\n\r\n")
@@ -168,11 +174,12 @@ class StatusPage:
                 )
                 writer.write(head.encode() + content)
                 await writer.drain()
-        except (TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError, ConnectionError):
+        except (OSError, asyncio.IncompleteReadError, asyncio.LimitOverrunError):
             pass  # malformed or slow requests get no answer
         except Exception as error:  # noqa: BLE001 - whatever else it is, it is our bug
             self._fail(error)
         finally:
+            self._connections.forget(writer.transport)
             writer.close()
 
     def answer(self, asked: str) -> tuple[int, str, str]:

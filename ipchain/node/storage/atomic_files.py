@@ -49,9 +49,9 @@ def copy_database(source: Database, folder: NodeFolder, name: str, beside: NodeF
 
     Raises UsageError when the name is taken, ComputerError when the copy failed.
     """
-    if name in folder.names():
-        raise UsageError(f"{name} is there already; name a new file for the backup")
     try:
+        if name in folder.names():
+            raise UsageError(f"{name} is there already; name a new file for the backup")
         put_database(folder, name, lambda target: _fill(source, target, beside))
     except (DatabaseFault, OSError) as error:
         raise ComputerError(f"the backup {name} could not be made: {error}") from error

@@ -1,0 +1,189 @@
+"""The connections of the control socket, and the limits that keep any client from stopping the office.
+
+Clients take turns, one request each, and the office's own work goes on between the turns. A client's further requests
+stay in its socket meanwhile, also while it does not read its replies.
+
+Not here: what a request means (`control_server`).
+"""
+
+import asyncio
+import time
+from collections import deque
+from collections.abc import Callable, Iterator
+from datetime import date
+from typing import Final, Protocol
+
+from msgspec import MsgspecError, Struct
+
+from ipchain.node.control_messages import MOST_ASKED_BYTES, FrameReader, FrameWriter, Refused, TooLong, frame
+from ipchain.node.host import INPUTS_A_TURN
+from ipchain.node.listening import Connections
+from ipchain.node.storage.errors import RecordDamaged, StorageStopped
+from ipchain.rights.extracts import Extract
+
+MOST_CLIENTS: Final = 256
+
+REQUESTS_A_TURN: Final = INPUTS_A_TURN // 2
+"""The host takes requests before its peers' messages, so half of its turn must stay free."""
+
+TURN_S: Final = 0.005
+
+BEHIND_BYTES: Final = 1024 * 1024
+"""The requests of a client with more unread output than this wait."""
+
+MOST_BEHIND_BYTES: Final = 256 * 1024 * 1024
+"""If such clients have more unread output together, the one with the most is disconnected."""
+
+
+class Owner(Protocol):
+    """What the connections need from the node."""
+
+    def note(self, reason: str, /, **facts: str | int) -> None:
+        """Write a line of the log."""
+        ...
+
+    def fail(self, error: BaseException) -> None:
+        """Stop with an error."""
+        ...
+
+
+class Clients:
+    """All connections of one socket. `handle` takes a request, and raises MsgspecError if it cannot be decoded."""
+
+    def __init__(self, handle: Callable[["Client", bytes], None], owner: Owner) -> None:
+        self.handle = handle
+        self.owner = owner
+        self.connected: set[Client] = set()
+        self.behind: set[Client] = set()
+        self.places = Connections(MOST_CLIENTS, lambda: owner.note("client-dropped", why="too many connections"))
+        self._waiting: deque[Client] = deque()
+
+    def queue(self, client: "Client") -> None:
+        """Serve the requests that this client has sent, from the next turn of the loop on."""
+        if not self._waiting:
+            asyncio.get_running_loop().call_soon(self._serve)
+        self._waiting.append(client)
+
+    def limit_unread(self) -> None:
+        """Enforce `MOST_BEHIND_BYTES`."""
+        if sum(client.unread_bytes for client in self.behind) > MOST_BEHIND_BYTES:
+            max(self.behind, key=lambda client: client.unread_bytes).drop()
+            self.owner.note("client-dropped", why="it does not read")
+
+    def _serve(self) -> None:
+        waiting, end = self._waiting, time.monotonic() + TURN_S
+        for _ in range(REQUESTS_A_TURN):
+            if (client := waiting.popleft()).serve_one():
+                waiting.append(client)
+            if not waiting or time.monotonic() > end:
+                break
+        for client in waiting:
+            client.transport.pause_reading()
+        if waiting:
+            asyncio.get_running_loop().call_soon(self._serve)
+
+
+class Client(asyncio.Protocol):
+    """One connection."""
+
+    def __init__(self, clients: Clients) -> None:
+        self._clients = clients
+        self._incoming = FrameReader(MOST_ASKED_BYTES)
+        self._requests: Iterator[bytes] = iter(())
+        self._is_held = False
+        """True while its requests wait until it has read."""
+        self.follows = False
+        self.follows_messages = False
+        self.register: tuple[date, Iterator[Extract]] | None = None
+        """The day and the rest of the register that it is reading."""
+        self.gone = asyncio.Event()
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        """Take a place."""
+        assert isinstance(transport, asyncio.Transport)
+        transport.set_write_buffer_limits(BEHIND_BYTES)
+        self.transport = transport
+        self._outgoing = FrameWriter(transport)
+        self._clients.connected.add(self)
+        self._clients.places.use(transport)
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        """Free the place."""
+        self._clients.connected.discard(self)
+        self._clients.behind.discard(self)
+        self._clients.places.forget(self.transport)
+        self.gone.set()
+
+    def data_received(self, data: bytes) -> None:
+        """Queue the requests. Nothing more is received until they are served."""
+        self._requests = self._incoming.bodies(data)
+        self._clients.queue(self)
+
+    def eof_received(self) -> None:
+        """Send the replies that are ready to a client that has closed its own direction."""
+        self._outgoing.flush()
+
+    def pause_writing(self) -> None:
+        """The client has fallen behind."""
+        self._clients.behind.add(self)
+        self._clients.limit_unread()
+
+    def resume_writing(self) -> None:
+        """The client has caught up."""
+        self._clients.behind.discard(self)
+        if self._is_held:
+            self._is_held = False
+            self._clients.queue(self)
+
+    def serve_one(self) -> bool:
+        """Handle the next request. False if there was none to handle now."""
+        if self.transport.is_closing():
+            return False
+        if self in self._clients.behind:
+            self._is_held = True
+            self.transport.pause_reading()
+            return False
+        try:
+            if (body := next(self._requests, None)) is not None:
+                self._clients.handle(self, body)
+                return True
+            self._clients.places.use(self.transport, rank=2 if self.follows else 1)
+            self.transport.resume_reading()
+        except TooLong as error:
+            self._end("too-long", str(error))
+        except (MsgspecError, UnicodeDecodeError, RecursionError) as error:
+            self._end("unreadable", f"this is no question: {error}")
+        except (StorageStopped, RecordDamaged) as error:
+            self._clients.owner.fail(error)
+        except Exception as error:  # noqa: BLE001 - our bug, but a handler changes no register, so the office goes on
+            self._clients.owner.note("request-failed", error=type(error).__name__, why=str(error))
+            self._end("failed", f"a bug in ipchain, please report it: {type(error).__name__}: {error}")
+        return False
+
+    @property
+    def unread_bytes(self) -> int:
+        """The output that waits for the client."""
+        return self.transport.get_write_buffer_size()
+
+    def reply(self, message: Struct) -> None:
+        """Send a message."""
+        self.write(frame(message))
+
+    def write(self, told: bytes) -> None:
+        """Send a frame, unless the connection has ended."""
+        self._outgoing.write(told)
+        if self in self._clients.behind:
+            self._clients.limit_unread()
+
+    def close(self) -> None:
+        """Close after the pending output."""
+        self._outgoing.flush()
+        self.transport.close()
+
+    def drop(self) -> None:
+        """Close at once."""
+        self.transport.abort()
+
+    def _end(self, reason: str, words: str) -> None:
+        self.reply(Refused(0, reason, words))
+        self.close()
