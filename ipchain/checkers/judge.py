@@ -51,6 +51,7 @@ from ipchain.checkers.settings import EndorsedAsRequired, SchemaUnderstood
 from ipchain.checkers.signatures import CertificatesVerify, SignedByItsOffice
 from ipchain.checkers.steady_leader import SteadyLeader
 from ipchain.checkers.tendermint_rules import TendermintRules
+from ipchain.checkers.true_dates import TrueDates
 from ipchain.checkers.verdict import CheckCount, Checker, Finding, Guarantee, Record, Verdict, handler_of, say
 from ipchain.checkers.voters import voters_of
 from ipchain.checkers.witness import WitnessAgrees
@@ -80,6 +81,7 @@ from ipchain.scenario.completing.guarantees import (
     ON_SIGNATURES,
     ON_STRIKES,
     PROTOCOL_RULES,
+    TRUE_DATES,
     built_in_guarantees,
     byzantine_offices,
     promises,
@@ -234,6 +236,7 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     ON_ENDORSEMENTS: EndorsedAsRequired,
     ON_REFOUNDINGS: RefoundedByClause,
     WITNESS_AGREES: lambda scenario, _verifier: WitnessAgrees(scenario.witness),
+    TRUE_DATES: lambda scenario, _verifier: TrueDates(scenario),
 }
 """The guarantees by name, in the order of reports."""
 
@@ -242,7 +245,7 @@ _SECOND_READING: Final = ("one-owner", "life-cycle", "due-dates", ON_REGISTERS)
 
 _OVER_ALL_LEDGERS: Final = frozenset(
     {"same-ledger", "signed-by-its-office", "certificates-verify", ON_SIGNATURES, ON_STRIKES, ON_REFOUNDINGS}
-    | {WITNESS_AGREES}
+    | {WITNESS_AGREES, TRUE_DATES}
 )
 """After a refounding these see the whole run. The others judge each ledger by itself."""
 

@@ -87,6 +87,10 @@ class Observe(Struct, frozen=True, gc=False):
 
 Effect = Persist | Send | Broadcast | SetTimer | CancelTimer | Commit | Observe
 
+SKIPPED: Final = "skipped:"
+"""With a number of microseconds, the name of a timeout that nobody has set: a simulation has skipped so much time in
+which only heartbeats were due. Only a model that `hears_of_skips` gets it, and it must have no effects."""
+
 NOTHING: Final[tuple[Effect, ...]] = ()
 """No effects: the result of most votes, without building a list."""
 

@@ -16,7 +16,7 @@ from ipchain.consensus.core import Core, CoreContext, Message, Record
 from ipchain.consensus.message_table import MessageTable
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, Height, OfficeId
+from ipchain.names import Digest, Height, Micros, OfficeId
 
 RoundWord = Literal["term", "view", "round", "turn"]
 """What a protocol calls the count that rises when its leader changes."""
@@ -55,6 +55,8 @@ class Model:
       if an idle network holds signed blocks that are not final.
     - `leadership_transfer`: builds the message by which the leader of a round names its successor, if there is one.
     - `confirms`: an office can find out whether its ledger has every final block (`core.Confirms`).
+    - `heartbeat_us`: from settings, the mean time between its messages while idle. None if that cannot be skipped.
+    - `hears_of_skips`: its members count the time since a heartbeat, so they are told of a skip (`core.SKIPPED`).
     """
 
     name: str
@@ -81,6 +83,8 @@ class Model:
     leadership_transfer: Callable[[int], Message] | None = None
     renewal_begins_epoch: bool = False
     confirms: bool = False
+    heartbeat_us: Callable[[Any], Micros] | None = None
+    hears_of_skips: bool = False
 
     @property
     def listener(self) -> Callable[[CoreContext], Core]:

@@ -28,7 +28,7 @@ from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.network import delays_between
-from ipchain.scenario_driver.host import Calendar
+from ipchain.scenario_driver.host import Calendar, Routine
 from ipchain.trace import Event, ProofCarried
 
 LOOK_EVERY_US: Final[Micros] = SECOND
@@ -72,6 +72,8 @@ class _Side:
     missing: int = 0
     entered: set[int] = field(default_factory=set)
     looks: int = 0
+    read_at: Micros = -1
+    """When it asked the last question about the list that was answered."""
     handed_in: int = 0
 
     def has_entered(self, number: int) -> bool:
@@ -110,7 +112,7 @@ class Relayer:
 
     def begin(self) -> None:
         """Schedule the first look."""
-        self._at(self._stream.below(LOOK_EVERY_US), self._look)
+        self._at(self._stream.below(LOOK_EVERY_US), Routine(self._look))
 
     def set_fault(self, name: str, fault: RelayFault | None) -> None:
         """Begin the fault with this id, or end it."""
@@ -118,6 +120,11 @@ class Relayer:
             del self.faults[name]
         else:
             self.faults[name] = fault
+
+    def is_idle(self, since: Micros) -> bool:
+        """True if it will only ask and hear nothing new, while both ledgers stay as they have been since then."""
+        has_carried_all = all(side.read_at >= since and not side.waiting for side in self._sides)
+        return self._is("silent") or (has_carried_all and not self._is("repeating"))
 
     def _is(self, how: str) -> bool:
         return any(fault.how == how for fault in self.faults.values())
@@ -132,30 +139,33 @@ class Relayer:
             if answer is not None:
                 side.end.count(then, office, question)
                 side.end.count(then, office, answer)
-                self._at(then + delay_us, lambda later: answered(later, answer))
+                self._at(then + delay_us, Routine(lambda later: answered(later, answer)))
 
-        self._at(
-            now + delay_us, lambda then: world.ask(then, office, question, on_answer) if world.is_free(office) else None
-        )
+        def ask(then: Micros) -> None:
+            if world.is_free(office):
+                world.ask(then, office, question, on_answer)
+
+        self._at(now + delay_us, Routine(ask))
 
     # ---- reading ---------------------------------------------------------------------------------
 
     def _look(self, now: Micros) -> None:
-        self._at(now + LOOK_EVERY_US, self._look)
+        self._at(now + LOOK_EVERY_US, Routine(self._look))
         if self._is("silent"):
             return
         for side, other in (self._sides, self._sides[::-1]):
             side.looks += 1
             if office := side.end.free_office(side.looks + self._number):
                 question = LinkQuery(self._link, side.sizes.get(office, 0))
-                self._ask(now, side, office, question, partial(self._read, side, other, office))
+                self._ask(now, side, office, question, partial(self._read, side, other, office, now))
         if now >= self._repeats_at and self._is("repeating"):
             self._repeats_at = now + RETRY_AFTER_US
             for side in self._sides:
                 if side.arrived:
                     self._hand_in(now, side, self._stream.choose(side.arrived), "repeated")
 
-    def _read(self, side: _Side, other: _Side, office: OfficeId, now: Micros, answer: Answer) -> None:
+    def _read(self, side: _Side, other: _Side, office: OfficeId, asked_at: Micros, now: Micros, answer: Answer) -> None:
+        side.read_at = max(side.read_at, asked_at)
         view: LinkView | None = answer.link
         if view is None:
             return

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 
+from ipchain.ecosystem.relayer import Relayer
 from ipchain.ecosystem.setup import LedgerSetup
 from ipchain.ecosystem.world import Ecosystem, LedgerWatchers
 from ipchain.identity.confidential import IdealTexts
@@ -14,6 +15,7 @@ from ipchain.scenario_driver.host import Action
 from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.scenario_driver.progress import ReportProgress, watch_progress
 from ipchain.simulation.office_host import OfficeHost
+from ipchain.simulation.quiet import QuietSkipper
 from ipchain.simulation.scheduler import Stop
 from ipchain.simulation.world import Noise, SimulatedWorld, scheduler_for
 
@@ -60,12 +62,21 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
             if progress is not None or self.scenario.budget.events is not None:
                 watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop)
             self._begin()
+            if self.scenario.skip_quiet:
+                self._skip_quiet_time()
             with gc_disabled():
                 self.scheduler.run(OfficeHost.carry_out)
         now, why = self._ended or (self.scheduler.now, "interrupted")
         for world in self.worlds.values():
             world.end((now, why))
         self._end(now, why)
+
+    def _skip_quiet_time(self) -> None:
+        ledgers = [world.quiet_ledger() for world in self.worlds.values()]
+        for ledger in ledgers:
+            ledger.follow_faults(self.trace)
+        relayers = [one for of_link in self._relayers.values() for one in of_link if isinstance(one, Relayer)]
+        QuietSkipper(self.scheduler, ledgers, lambda since: all(one.is_idle(since) for one in relayers))
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""

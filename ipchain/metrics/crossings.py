@@ -44,6 +44,7 @@ from ipchain.trace import (
     EntryExecuted,
     Event,
     Lost,
+    QuietSkipped,
     Rejected,
     Requested,
     Sent,
@@ -340,8 +341,11 @@ class Deliveries(Struct, frozen=True):
 def deliveries(records: Iterable[tuple[Micros, Event]]) -> Deliveries:
     """The messages of a run."""
     sent = lost = refused = 0
-    for _, event in records:
-        if type(event) is Sent:
+    for now, event in records:
+        if type(event) is QuietSkipped:
+            sent += sum(event.part_of(now, copies) for _, _, copies, _ in event.sent)
+            lost += event.part_of(now, event.lost)
+        elif type(event) is Sent:
             sent += len(event.receivers)
             lost += event.arrivals.count(NEVER)
         elif type(event) is PackedMessages:

@@ -31,9 +31,9 @@ from ipchain.metrics.metric import (
     statistic,
 )
 from ipchain.metrics.requests import TAKES_EFFECT
-from ipchain.names import SECOND, Height, Micros, OfficeId
+from ipchain.names import DAY, SECOND, Height, Micros, OfficeId
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES
-from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, Sent
+from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, QuietSkipped, Sent
 from ipchain.trace.packed_messages import PackedMessages, by_office
 
 _MOMENT: Final = itemgetter(0)
@@ -207,6 +207,39 @@ class _Totals(Struct, frozen=True):
     at_offices: Counter[OfficeId]
 
 
+class _Skips:
+    """Successive skips of quiet time with the same traffic."""
+
+    __slots__ = ("_ends", "_pace", "_totals_us")
+
+    def __init__(self, pace: QuietSkipped) -> None:
+        self._pace = pace
+        self._ends: list[Micros] = []
+        self._totals_us: list[Micros] = [0]
+
+    def has_pace_of(self, skip: QuietSkipped) -> bool:
+        return (skip.sent, skip.by_office) == (self._pace.sent, self._pace.by_office)
+
+    def add(self, since: Micros, until: Micros) -> None:
+        self._ends.append(until)
+        self._totals_us.append(self._totals_us[-1] + until - since)
+
+    def inside(self, first: Micros, last: Micros) -> _Part | None:
+        if not (skipped_us := self._before(last) - self._before(first)):
+            return None
+        share = Fraction(skipped_us, DAY)
+        kinds = [(kind, round(copies * share), round(size * share)) for _, kind, copies, size in self._pace.sent]
+        offices = [(code, round(count * share), round(size * share)) for code, count, size in self._pace.by_office]
+        return _Part(first, last, kinds, offices, tuple)
+
+    def _before(self, moment: Micros) -> Micros:
+        """The time that was skipped before this moment."""
+        over, totals_us = bisect_left(self._ends, moment), self._totals_us
+        if over == len(self._ends):
+            return totals_us[over]
+        return max(totals_us[over], totals_us[over + 1] - (self._ends[over] - moment))
+
+
 def _part_of(sent: Sequence[tuple[Micros, Event]]) -> _Part:
     return _Part(sent[0][0], sent[-1][0], _by_kind(sent), by_office(sent), lambda: sent)
 
@@ -217,12 +250,13 @@ class Traffic(BulkFold):
     A message counts once per receiver, even if it is lost. Its payload is its canonical encoding.
     """
 
-    __slots__ = ("_parts", "_totals", "more_frame_bytes")
-    watches: Final[tuple[type[Event], ...]] = (Sent, PackedMessages)
+    __slots__ = ("_parts", "_skips", "_totals", "more_frame_bytes")
+    watches: Final[tuple[type[Event], ...]] = (Sent, PackedMessages, QuietSkipped)
 
     def __init__(self) -> None:
         self.more_frame_bytes = 0
         self._parts: list[_Part | PackedMessages] = []
+        self._skips: list[_Skips] = []
         self._totals: dict[Window, _Totals] = {}
         """Cached since the last event."""
 
@@ -234,6 +268,11 @@ class Traffic(BulkFold):
             self._parts.append(_part_of(sent))
         if len(sent) < len(records):
             self._parts += [event for _, event in records if type(event) is PackedMessages]
+            for now, event in records:
+                if type(event) is QuietSkipped:
+                    if not self._skips or not self._skips[-1].has_pace_of(event):
+                        self._skips.append(_Skips(event))
+                    self._skips[-1].add(now, event.until)
 
     @property
     def has_messages(self) -> bool:
@@ -263,7 +302,7 @@ class Traffic(BulkFold):
 
     def _inside(self, window: Window) -> _Totals:
         if window not in self._totals:
-            parts = tuple(self._parts_inside(*window))
+            parts = (*self._parts_inside(*window), *filter(None, (one.inside(*window) for one in self._skips)))
             at_offices: Counter[OfficeId] = Counter()
             for part in parts:
                 for office, packets, size in part.by_office:

@@ -65,6 +65,11 @@ class EquivocationDetector:
         self._new: list[Heard] = []
         self._accused: set[tuple[OfficeId, str]] = set()
 
+    @property
+    def has_new_notes(self) -> bool:
+        """True if its next timeout sends notes."""
+        return bool(self._new)
+
     # ---- inputs ----------------------------------------------------------------------------------
 
     def start(self, now: Micros) -> Sequence[Effect]:

@@ -13,12 +13,13 @@ import msgspec
 from msgspec import Meta, Struct
 
 from ipchain.checkers.lost_votes import LostVote, lost_vote_notices
-from ipchain.checkers.verdict import Finding, Verdict
+from ipchain.checkers.verdict import Finding, Verdict, say
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.run_facts import RunFacts, StepResult
 from ipchain.experiment.runner import Result
 from ipchain.experiment.transports import LiveRun, Transport
 from ipchain.metrics.metric import Measurement
+from ipchain.names import Micros
 from ipchain.report.answer.causes import Causes
 from ipchain.report.answer.compose import answer_of
 from ipchain.report.answer.model import Answer
@@ -33,7 +34,8 @@ from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.steps import Step
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.models import BEYOND, KEYS_BEYOND, NOBODY_LIED, model_caution
-from ipchain.sentences.sentence import Section
+from ipchain.sentences.sentence import Section, Sentence
+from ipchain.trace import QuietSkipped
 from ipchain.version import VERSION
 
 FORMAT: Final = "ipchain.summary/1"
@@ -217,7 +219,8 @@ class Summary(Struct, frozen=True, kw_only=True):
     faults: tuple[FaultStruck, ...] = ()
     live: Annotated[PlayedLive | None, Meta(description="null for a simulated run")] = None
     lost_votes: tuple[LostVote, ...] = ()
-    notices: Annotated[tuple[str, ...], Meta(description="lost_votes and their consequences, as sentences")] = ()
+    notices: Annotated[tuple[str, ...], Meta(description="lost_votes and skipped time, as sentences")] = ()
+    skipped_us: Annotated[int | None, Meta(description="with skip_quiet: the time that was not played")] = None
 
     @property
     def has_failed(self) -> bool:
@@ -307,6 +310,8 @@ def summarise(
     parts = ledgers_of(scenario)
     written = [verdict.finding for verdict in result.verdicts if not verdict.built_in]
     ledgers = run.parts.values() or (run,)
+    lost = (said for one in ledgers for said in lost_vote_notices(one.scenario, one.trace, one.lost_votes))
+    skipped_us = _skipped_us(next(iter(result.parts.values()), result))
     return Summary(
         schema=FORMAT,
         note=note_of((result.scenario,), is_live=result.live is not None),
@@ -338,10 +343,25 @@ def summarise(
         faults=tuple(_faults(run)),
         live=None if result.live is None else _live(result.live),
         lost_votes=tuple(vote for one in ledgers for vote in one.lost_votes),
-        notices=tuple(
-            str(said) for one in ledgers for said in lost_vote_notices(one.scenario, one.trace, one.lost_votes)
-        ),
+        notices=tuple(map(str, (*lost, *skip_notices(skipped_us, result.ended_at_us)))),
+        skipped_us=skipped_us,
     )
+
+
+def _skipped_us(ledger: Result) -> Micros | None:
+    """All ledgers of a run skip together."""
+    if not ledger.scenario.skip_quiet or ledger.live is not None:
+        return None
+    skips = ledger.trace.only(QuietSkipped)
+    return sum(min(one.until, ledger.ended_at_us) - now for now, one in skips if type(one) is QuietSkipped)
+
+
+def skip_notices(skipped_us: Micros | None, end_us: Micros) -> tuple[Sentence, ...]:
+    """How much a run with `skip_quiet` has skipped."""
+    if skipped_us is None:
+        return ()
+    share = f"{skipped_us * 10_000 // max(1, end_us) / 100:g}"
+    return (say("quiet.skipped", share=share) if skipped_us else say("quiet.none"),)
 
 
 def together(runs: Sequence[Summary]) -> Summaries:

@@ -46,7 +46,7 @@ _AWAITED: Final = frozenset({"pay", ADVERTISE, GRANT})
 """A filing waits for these steps, and goes on waiting if one of them changes."""
 _NOT_OF_THE_STORY: Final = frozenset(
     {"ask", "answers", "expect", "built_in", "compare", "variants", "budget", "title", "description", "authors", "tags"}
-    | {"language", "id", "say", "why", "switched_off"}
+    | {"language", "id", "say", "why", "switched_off", "skip_quiet"}
 )
 _REPLACES: Final = {"at": ("after", "reaches"), "after": ("at",), "for": ("until",), "until": ("for",)}
 

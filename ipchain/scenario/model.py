@@ -114,6 +114,7 @@ class Scenario:
     """With a switch off: the story with all steps, faults and loads of the file."""
     witness: Witness | None = None
     signature_sizes: SignatureSizes | None = None
+    skip_quiet: bool = False
 
     @property
     def whole(self) -> "Scenario":

@@ -24,7 +24,7 @@ _GROUPS: Final = {"consensus": CONSENSUS, "governance": GOVERNANCE, "network": N
 _NO_SETTINGS: Final = frozenset(
     {"ipchain", "duration", "extends", "plugins", "offices", "parties", "ledgers", "links", "holdings", "steps", "load"}
     | {"motions", "faults", "expect", "ask", "answers", "built_in", "variants", "compare", "measure", "budget"}
-    | {"switched_off", *(key.key for key in HEADER if key.key != "law")}
+    | {"switched_off", "skip_quiet", *(key.key for key in HEADER if key.key != "law")}
 )
 _OF_AN_OFFICE: Final = ("weight", "review", "closed")
 _OF_NO_LINK: Final = ("id", "between")

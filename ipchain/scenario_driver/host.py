@@ -146,6 +146,22 @@ Action = Callable[[Micros], None]
 """A scheduled callback. It gets the current time, which in a live run may be later than the due time."""
 
 
+class Routine:
+    """An action that comes again and again, and changes nothing while all is quiet.
+
+    Skipping quiet time postpones it. With `keeps_time` it only watches the run, and comes at its time.
+    """
+
+    __slots__ = ("action", "keeps_time")
+
+    def __init__(self, action: Action, *, keeps_time: bool = False) -> None:
+        self.action, self.keeps_time = action, keeps_time
+
+    def __call__(self, now: Micros) -> None:
+        """Run the action."""
+        self.action(now)
+
+
 class StopRun(Exception):
     """Raised by a progress callback to end the run early; `why` is the word in RunEnded."""
 

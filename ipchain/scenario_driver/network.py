@@ -94,6 +94,12 @@ class DirectedLink:
         return self.base_us * numerator // denominator + self.plus_us
 
     @property
+    def is_steady(self) -> bool:
+        """True if it is closed, or loses single messages only, at most one in a hundred, and holds none back."""
+        is_lossy = self.loss * 100 > WHOLE or (self.loss and self.burst_us)
+        return not self.is_open or not (is_lossy or self.reorder or self.tail_us or self.held_until or self.garble)
+
+    @property
     def is_special(self) -> bool:
         """True unless the link has only delay, jitter, loss and duplicates."""
         is_faulty = self.reorder or self.tail_us or self.held_until or self.garble
@@ -154,6 +160,8 @@ class Network:
         "_table",
         "_until_tables",
         "_uplink_bps",
+        "changes",
+        "is_steady",
     )  # fmt: skip
 
     def __init__(
@@ -182,6 +190,10 @@ class Network:
         """For a sender whose links would be plain without loss: loss, mean delay and spread of each."""
         self._single: dict[OfficeId, array[int]] = {}
         self._until_tables = _TABLE_AFTER_DRAWS
+        self.changes = 0
+        """Counts the calls of `replace`."""
+        self.is_steady = True
+        """False while chance can keep heartbeats from an office for long enough to matter."""
         self.replace(links)
 
     @property
@@ -204,6 +216,8 @@ class Network:
             link.mean_us = link.delay_us
             link.is_usual = is_direct and not (link.loss and link.burst_us) and not link.is_special
             self._links[pair] = link
+        self.changes += 1
+        self.is_steady = self._delay_model is None and all(link.is_steady for link in self._links.values())
         self._update_fast_path(is_direct=is_direct)
 
     def _update_fast_path(self, *, is_direct: bool) -> None:

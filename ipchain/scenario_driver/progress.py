@@ -5,7 +5,7 @@ from typing import Final, Protocol
 
 from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.host import Action, StopRun
+from ipchain.scenario_driver.host import Action, Routine, StopRun
 
 REPORTS_PER_RUN: Final = 200
 
@@ -43,6 +43,6 @@ def watch_progress(
         except KeyboardInterrupt:
             stop("interrupted")
         else:
-            world.at(now + interval, report)
+            world.at(now + interval, Routine(report, keeps_time=True))
 
     world.at(0, report)

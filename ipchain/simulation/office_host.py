@@ -27,6 +27,7 @@ from ipchain.encoding import size_bytes
 from ipchain.errors import invariant
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
+from ipchain.office.equivocation_detector import EquivocationDetector
 from ipchain.office.footprint import StoreSize
 from ipchain.office.history import blocks_of
 from ipchain.office.office import Office
@@ -90,7 +91,6 @@ class OfficeHost:
         "_stopped",
         "_store_size",
         "_suspended",
-        "_timers",
         "_trace",
         "_waits",
         "busy",
@@ -111,6 +111,7 @@ class OfficeHost:
         "recording",
         "sent",
         "start_number",
+        "timers",
     )  # fmt: skip
 
     def __init__(
@@ -160,7 +161,7 @@ class OfficeHost:
         self._garbles = garbles
         self._receivers: Mapping[OfficeId, Receiver] = {}
         self._peers: tuple[Receiver, ...] = ()
-        self._timers = _Timers(self, scheduler)
+        self.timers = Timers(self, scheduler)
         self._waits = _Waits(self._go_on)
         self._behaviours: tuple[str, ...] = ()
         self._suspended: Rest | None = None
@@ -186,6 +187,12 @@ class OfficeHost:
         """True when the office can take an input at once."""
         return self.office is not None and not self.busy and not self.is_paused
 
+    @property
+    def can_skip(self) -> bool:
+        """False while the office is paused, lies, or has votes to compare: it then does more than heartbeats show."""
+        has_notes = isinstance(self.input_handler, EquivocationDetector) and self.input_handler.has_new_notes
+        return not (self.is_paused or self._behaviours or has_notes)
+
     # ---- starts and faults -----------------------------------------------------------------------
 
     def open(self, now: Micros, make_office: Callable[[OfficeConfig], Office | None]) -> None:
@@ -200,7 +207,7 @@ class OfficeHost:
     def cancel_pending(self) -> None:
         """Cancel timers, waiting inputs and a running sync."""
         self.start_number += 1
-        self._timers.running.clear()
+        self.timers.running.clear()
         self.inbox.clear()
         self.busy = False
         self._suspended = None
@@ -313,9 +320,9 @@ class OfficeHost:
             elif type(effect) is Broadcast:
                 self._broadcast(now, effect.message)
             elif type(effect) is SetTimer:
-                self._timers.set(effect.timer, now + effect.after_us)
+                self.timers.set(effect.timer, now + effect.after_us)
             elif type(effect) is CancelTimer:
-                self._timers.running.pop(effect.timer, None)
+                self.timers.running.pop(effect.timer, None)
             elif type(effect) is CrashNow:
                 self.crash(now)
                 self._stopped(now, self.office_id)
@@ -432,23 +439,25 @@ class _Waits:
         self.receive = go_on
 
 
-class _Timers:
+class Timers:
     """The timers of one host. The scheduler delivers an expiry like a message, which saves a closure per timer."""
 
-    __slots__ = ("_host", "_scheduler", "running")
+    __slots__ = ("_scheduler", "host", "running")
 
     def __init__(self, host: OfficeHost, scheduler: Scheduler) -> None:
-        self._host = host
+        self.host = host
         self._scheduler = scheduler
         self.running: dict[str, int] = {}
         """The serial number of each timer's latest setting. An expiry with another number is ignored."""
 
     def set(self, timer: str, expiry: Micros) -> None:
+        """Set a timer, or set it again."""
         serial = self.running[timer] = self._scheduler.serial
         self._scheduler.put(expiry, self, timer, serial)
 
     def receive(self, now: Micros, timer: str, serial: int) -> None:
-        host = self._host
+        """A timer expires."""
+        host = self.host
         self._scheduler.now = now
         if self.running.get(timer) != serial or host.office is None:
             return
@@ -458,7 +467,7 @@ class _Timers:
             host.carry_out(now, effects)
 
     def _expire(self, now: Micros, timer: str, serial: int) -> Sequence[Effect]:
-        host = self._host
+        host = self.host
         if self.running.get(timer) != serial or host.input_handler is None:
             return NOTHING
         del self.running[timer]

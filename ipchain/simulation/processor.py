@@ -145,6 +145,12 @@ class Processor:
         self._busy_us -= max(0, self._busy_until - now)
         self._busy_until = now
 
+    def add_skipped(self, busy_us: Micros, made: int, checked: int) -> None:
+        """Add the work of time that was not played to the next report."""
+        self._busy_us += busy_us
+        self._reported.made -= made
+        self._reported.checked -= checked
+
     def report(self, now: Micros) -> Worked:
         """The work since the last report."""
         ahead_us, count, before = max(0, self._busy_until - now), self._count, self._reported

@@ -164,6 +164,25 @@ class HeapScheduler(Scheduler):
                 self._heap.append((time, serial, host, sender, message))  # a sorted list is a heap
         return removed
 
+    def first_time(self, is_wanted: Callable[[Entry], bool]) -> Micros:
+        """The time of the first such entry, which must exist. It costs by the entries before that one."""
+        heap, passed = self._heap, []
+        while not is_wanted((heap[0][0], *heap[0][2:])):
+            passed.append(heappop(heap))
+        time = heap[0][0]
+        for entry in passed:
+            heappush(heap, entry)
+        return time
+
+    def postpone(self, is_wanted: Callable[[Entry], bool], before: Micros, by_us: Micros) -> None:
+        """Postpone such entries that are due before this time. They keep their order."""
+        heap, early = self._heap, []
+        while heap[0][0] < before:
+            early.append(heappop(heap))
+        for time, serial, host, sender, message in early:
+            later = time + by_us if is_wanted((time, host, sender, message)) else time
+            heappush(heap, (later, serial, host, sender, message))
+
     def run(self, perform: Callable[[Any, Micros, Any], None]) -> None:
         """As `Scheduler.run`."""
         heap = self._heap

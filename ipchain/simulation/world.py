@@ -34,7 +34,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
 from ipchain.scenario_driver.gc_pause import gc_disabled
-from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
+from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer, Routine
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import (
@@ -51,6 +51,7 @@ from ipchain.simulation.crash_point import Effects
 from ipchain.simulation.fault_injector import SimulatedFaultInjector
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.processor import REPORTS, Processor
+from ipchain.simulation.quiet import QuietLedger, QuietSkipper
 from ipchain.simulation.recovery import Recovery
 from ipchain.simulation.refounding import Refoundings
 from ipchain.simulation.scheduler import Entry, HeapScheduler, Scheduler, Stop
@@ -72,8 +73,8 @@ Noise = Callable[[Micros, OfficeId, OfficeId, Message], str]
 
 
 def scheduler_for(scenario: Scenario) -> Scheduler:
-    """The clock that suits the number of offices."""
-    return HeapScheduler() if len(scenario.offices) <= _FEW_OFFICES else Scheduler()
+    """The clock that suits the number of offices. Only a heap can skip time."""
+    return HeapScheduler() if scenario.skip_quiet or len(scenario.offices) <= _FEW_OFFICES else Scheduler()
 
 
 class SimulatedWorld:
@@ -172,10 +173,16 @@ class SimulatedWorld:
         if progress is not None or scenario.budget.events is not None:
             watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop)
         self.driver.begin()
+        if scenario.skip_quiet and scenario.part_of is None:
+            QuietSkipper(self.scheduler, (self.quiet_ledger(),))
         for part in range(1, REPORTS) if self._processors else ():
             self.at(scenario.duration_us * part // REPORTS, self._report_work)
         for office in self.hosts:
             self.restart(0, office)
+
+    def quiet_ledger(self) -> QuietLedger:
+        """This world as the skipper of its clock sees it."""
+        return QuietLedger(self.scenario, self.hosts, self._processors, self.network, self.trace)
 
     def play(self) -> None:
         """Advance the clock until this run is over. Other worlds on the same clock advance with it."""
@@ -259,7 +266,14 @@ class SimulatedWorld:
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
-        self.scheduler.at(moment, lambda now: None if self._ended else action(now))
+
+        def unless_ended(now: Micros) -> None:
+            if not self._ended:
+                action(now)
+
+        self.scheduler.at(
+            moment, Routine(unless_ended, keeps_time=action.keeps_time) if type(action) is Routine else unless_ended
+        )
 
     def is_up(self, office: OfficeId) -> bool:
         """False between a crash and the restart."""

@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.names import DAY, Height, Micros, OfficeId
 
 NEVER: Final = -1
 """The arrival of a message that the network lost at once."""
@@ -958,6 +958,22 @@ class Worked(Event, frozen=True, tag=True):
     busy_us: Micros
     signed: int
     verified: int
+
+
+class QuietSkipped(Event, frozen=True, tag=True):
+    """The time from now to `until` is not played, because only heartbeats are due. The rest is their traffic in a day.
+
+    `sent` has rows of sender, kind, copies and bytes. `by_office` has the messages and bytes on each office's line.
+    """
+
+    until: Micros
+    sent: tuple[tuple[OfficeId, str, int, int], ...]
+    by_office: tuple[tuple[OfficeId, int, int], ...]
+    lost: int
+
+    def part_of(self, since: Micros, per_day: int) -> int:
+        """How much of a day's amount falls into the time from `since` on. Rounding does not add up over many skips."""
+        return per_day * self.until // DAY - per_day * since // DAY
 
 
 # ---- audits: only in runs that ask for `messages-keep-rules` -------------------------------------

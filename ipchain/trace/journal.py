@@ -15,7 +15,7 @@ from typing import Final
 from msgspec import msgpack
 
 from ipchain.names import Micros
-from ipchain.trace.events import Event, FaultRecounted, Lost, Sent
+from ipchain.trace.events import Event, FaultRecounted, Lost, QuietSkipped, Sent
 from ipchain.trace.meter import Meter
 from ipchain.trace.packed_messages import PackedMessages, Store, in_memory, json_lines, pack
 
@@ -67,6 +67,7 @@ class Trace:
         "_until_pack",
         "_watchers",
         "compact",
+        "copy",
         "counts",
         "relayed",
         "store",
@@ -94,7 +95,9 @@ class Trace:
         self._unpacked: list[tuple[Micros, Event]] = []
         self.counts: dict[str, int] = {}
         """Messages sent by kind, counted once per receiver."""
-        self._watchers = (*watchers, listeners or {})
+        self.copy: list[tuple[Micros, Event]] | None = None
+        """If set, it gets every record, also the messages that are not kept."""
+        self._watchers = (*watchers, listeners or {}, {QuietSkipped: (self._count_skipped,)})
         self._callbacks: dict[type[Event], tuple[Watcher, ...]] = {}
         """The callbacks for each kind, cached at its first event."""
         self._keep_messages = keep_messages
@@ -150,6 +153,17 @@ class Trace:
     def leave_message(self, now: Micros, event: Sent | Lost) -> None:
         """The first release's name of `record_message`."""
         self.record_message(now, event)
+
+    def begin_copy(self) -> list[tuple[Micros, Event]]:
+        """A list that has the records from now until `end_copy`."""
+        self._flush()
+        self.copy = []
+        return self.copy
+
+    def end_copy(self) -> None:
+        """Complete the list of `begin_copy`."""
+        self._flush()
+        self.copy = None
 
     def digest(self) -> str:
         """SHA-256 over all events so far, in hexadecimal."""
@@ -245,6 +259,11 @@ class Trace:
         self._callbacks[kind] = tuple(callbacks)
         return self._callbacks[kind]
 
+    def _count_skipped(self, now: Micros, event: Event) -> None:
+        assert type(event) is QuietSkipped
+        for _, kind, copies, _ in event.sent:
+            self.counts[kind] += event.part_of(now, copies)
+
     def _leave_out_of_digest(self, _now: Micros, _event: Event) -> None:
         self._pending.pop()
 
@@ -254,6 +273,8 @@ class Trace:
         for start in range(0, len(pending), _LINES_PER_CHUNK):
             chunk = pending[start : start + _LINES_PER_CHUNK]
             self._digest.update(memoryview(self._encode(chunk))[1 if len(chunk) < 16 else 3 :])
+        if self.copy is not None:
+            self.copy += pending
         pending.clear()
 
 

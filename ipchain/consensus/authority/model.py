@@ -87,6 +87,7 @@ AUTHORITY: Final = Model(
     settings=AuthoritySettings,
     seat=_core,
     certificate=Certificate(Built, built_holds, builders_of),
+    heartbeat_us=lambda settings: settings.status_interval_us,
     restart_quorum=lambda members: majority(members) - 1,
     learner=AuthorityLearner,
     learner_messages=(CatchUp, Decided),

@@ -124,6 +124,7 @@ HOTSTUFF: Final = Model(
     settings=HotStuffSettings,
     seat=_core,
     certificate=Certificate(CommitProof, verify_commit_proof, _signers),
+    heartbeat_us=lambda settings: settings.status_interval_us,
     restart_quorum=lambda members: min(members - 1, weak_certificate(members)),
     learner=HotStuffLearner,
     learner_messages=(CatchUp, Decided),

@@ -125,6 +125,7 @@ PBFT: Final = Model(
     settings=PbftSettings,
     seat=_core,
     certificate=Certificate(CommitCertificate, proves_decision, _signers),
+    heartbeat_us=lambda settings: settings.status_interval_us,
     restart_quorum=lambda members: min(members - 1, weak_certificate(members)),
     learner=PbftLearner,
     learner_messages=(CatchUp, Decided),

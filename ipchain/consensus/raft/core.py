@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 from ipchain.consensus.block_timing import BATCH
-from ipchain.consensus.core import NOTHING, CoreContext, CoreStatus, Effect, Message
+from ipchain.consensus.core import NOTHING, SKIPPED, CoreContext, CoreStatus, Effect, Message
 from ipchain.consensus.raft import (
     election,
     following,
@@ -128,6 +128,12 @@ class RaftCore:
                 leadership_transfer.abort(r, leadership, now, effects)
             case "read":
                 read_index.request_indices(r, effects)
+            case _ if timer.startswith(SKIPPED):
+                skipped_us = int(timer.removeprefix(SKIPPED))
+                r.heard_at += skipped_us
+                r.election_timer.since += skipped_us
+                if leadership is not None:
+                    leadership.beat += skipped_us // r.settings.heartbeat_us
             case _:
                 invariant(
                     timer in {ELECTION, HEARTBEAT, BATCH, QUORUM, HANDOVER, READ}, "raft.known-timer", timer=timer

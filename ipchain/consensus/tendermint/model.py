@@ -132,6 +132,7 @@ TENDERMINT: Final = Model(
     settings=TendermintSettings,
     seat=_core,
     certificate=Certificate(CommitCertificate, verify_decision, _signers),
+    heartbeat_us=lambda settings: settings.status_interval_us,
     restart_quorum=lambda members: min(members - 1, weak_certificate(members)),
     learner=TendermintLearner,
     learner_messages=(CatchUp, Decided),

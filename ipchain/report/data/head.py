@@ -8,7 +8,7 @@ from msgspec import Meta, Struct
 from ipchain.checkers.lost_votes import lost_vote_notices
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.report.data.localized import localized
-from ipchain.report.summary import PlayedLive, Summary
+from ipchain.report.summary import PlayedLive, Summary, skip_notices
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledger_promise, validators_in_words
 from ipchain.sentences.localized import LocalizedText
@@ -86,6 +86,7 @@ def gather_head(run: RunFacts, summary: Summary) -> Head:
     translated = {
         str(one): one for one in (model_caution(summary.model), *validators, BEYOND, KEYS_BEYOND, NOBODY_LIED)
     }
+    lost = lost_vote_notices(scenario, run.trace, run.lost_votes)
     return Head(
         scenario=scenario.name,
         title=scenario.title,
@@ -110,5 +111,5 @@ def gather_head(run: RunFacts, summary: Summary) -> Head:
         duration_us=summary.duration_us,
         trace_sha256=summary.trace_sha256,
         live=summary.live,
-        notices=tuple(map(localized, lost_vote_notices(scenario, run.trace, run.lost_votes))),
+        notices=tuple(map(localized, (*lost, *skip_notices(summary.skipped_us, summary.ended_at_us)))),
     )

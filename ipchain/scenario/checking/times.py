@@ -154,6 +154,15 @@ def check_times(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -
     _inside(top, scenario.duration_us, report)
     _circles(top, scenario, report)
     _within(top, scenario, report)
+    _skipping(top, scenario, report)
+
+
+def _skipping(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Only a built-in protocol is known to do nothing but its heartbeats while it is idle."""
+    models = [one.consensus.model for one in scenario.ledgers] or [scenario.consensus.model]
+    if scenario.skip_quiet and (unknown := [name for name in models if MODELS[name].heartbeat_us is None]):
+        said = f"quiet time can be skipped only under the built-in models; what '{unknown[0]}' does then is unknown"
+        report.add("E209", top.position_of("skip_quiet"), said, "take 'skip_quiet' away")
 
 
 def _inside(top: ParsedMapping, duration_us: Micros, report: ProblemReport) -> None:

@@ -31,6 +31,8 @@ ON_QUORUMS: Final = "no-final-without-quorum"
 
 ON_REGISTERS: Final = "register-rules"
 
+TRUE_DATES: Final = "true-dates"
+
 ON_STRIKES: Final = "faults-strike"
 
 WITH_RULES: Final = frozenset(("raft", "hotstuff", "pbft", "tendermint"))
@@ -162,6 +164,8 @@ def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
         idle.add(ON_STRIKES)
     if scenario.witness is None:
         idle.add(WITNESS_AGREES)
+    if not scenario.skip_quiet:
+        idle.add(TRUE_DATES)
     has_acts = any(isinstance(step.act, RightAct) for step in scenario.steps)
     if not clauses.CHALLENGES.is_in(scenario.law) or not (
         has_acts or any(step.is_deposit for step in scenario.whole.steps)

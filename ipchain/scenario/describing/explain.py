@@ -242,6 +242,8 @@ def _costs(scenario: Scenario) -> Iterator[str]:
         yield f"Work occupies an office's processor: {costs_text(scenario.costs)}."
     if sizes := scenario.signature_sizes:
         yield f"A signature has {sizes.signature:,} bytes, and that of a frame {sizes.frame_signature:,}."
+    if scenario.skip_quiet:
+        yield "A simulation skips the time in which only heartbeats are due, and counts their traffic."
     if witness := scenario.witness:
         yield f"Every {span_text(witness.every_us)}, a witness reads the ledger at {joined(list(witness.reads))}."
 

@@ -256,6 +256,7 @@ GUARANTEES: Final = (
     "endorsed-as-required",
     "refounded-by-clause",
     "witness-agrees",
+    "true-dates",
 )
 """The named guarantees of one ledger."""
 

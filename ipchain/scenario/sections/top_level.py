@@ -222,6 +222,7 @@ TOP: Final = Group(
             "the guarantees that are checked without being asked",
             default="on",
         ),
+        Key("skip_quiet", Scalar("yes-no"), "jump over time in which only heartbeats are due", default="no"),
         Key("variants", Variants(), "named replacements for other keys", default="none"),
         Key("compare", COMPARE, "a comparison of variants", default="none"),
         Key("measure", MEASURE, "how figures are taken"),
