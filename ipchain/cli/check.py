@@ -17,6 +17,7 @@ from ipchain.problems import Problem, has_errors, in_order
 from ipchain.report.folder import writable, write_whole
 from ipchain.report.github import is_github
 from ipchain.report.visible_text import visible_text
+from ipchain.scenario.checking.estimate import estimate, in_turn
 from ipchain.scenario.checking.left_out import left_out
 from ipchain.scenario.describing.explain import describe_votes
 from ipchain.scenario.describing.law_changes import describe_law_changes
@@ -72,7 +73,7 @@ def check(
                 for sentence in describe_comparison(scenario.compare):
                     print(visible_text(f"  {sentence}"))
             omissions = (as_sentence(one).en for one in left_out(scenario))
-            for sentence in (*describe_votes(scenario), *omissions, *describe_law_changes(scenario)):
+            for sentence in (*describe_votes(scenario), *omissions, *describe_law_changes(scenario), cost(scenario)):
                 print(visible_text(f"  {sentence}"))
     wrong = has_errors(problems) or (strict and bool(problems))
     return Exit.USAGE if wrong else Exit.HELD
@@ -107,3 +108,11 @@ def _print_fixes(where: str, problems: Sequence[Problem]) -> None:
 def promises(scenario: Scenario) -> str:
     """What the model of a scenario withstands; of a comparison, every model in its cells."""
     return " ".join(dict.fromkeys(promise_of_models(cell) for cell in cells_of(scenario, allow_large=True)))
+
+
+def cost(scenario: Scenario) -> str:
+    """What it takes to run a scenario; of a comparison, all its runs."""
+    if scenario.compare is None:
+        return f"A run needs roughly {estimate(scenario)}."
+    cells = [estimate(cell) for cell in cells_of(scenario, allow_large=True)]
+    return f"On one processor its runs need roughly {in_turn(cells * len(scenario.compare.seeds))}."

@@ -41,7 +41,9 @@ from ipchain.report.markdown import sheets
 from ipchain.report.moments import clock
 from ipchain.report.summary import together
 from ipchain.report.visible_text import as_json, visible_text
+from ipchain.scenario.checking.estimate import Estimate, estimate, in_turn
 from ipchain.scenario.describing.explain import timeline
+from ipchain.scenario.loader import cells_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import models_of, promise_of_models
 from ipchain.scenario.sections.comparison import describe_comparison
@@ -78,6 +80,8 @@ def print_plan(
         _tell_comparison(comparison)
     count = len(planned) + sum(len(one.cells) * len(one.seeds) for one in comparisons)
     runs_word = counted(count, "run")
+    cost = in_turn([*(estimate(scenario) for _, scenario in planned), *map(_comparison_cost, comparisons)])
+    print(f"Simulated on one processor, this needs roughly {cost}.")
     print(visible_text(f"{runs_word} would be kept below {runs}. Nothing was run."))
     return Exit.HELD
 
@@ -92,6 +96,12 @@ def _tell_comparison(comparison: PlannedComparison) -> None:
         print(visible_text(f"  {line}"))
 
 
+def _comparison_cost(comparison: PlannedComparison) -> Estimate:
+    chosen = {cell.choice for cell in comparison.cells}
+    cells = [estimate(cell) for cell in cells_of(comparison.scenario, allow_large=True) if cell.cell in chosen]
+    return in_turn(cells * len(comparison.seeds))
+
+
 def _comparison_row(comparison: PlannedComparison) -> dict[str, object]:
     return {
         "scenario": comparison.named,
@@ -101,6 +111,7 @@ def _comparison_row(comparison: PlannedComparison) -> dict[str, object]:
         "overrides": list(comparison.selection.overrides),
         "baseline": comparison.comparing.baseline.name,
         "metrics": [figure.name for figure in comparison.comparing.figures],
+        "estimate": _comparison_cost(comparison)._asdict(),
     }
 
 
@@ -116,6 +127,7 @@ def _row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
         "steps": [step.id for step in scenario.steps],
         "faults": [fault.id for fault in scenario.faults],
         "expect": [expectation.id for expectation in scenario.expect],
+        "estimate": estimate(scenario)._asdict(),
     }
 
 

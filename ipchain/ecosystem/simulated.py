@@ -60,7 +60,8 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
         with suppress(KeyboardInterrupt):
             self.at(self.scenario.duration_us, lambda _now: self._stop("completed"))
             if progress is not None or self.scenario.budget.events is not None:
-                watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop)
+                traces = [world.trace for world in self.worlds.values()]
+                watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop, traces=traces)
             self._begin()
             if self.scenario.skip_quiet:
                 self._skip_quiet_time()

@@ -78,14 +78,14 @@ def plan(
     strict: bool = False,
     on_corrections: Callable[[Sequence[Problem]], None] | None = None,
 ) -> tuple[Plan, tuple[PlannedComparison, ...]]:
-    """Every run and every comparison asked for, in order. `on_corrections` gets the advice on corrected spellings.
+    """Every run and every comparison asked for, in order. `on_corrections` gets the advice on spellings and budget.
 
     Raises ScenarioError with the problems of all files (under `strict`, also when there is only advice),
     NothingToRun when nothing is left.
     """
     scenarios, advice = _loaded(found(named), selection, strict=strict)
     if on_corrections is not None:
-        on_corrections([problem for problem in advice if problem.code == "W607"])
+        on_corrections([problem for problem in advice if problem.code in {"W607", "W660"}])
     chosen = [(where, scenario) for where, scenario in scenarios if _is_chosen(scenario, selection)]
     if not chosen:
         raise NothingToRun(_nothing(named, selection))
@@ -201,8 +201,8 @@ def _is_exclusion(file: Path) -> bool:
     return file.parent.name == EXCLUSIONS and is_stored_run(file.parent.parent)
 
 
-_ANSWERED_BY_STRICT: Final = frozenset({"W601"})
-"""Advice that guarantees are reported but not enforced. It does not apply under `strict`."""
+_ANSWERED_BY_STRICT: Final = frozenset({"W601", "W660"})
+"""Advice that stops no run under `strict`: guarantees are then enforced, and the run shows whether its budget holds."""
 
 
 def _loaded(

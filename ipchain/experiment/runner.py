@@ -38,16 +38,18 @@ from ipchain.metrics.metric import Folds, Measurement
 from ipchain.metrics.packets import measure_links
 from ipchain.metrics.table import every_fold, measure
 from ipchain.metrics.usage import metered, share_offices
-from ipchain.names import Micros, OfficeId
+from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.plugins.mistakes import watching_random
 from ipchain.plugins.plugin import prepare
 from ipchain.rights.clauses import EDITION_2026
+from ipchain.scenario.checking.estimate import share_done
 from ipchain.scenario.describing.law_changes import changed_steps
 from ipchain.scenario.loader import load, under_older_law
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.gc_pause import collect_if_grown, gc_paused
 from ipchain.scenario_driver.host import StopRun
+from ipchain.scenario_driver.progress import REPORTS_PER_RUN
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.structs import reads_old_pickles
 from ipchain.trace import EntryExecuted, Event, FaultBegan, Listeners, RunEnded, Trace
@@ -63,7 +65,7 @@ class Progress:
     """Progress of a run: its time, the most final entries at any office, and the faults begun.
 
     `late_us` is how far a live run fell behind; 0 while that is tolerable. `is_over` is set while the report is
-    written.
+    written. `left_us` is the real time that a simulation still needs at its pace; None at first, and in a live run.
     """
 
     now_us: Micros
@@ -73,6 +75,7 @@ class Progress:
     is_live: bool = False
     late_us: Micros = 0
     is_over: bool = False
+    left_us: Micros | None = None
 
 
 @reads_old_pickles
@@ -149,8 +152,9 @@ def run(
     """Run the scenario (a value, a shipped name or a path) and judge it. Blocks; also works in a notebook.
 
     `strict` treats `should` as `must`. `wall_time_us` limits the real time; None means the scenario's budget.
-    `progress` is called about 200 times. `measured=False` skips the metrics; "later" fills `Result.folds` for a caller
-    that measures. A live `transport` runs at `speed` times real time, or as fast as possible (`max`).
+    `progress` is called about 200 times, more in a long run. `measured=False` skips the metrics; "later" fills
+    `Result.folds` for a caller that measures. A live `transport` runs at `speed` times real time, or as fast as
+    possible (`max`).
 
     Raises ScenarioError before the run starts, and InvariantViolation for a bug in ipchain.
     """
@@ -187,7 +191,7 @@ def _played(
     strict: bool,
 ) -> Result:
     """Play the scenario. Each ledger is judged as if it stood alone, and several then also together."""
-    counter = _Counter(played.duration_us, is_live=transport != "simulated", is_shown=progress is not None)
+    counter = _Counter(played, is_live=transport != "simulated", is_shown=progress is not None)
     most_us = budget_us(played, transport, speed) if wall_time_us is None else wall_time_us
 
     ledgers: dict[str, _Ledger] = {}
@@ -211,7 +215,7 @@ def _played(
     begun_ns = time.monotonic_ns()
     with watching_random(is_wanted=bool(played.plugins) and transport == "simulated"):
         is_plain = transport == "simulated" and progress is None and most_us is None
-        whole.run(None if is_plain else _monitor(whole, counter, progress, most_us, speed))
+        whole.run(None if is_plain else _monitor(whole, counter, progress, most_us, speed, leaves_time=is_measured))
     lateness = whole.lateness
     live = None if lateness is None else LiveRun(transport, speed, lateness)
     outcomes = {name: _Outcome.of(world) for name, world in worlds.items()}
@@ -400,20 +404,48 @@ def _monitor(
     progress: Callable[[Progress], None] | None,
     budget_us: Micros | None,
     speed: Speed,
+    *,
+    leaves_time: bool,
 ) -> Callable[[Micros], None]:
-    """A callback for the world that reports progress, and stops a run that is over its budget or too late."""
-    begun_ns = time.monotonic_ns()
+    """A callback for the world that reports progress, and stops a run that is over its budget or too late.
+
+    The budget covers the report too, which takes about half as long as a simulation. So with `leaves_time`, a run stops
+    once half of the budget is spent, unless it will end within three quarters.
+    """
+    begun_ns, scenario = time.monotonic_ns(), counter.scenario
+    interval_us = max(1, scenario.duration_us // REPORTS_PER_RUN)
+    due_at = due_after_us = 0
 
     def check(now: Micros) -> None:
-        if budget_us is not None and time.monotonic_ns() - begun_ns > budget_us * 1000:
+        nonlocal due_at, due_after_us
+        spent_us, late = (time.monotonic_ns() - begun_ns) // 1000, world.lateness
+        if budget_us is not None and spent_us > budget_us:
             raise StopRun("budget")
-        late = world.lateness
+        if late is None and now < due_at and spent_us < due_after_us:
+            return
+        due_at, due_after_us = now - now % interval_us + interval_us, spent_us + SECOND // 10
+        left_us = _time_left(scenario, now, spent_us) if late is None and spent_us > SECOND // 2 else None
+        if (
+            leaves_time
+            and budget_us
+            and left_us
+            and spent_us > budget_us / 2
+            and spent_us + left_us > budget_us * 3 / 4
+        ):
+            raise StopRun("budget")
         if progress is not None:
-            progress(replace(counter.at(now), late_us=late.worst_us if late is not None and late.is_too_much else 0))
+            late_us = late.worst_us if late is not None and late.is_too_much else 0
+            progress(replace(counter.at(now), late_us=late_us, left_us=left_us))
         if late is not None and late.is_beyond_repair(Fraction(1) if speed == "max" else speed):
             raise StopRun("late")
 
     return check
+
+
+def _time_left(scenario: Scenario, now: Micros, spent_us: Micros) -> Micros | None:
+    """At the pace so far; None before anything is done."""
+    done = share_done(scenario, now)
+    return int(spent_us * (1 - done) / done) if done else None
 
 
 def _end_of(now: Micros, event: Event) -> tuple[Micros, Ended]:
@@ -429,11 +461,11 @@ def _end_of(now: Micros, event: Event) -> tuple[Micros, Ended]:
 class _Counter:
     """Counts what a progress line shows."""
 
-    __slots__ = ("_duration_us", "_faults", "_final", "_is_live", "_is_shown")
+    __slots__ = ("_faults", "_final", "_is_live", "_is_shown", "scenario")
 
-    def __init__(self, duration_us: Micros, *, is_live: bool, is_shown: bool) -> None:
+    def __init__(self, scenario: Scenario, *, is_live: bool, is_shown: bool) -> None:
         self._is_shown = is_shown
-        self._duration_us = duration_us
+        self.scenario = scenario
         self._is_live = is_live
         self._final: dict[OfficeId, int] = {}
         self._faults = 0
@@ -450,4 +482,5 @@ class _Counter:
             self._faults += 1
 
     def at(self, now: Micros) -> Progress:
-        return Progress(now, self._duration_us, max(self._final.values(), default=0), self._faults, self._is_live)
+        final = max(self._final.values(), default=0)
+        return Progress(now, self.scenario.duration_us, final, self._faults, self._is_live)

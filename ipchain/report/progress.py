@@ -12,6 +12,7 @@ from typing import Final, TextIO, TypeVar
 from ipchain.experiment.runner import Progress
 from ipchain.names import MINUTE, SECOND, Micros
 from ipchain.report.moments import clock, wall
+from ipchain.scenario.checking.estimate import rough_time
 from ipchain.sentences.amounts import counted
 from ipchain.sentences.sentence import Section
 
@@ -100,7 +101,8 @@ def _describe(progress: Progress, elapsed_us: Micros) -> str:
     faults = counted(progress.faults_begun, "fault")
     how = "live" if progress.is_live else "simulated"
     late = " · " + say("progress-late", late=wall(progress.late_us)) if progress.late_us else ""
+    left = " · " + say("progress-left", left=rough_time(progress.left_us)) if progress.left_us else ""
     return (
-        f"{clock(progress.now_us)} of {clock(progress.duration_us)} {how} · {wall(elapsed_us)} · "
+        f"{clock(progress.now_us)} of {clock(progress.duration_us)} {how} · {wall(elapsed_us)}{left} · "
         f"{progress.entries_final} entries final · {faults}{late}"
     )

@@ -171,7 +171,7 @@ class SimulatedWorld:
         self.record(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, tuple(self.hosts)))
         self.at(scenario.duration_us, lambda _now: self._stop("completed"))
         if progress is not None or scenario.budget.events is not None:
-            watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop)
+            watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop, traces=(self.trace,))
         self.driver.begin()
         if scenario.skip_quiet and scenario.part_of is None:
             QuietSkipper(self.scheduler, (self.quiet_ledger(),))

@@ -69,6 +69,7 @@ class Trace:
         "compact",
         "copy",
         "counts",
+        "pulse",
         "relayed",
         "store",
         "stored",
@@ -89,6 +90,8 @@ class Trace:
         """What the offices add to their stores; None in a run that keeps no messages, and so no sizes."""
         self.relayed = Meter()
         """What they exchange with the relayers of their links."""
+        self.pulse: Callable[[Micros], None] | None = None
+        """Called every few messages, and so at short intervals of real time, however slowly the run's clock moves."""
         self._until_pack = NEVER_PACKED
         self._first_packed = self._pack_from = 0
         self._packed_away = 0
@@ -115,7 +118,7 @@ class Trace:
 
     def drop_watchers(self) -> None:
         """Release the watchers of a run that is over. They refer to its checkers and offices."""
-        self._watchers = ()
+        self._watchers, self.pulse = (), None
         self._callbacks.clear()
 
     def record(self, now: Micros, event: Event) -> None:
@@ -145,6 +148,8 @@ class Trace:
         pending.append(record)
         if len(pending) >= _HASH_CHUNK:
             self._flush()
+            if self.pulse is not None:
+                self.pulse(now)
 
     def leave(self, now: Micros, event: Event) -> None:
         """The first release's name of `record`."""

@@ -32,7 +32,9 @@ def here(tmp_path):
 def test_check_states_the_arithmetic_of_a_sound_scenario(here):
     said = ipchain("check", "healthy.ipchain.yaml", cwd=here)
     assert said.code == 0
-    assert said.out == f"healthy.ipchain.yaml: no errors; {model_promise('raft', 3)}\n"
+    promise, cost = said.out.splitlines()
+    assert promise == f"healthy.ipchain.yaml: no errors; {model_promise('raft', 3)}"
+    assert "MB of memory" in cost
     assert not (here / "runs").exists()
 
 

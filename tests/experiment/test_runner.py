@@ -14,7 +14,7 @@ from ipchain.errors import InvariantViolation
 from ipchain.experiment import runner
 from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
 from ipchain.experiment.runner import run
-from ipchain.names import MILLISECOND, SECOND
+from ipchain.names import DAY, MILLISECOND, SECOND
 from ipchain.scenario.loader import cells_of, load
 from ipchain.scenario.model import Budget
 from ipchain.scenario.sections.expectations import Always, Eventually, Expectation
@@ -117,6 +117,38 @@ def test_the_wall_time_covers_the_checkers(slow, monkeypatch):
     assert (result.ended, result.finding) == ("budget", Finding.NOT_TESTED)
     assert result.verdicts[-1].finding is Finding.NOT_TESTED
     assert clock.calls < calls if slow == "observe" else clock.calls == 1
+
+
+def with_real_time(monkeypatch, per_message_us):
+    """Each message takes so long."""
+    clock, record = SimpleNamespace(ns=0), journal.Trace.record_message
+
+    def slowly(trace, now, event):
+        clock.ns += 1000 * per_message_us
+        record(trace, now, event)
+
+    monkeypatch.setattr(journal.Trace, "record_message", slowly)
+    monkeypatch.setattr(runner, "time", SimpleNamespace(monotonic_ns=lambda: clock.ns))
+    return clock
+
+
+@pytest.mark.parametrize(("measured", "stops_after_s"), [(True, 2), (False, 4)])
+def test_a_year_stops_in_time_and_leaves_time_for_its_report(measured, stops_after_s, monkeypatch):
+    """A 200th of it has millions of messages."""
+    clock = with_real_time(monkeypatch, 1000)
+    result = run(replace(scenario(), duration_us=365 * DAY), wall_time_us=4 * SECOND, measured=measured)
+    assert result.ended == "budget"
+    assert stops_after_s < clock.ns / 10**9 < stops_after_s + 0.3
+
+
+def test_a_run_knows_the_time_left_and_is_not_stopped_if_it_will_end_in_time(monkeypatch):
+    clock, seen, idle = with_real_time(monkeypatch, 1000), [], replace(scenario(), duration_us=600 * SECOND, load=())
+    plain = run(idle, wall_time_us=10**12)
+    took_us, clock.ns = clock.ns // 1000, 0
+    result = run(idle, wall_time_us=took_us * 3 // 2, progress=lambda one: seen.append((clock.ns // 1000, one.left_us)))
+    assert (result.ended, result.digest) == ("completed", plain.digest)
+    spent_us, left_us = seen[len(seen) // 2]
+    assert spent_us + left_us == pytest.approx(took_us, rel=0.1)
 
 
 def test_a_budget_of_events_stops_a_run():

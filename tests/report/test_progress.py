@@ -45,6 +45,13 @@ def test_a_line_says_how_far_it_is(monkeypatch):
     assert stream.getvalue() == "  running  8:12 of 10:00 simulated · 1.5 s · 412 entries final · 1 fault\n"
 
 
+def test_a_line_says_how_much_time_is_left():
+    stream = io.StringIO()
+    with progress.plain_lines(stream, "running", first_us=0) as look:
+        look(Progress(MINUTE, 5 * MINUTE, 0, 0, left_us=200 * SECOND))
+    assert wording("terminal.progress-left", left="3 min") in stream.getvalue()
+
+
 def test_a_line_says_that_the_computer_is_too_late(monkeypatch):
     gone = [0]
     monkeypatch.setattr(progress.time, "monotonic_ns", lambda: gone[0])

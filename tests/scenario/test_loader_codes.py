@@ -162,6 +162,7 @@ CASES = [
         "members that do not order",
     ),
     ("W651", "offices: 31\n⟦consensus⟧: pbft\nsteps: []", "may halt"),
+    ("W660", "duration: 10 h\n⟦budget⟧: {wall_time: 1 s}", "its budget stops it"),
     ("E412", "⟦links⟧: [{between: [west, east]}]", "needs several ledgers"),
     ("E413", f"{TWO}faults: [{{at: 1 s, crash: ⟦RU⟧}}]", "add 'ledger: west' or 'ledger: east'"),
     ("E609", f"{TWO}links: [{{between: [west, east], signatures: ⟦3⟧}}]", "'west' has 2 members"),

@@ -90,14 +90,18 @@ def check_caps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) ->
 
 def requests_of(scenario: Scenario) -> int:
     """How many requests the background load makes in all, on average."""
-    total = 0
-    for load in scenario.load:
-        offices = 1 if load.shared else len(load.at_offices)
-        for start_us, end_us, first, last in load.phases():
-            lasts = max(0, min(end_us, scenario.duration_us) - start_us)
-            total += 0 if load.acts or load.renewals else int((first + last) / 2 * offices * lasts / 1_000_000)
-        total += 2 * load.renewals.count if load.renewals else len(load.acts)
-    return total
+    return sum(requests_until(load, scenario.duration_us) for load in scenario.load)
+
+
+def requests_until(load: Load, until_us: Micros) -> int:
+    """How many requests one load makes up to a moment, on average. Listed acts and renewals count at any moment."""
+    if load.acts or load.renewals:
+        return 2 * load.renewals.count if load.renewals else len(load.acts)
+    offices = 1 if load.shared else len(load.at_offices)
+    return sum(
+        int((first + last) / 2 * offices * max(0, min(end_us, until_us) - start_us) / SECOND)
+        for start_us, end_us, first, last in load.phases()
+    )
 
 
 def _too_much(top: ParsedMapping, key: str, said: str, report: ProblemReport) -> None:
