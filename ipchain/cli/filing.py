@@ -8,18 +8,20 @@ Not here: whether the law allows it (`rights`); votes, keys and confidential tex
 
 import asyncio
 import shlex
+import sys
 from collections.abc import Callable, Collection, Mapping
 from datetime import UTC, date, datetime
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
-from types import NoneType
-from typing import Annotated, Any, Final, get_args, get_type_hints
+from typing import Annotated, Any, Final, NamedTuple
 
+import msgspec
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import flag
+from ipchain.cli.json_output import print_json
+from ipchain.cli.options import Json, flag
 from ipchain.cli.running_office import (
     TIMEOUT_S,
     Data,
@@ -41,9 +43,11 @@ from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
 from ipchain.office.confidential_request import DepositRequest
+from ipchain.office.state import is_entry_of
 from ipchain.office.used_references import NUMBER_USED, REFERENCE_USED
 from ipchain.problems import InvalidValue, shortened
 from ipchain.report.visible_text import visible_text
+from ipchain.rights.action_fields import action_with, fields_of
 from ipchain.rights.actions import DEPOSIT_VERBS, VERBS, Action, Awaits, Extend, HandOut, Homes, License, RoyaltyTerms
 from ipchain.rights.acts import ACTS
 from ipchain.rights.items import FEES, GROUNDS, ROYALTY
@@ -62,9 +66,7 @@ def action_of(act: str, details: tuple[str, ...]) -> Action:
     """Parse an action; an absent field is empty. Raises UsageError with what to write."""
     if act in DEPOSIT_VERBS:
         raise UsageError(f"'{act}' is about a text; write: ipchain contents {act} --help")
-    kind = VERBS[_one_of("act", VERBS, act)]
-    types = get_type_hints(kind)
-    known = dict.fromkeys(_SHARE if name in _OF_SHARE else name for name in types)
+    known = fields_of(_one_of("act", VERBS, act))
     fields: dict[str, Any] = {}
     for detail in details:
         key, is_one, text = detail.partition("=")
@@ -72,7 +74,7 @@ def action_of(act: str, details: tuple[str, ...]) -> Action:
             raise UsageError(f"'{detail}' is no field of '{act}'; write KEY=VALUE with one of {', '.join(known)}")
         if key in fields:
             raise UsageError(f"'{key}' is given twice; write it once")
-        fields[key] = _value(key, types.get(key), text)
+        fields[key] = _value(key, known[key], text)
     for key in ("right", *ACTS[act].required):
         if fields.get(key) in {None, "", ()}:
             raise UsageError(f"'{act}' needs '{key}'; write {key}=...")
@@ -84,9 +86,7 @@ def action_of(act: str, details: tuple[str, ...]) -> Action:
         raise UsageError("a correction of a field needs 'value'; write value=...")
     if act == "pay" and bool(fields.get("amount")) != bool(fields.get("currency")):
         raise UsageError("an amount needs its currency; write amount=850 currency=EUR, or neither")
-    if _SHARE in known:
-        fields |= zip(_OF_SHARE, fields.pop(_SHARE, Fraction(1)).as_integer_ratio(), strict=True)
-    return kind(**{name: fields.get(name, _empty(types[name])) for name in types})
+    return action_with(act, fields)
 
 
 def _value(key: str, kind: Any, text: str) -> Any:
@@ -96,12 +96,6 @@ def _value(key: str, kind: Any, text: str) -> Any:
         return read(text.strip())
     except (KeyError, ValueError, ZeroDivisionError):
         raise UsageError(f"'{key}={text}' cannot be read; write {wanted}") from None
-
-
-def _empty(kind: Any) -> Any:
-    if NoneType in get_args(kind):
-        return None
-    return () if kind not in {str, RightId, PartyId, int, bool} else "" if kind in {str, RightId, PartyId} else kind()
 
 
 def _parts(text: str) -> tuple[str, ...]:
@@ -186,10 +180,8 @@ def _check_registers(action: Action | DepositRequest, registers: Collection[Offi
 
 _MOST_DIGITS: Final = 15
 _TEXT: Final[tuple[Callable[[str], Any], str]] = (str, "a text")
-_SHARE: Final = "share"
-_OF_SHARE: Final = ("share_numerator", "share_denominator")
 _BY_NAME: Final[Mapping[str, tuple[Callable[[str], Any], str]]] = {
-    _SHARE: (_share, "a part of the whole: 1/2"),
+    "share": (_share, "a part of the whole: 1/2"),
     "kind": (partial(_one_of, "kind of right", [kind.value for kind in Kind]), "a kind of right"),
     "field": (lambda text: text and _one_of("correctable field", ["words"], text), "words"),
     "entry": (_digest, "the 64 hexadecimal digits of an entry's digest"),
@@ -232,12 +224,13 @@ def file(
     ] = None,
     folder: Folder = None,
     data: Data = None,
+    json: Json = False,
 ) -> Exit:
     """Submit an action on a right to a running office, and print the outcome.
 
     Exit code 1: refused; 2: mistyped, nothing was submitted; 3: stored, but not final yet.
     """
-    return enter(office, data_of(office, folder, data), action_of(act, details), reference, on)
+    return enter(office, data_of(office, folder, data), action_of(act, details), reference, on, json=json)
 
 
 def enter(
@@ -248,6 +241,7 @@ def enter(
     on: date | None = None,
     *,
     has_option: bool = True,
+    json: bool = False,
 ) -> Exit:
     """Submit a request to the office with this data folder, and print the outcome.
 
@@ -262,14 +256,20 @@ def enter(
     async def exchange() -> Exit:
         async with connect_when_ready(place, outcome) as client:
             _check_registers(action, (await check_office(client, office, place)).registers)
-            return await _entered(client, office, action, on or datetime.now(UTC).date(), outcome)
+            result = await _entered(client, office, action, on or datetime.now(UTC).date(), outcome)
+        if json:
+            shown = {"message": " ".join(result.message), "block": result.block or None}
+            print_json(msgspec.json.encode({"reference": name, **result._asdict(), **shown}))
+        else:
+            print(*map(visible_text, result.message), sep="\n")
+        return _EXITS[result.state]
 
     try:
         return answered(office, exchange())
     except TimeoutError:
         raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {outcome.again}") from None
     except KeyboardInterrupt:
-        print(visible_text(f"{office} may have stored it. {outcome.again}"))
+        print(visible_text(f"{office} may have stored it. {outcome.again}"), file=sys.stderr if json else None)
         raise
 
 
@@ -307,9 +307,22 @@ class _Outcome:
             self.refused = event.reason
 
 
+class _Result(NamedTuple):
+    """What became of a request, in a word and in lines of text. `is_new` is False for a repeated reference."""
+
+    state: str
+    message: tuple[str, ...]
+    reason: str = ""
+    block: int = 0
+    is_new: bool = True
+
+
+_EXITS: Final = {"final": Exit.HELD, "refused": Exit.NOT_HELD, "pending": Exit.NOT_TESTED}
+
+
 async def _entered(
     client: ControlClient, office: str, action: Action | DepositRequest, on: date, outcome: _Outcome
-) -> Exit:
+) -> _Result:
     try:
         async with asyncio.timeout(TIMEOUT_S):
             await client.follow()
@@ -317,45 +330,43 @@ async def _entered(
     except OfficeGone:
         problem = f"{office} ended before it answered, and may have stored it. Start it."
         raise ComputerError(f"{problem} {outcome.again}") from None
+    name = outcome.reference
+    other = f"{office} has another request under the reference '{name}', so this one is not entered."
+    conflict = _Result("refused", (other, "Use another reference."), REFERENCE_USED, is_new=False)
+    if taken.is_other:
+        return conflict
     if taken.was_in and taken.refusal:
-        why = f"{OF_REGISTERS.get(taken.refusal, taken.refusal)} ({taken.refusal})"
-        print(visible_text(f"'{outcome.reference}' was refused before: {why} Use another reference to try again."))
-        return Exit.NOT_HELD
-    if taken.was_in:
-        print(visible_text(f"{office} already has the reference '{outcome.reference}': nothing new is entered."))
-        if not taken.is_pending:
-            print("The first entry is final.")
-            return Exit.HELD
+        said = f"'{name}' was refused before: {_why(taken.refusal)} Use another reference to try again."
+        return _Result("refused", (said,), taken.refusal, taken.height, is_new=False)
     if not taken.is_in:
-        print(visible_text(f"{office} refused it: {_REFUSED.get(outcome.refused, outcome.refused)}"))
-        return Exit.NOT_HELD
+        reason = taken.refusal or outcome.refused
+        return _Result("refused", (f"{office} refused it: {_REFUSED.get(reason, reason)}",), reason)
+    lines = (f"{office} already has the reference '{name}': nothing new is entered.",) if taken.was_in else ()
+    if taken.was_in and not taken.is_pending:
+        return _Result("final", (*lines, "The first entry is final."), "", taken.height, is_new=False)
     await until_set_or_gone(client, outcome.is_known, TIMEOUT_S)
-    done = outcome.executed
+    done, is_new = outcome.executed, not taken.was_in
+    if done is None and client.gone.is_set():
+        said = f"{office} stored it, then stopped. Start it, and it continues with '{name}'."
+        return _Result("pending", (*lines, said), is_new=is_new)
     if done is None:
-        if client.gone.is_set():
-            print(
-                visible_text(
-                    f"{office} stored it, then stopped. Start it, and it continues with '{outcome.reference}'."
-                )
-            )
-        else:
-            print(visible_text(f"{office} has stored it and keeps sending it to the others; it is not final yet."))
-            print("See who is up: ipchain network status")
-        return Exit.NOT_TESTED
-    if done.reason:
-        print(
-            visible_text(
-                f"refused in block {done.height}: {OF_REGISTERS.get(done.reason, done.reason)} ({done.reason})"
-            )
-        )
-        return Exit.NOT_HELD
+        said = f"{office} has stored it and keeps sending it to the others; it is not final yet."
+        return _Result("pending", (*lines, said, "See who is up: ipchain network status"), is_new=is_new)
+    if not is_entry_of(action, done.body):  # a copy of the office was first
+        return conflict
+    state = "refused" if done.outcome == "refused" else "final"
+    return _Result(state, (*lines, _told(office, done)), done.reason, done.height, is_new)
+
+
+def _told(office: str, done: EntryExecuted) -> str:
+    if done.outcome == "refused":
+        return f"refused in block {done.height}: {_why(done.reason)}"
     if done.verb in DEPOSIT_VERBS:
-        print(f"final in block {done.height}")
-        return Exit.HELD
+        return f"final in block {done.height}"
     owners = f"; owned by {', '.join(share(*owner) for owner in done.owners)}" if done.owners else ""
-    print(
-        visible_text(
-            f"final in block {done.height}: {done.right} is {done.status_after or 'known'} at {office}{owners}"
-        )
-    )
-    return Exit.HELD
+    remark = f". {_why(done.reason)}" if done.reason else ""
+    return f"final in block {done.height}: {done.right} is {done.status_after or 'known'} at {office}{owners}{remark}"
+
+
+def _why(reason: str) -> str:
+    return f"{OF_REGISTERS.get(reason, reason)} ({reason})"

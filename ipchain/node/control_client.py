@@ -24,16 +24,18 @@ from ipchain.errors import ComputerError, IpchainError
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import OfficeId, RightId
+from ipchain.names import Height, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_messages import (
     MOST_TOLD_BYTES,
     Answered,
     Begin,
+    BlocksTold,
     Copy,
     Done,
     EndShown,
     FileTold,
+    FilingTold,
     Follow,
     FrameReader,
     FrameWriter,
@@ -43,13 +45,20 @@ from ipchain.node.control_messages import (
     KeyTold,
     LawQuery,
     LawStatus,
+    MembersQuery,
+    MembersTold,
     NodeStatus,
+    ReadBlocks,
+    ReadExtracts,
+    ReadFiling,
     ReadRegister,
     ReadRight,
+    ReadRights,
     Refused,
     RegisterPage,
     RelayEntry,
     RequestAccepted,
+    RightsTold,
     RightTold,
     SetClockErrors,
     SetKeys,
@@ -87,6 +96,7 @@ from ipchain.office.queries import (
     RightQuery,
 )
 from ipchain.office.state import Request, encode_request
+from ipchain.office.used_references import ListedEntry
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import Event
 
@@ -230,6 +240,26 @@ class ControlClient(asyncio.Protocol):
     async def read_register(self, on: date, *, is_first: bool) -> RegisterPage:
         """The first or the next page of the office's own register."""
         return await self._ask(lambda call: ReadRegister(call, on.toordinal(), is_first), RegisterPage)
+
+    async def read_filing(self, reference: str, wait_s: int = 0) -> ListedEntry | None:
+        """The office's own entry with this reference. Waits so long for a pending one to be decided."""
+        return (await self._ask(lambda call: ReadFiling(call, reference, 1000 * wait_s), FilingTold)).entry
+
+    async def read_blocks(self, first: Height, count: int, wait_s: int = 0) -> BlocksTold:
+        """Up to `count` blocks from this height on. Waits so long for the first."""
+        return await self._ask(lambda call: ReadBlocks(call, first, count, 1000 * wait_s), BlocksTold)
+
+    async def read_rights(self, on: date, first: int, count: int, text: str = "") -> RightsTold:
+        """Up to `count` rights from a position on; with a `text`, those that a search finds nearby."""
+        return await self._ask(lambda call: ReadRights(call, on.toordinal(), first, count, text), RightsTold)
+
+    async def read_extracts(self, on: date, rights: Sequence[RightId]) -> RegisterPage:
+        """What the office's own register says of these rights."""
+        return await self._ask(lambda call: ReadExtracts(call, on.toordinal(), tuple(rights)), RegisterPage)
+
+    async def members(self) -> MembersTold:
+        """The members, as the office sees them."""
+        return await self._ask(MembersQuery, MembersTold)
 
     async def take_key(self, secret: Secret, role: KeyRole = KeyRole.EVENT) -> None:
         """Give the office an additional secret key."""

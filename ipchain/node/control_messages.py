@@ -22,9 +22,11 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.interop.certificate import Certificate
 from ipchain.interop.link import LinkView
 from ipchain.interop.proofs import Proof
+from ipchain.ledger.block import Header
 from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.node.storage.record_codec import plain, readable
 from ipchain.office.queries import OutsiderQuery
+from ipchain.office.used_references import ListedEntry
 from ipchain.rights.extracts import Extract
 from ipchain.rights.items import Deposited
 from ipchain.rights.view import RightView
@@ -237,10 +239,55 @@ class WantKeysFile(Struct, frozen=True, array_like=True, tag=473):
     call: int
 
 
+_Count = Annotated[int, Meta(ge=0, lt=1 << 62)]
+
+
+class ReadFiling(Struct, frozen=True, array_like=True, tag=324):
+    """Request the office's own entry with this reference. While it is pending, the reply waits up to `wait_ms`."""
+
+    call: int
+    reference: str
+    wait_ms: _Count
+
+
+class ReadBlocks(Struct, frozen=True, array_like=True, tag=325):
+    """Request up to `count` durable blocks from the height `first` on. The reply waits up to `wait_ms` for one."""
+
+    call: int
+    first: _Count
+    count: _Count
+    wait_ms: _Count
+
+
+class ReadRights(Struct, frozen=True, array_like=True, tag=326):
+    """Request rights in the order of entry, as `PackedRights.page` finds them. A right keeps its position."""
+
+    call: int
+    legal_day: int
+    first: _Count
+    count: _Count
+    text: str
+
+
+class ReadExtracts(Struct, frozen=True, array_like=True, tag=327):
+    """Request a `RegisterPage` with those of these rights that stand in the office's own register."""
+
+    call: int
+    legal_day: int
+    rights: tuple[RightId, ...]
+
+
+class MembersQuery(Struct, frozen=True, array_like=True, tag=328):
+    """Request `MembersTold`."""
+
+    call: int
+
+
+Reading = ReadRight | ReadFiling | ReadBlocks | ReadRights | ReadExtracts
 Asked = (
     Begin | HandIn | WantCertificate | ShowCertificate | WantRight | StatusQuery | Follow | ShowEnd | Stop
-    | SetClockErrors | WantProof | WantContents | ShowContents | TakeKey | WantKey | Copy | ReadRight | LawQuery
-    | SetKeys | RelayEntry | ReadRegister | WantCertificateFile | WantKeysFile | SetSchema
+    | SetClockErrors | WantProof | WantContents | ShowContents | TakeKey | WantKey | Copy | Reading | LawQuery
+    | SetKeys | RelayEntry | ReadRegister | WantCertificateFile | WantKeysFile | SetSchema | MembersQuery
 )  # fmt: skip
 
 
@@ -265,7 +312,8 @@ class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
     """The durable result of `HandIn`. `is_in` is False if the office did not accept the request.
 
     `was_in`: the reference was used before, so this request changed nothing. `is_pending`: the entry with this
-    reference is not on the ledger yet. `refusal` is the reason why the ledger refused it, or empty.
+    reference is not on the ledger yet. `refusal` is the reason why the office or the ledger refused it, or empty.
+    `is_other`: that entry has another act, so this one will never be entered. `height` is that of its block, or 0.
     """
 
     call: int
@@ -274,6 +322,8 @@ class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
     was_in: bool = False
     is_pending: bool = False
     refusal: str = ""
+    is_other: bool = False
+    height: Height = 0
 
 
 class Answered(Struct, frozen=True, array_like=True, tag=214):
@@ -440,26 +490,58 @@ class LawStatus(Struct, frozen=True, array_like=True, tag=229):
     keyless: tuple[OfficeId, ...] = ()
 
 
-Told = (
-    Refused
-    | Done
-    | RequestAccepted
-    | Answered
-    | NodeStatus
-    | EndShown
-    | KeyTold
-    | LawStatus
-    | RightTold
-    | RegisterPage
-    | FileTold
-    | Happened
-    | Spoke
-    | Heard
-)
+class FilingTold(Struct, frozen=True, array_like=True, tag=329):
+    """The entry as it is on disk; None if the office has accepted no request with that reference."""
+
+    call: int
+    entry: ListedEntry | None
+
+
+class BlockTold(Struct, frozen=True, array_like=True):
+    """A block with the result of each entry."""
+
+    header: Header
+    entries: tuple[ListedEntry, ...]
+
+
+class BlocksTold(Struct, frozen=True, array_like=True, tag=476):
+    """Blocks without a gap. Long ones make the reply shorter than asked for. `height` is that of the ledger."""
+
+    call: int
+    height: Height
+    blocks: tuple[BlockTold, ...]
+
+
+class RightsTold(Struct, frozen=True, array_like=True, tag=477):
+    """A page of rights. `following` is the position to go on from; None at the end."""
+
+    call: int
+    rights: tuple[RightTold, ...]
+    following: int | None
+
+
+class MemberTold(Struct, frozen=True):
+    """A member as the office sees it: whether it answers, and the height that it last reported, if any."""
+
+    office: OfficeId
+    answers: bool
+    height: Height | None
+
+
+class MembersTold(Struct, frozen=True, array_like=True, tag=478):
+    """The network's name, its consensus model and its members."""
+
+    call: int
+    network: str
+    model: str
+    members: tuple[MemberTold, ...]
+
+
 Answer = (
     Refused | Done | RequestAccepted | Answered | NodeStatus | EndShown | KeyTold | LawStatus | RightTold | RegisterPage
-    | FileTold
+    | FileTold | FilingTold | BlocksTold | RightsTold | MembersTold
 )  # fmt: skip
+Told = Answer | Happened | Spoke | Heard
 
 
 # ---- as bytes -----------------------------------------------------------------------------------

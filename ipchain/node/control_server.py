@@ -33,7 +33,6 @@ from ipchain.node.control_messages import (
     Copy,
     Done,
     EndShown,
-    EntryTold,
     FileTold,
     Follow,
     HandIn,
@@ -42,14 +41,19 @@ from ipchain.node.control_messages import (
     KeyTold,
     LawQuery,
     LawStatus,
+    MembersQuery,
+    MembersTold,
     NodeStatus,
+    ReadBlocks,
+    ReadExtracts,
+    ReadFiling,
     ReadRegister,
     ReadRight,
+    ReadRights,
     Refused,
     RegisterPage,
     RelayEntry,
     RequestAccepted,
-    RightTold,
     SetClockErrors,
     SetKeys,
     SetSchema,
@@ -72,6 +76,7 @@ from ipchain.node.control_messages import (
     packed,
     short_address,
 )
+from ipchain.node.control_readings import Readings, nearest
 from ipchain.node.endorsing import Endorsing
 from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.node.listening import ACCEPTS_A_TURN, let_many_wait, stop_listening
@@ -91,9 +96,8 @@ from ipchain.office.queries import (
     RightQuery,
     answer,
 )
-from ipchain.office.state import Request, as_endorsed, decode_request, encode_request, with_endorsements
-from ipchain.rights.right import Right
-from ipchain.trace import Event
+from ipchain.office.state import Request, as_endorsed, decode_request, encode_request, is_entry_of, with_endorsements
+from ipchain.trace import AdmissionRefused, Event
 
 
 class ControlledNode(Owner, Protocol):
@@ -181,6 +185,10 @@ class ControlledNode(Owner, Protocol):
         """The law of the ledger."""
         ...
 
+    def members_told(self, call: int) -> MembersTold:
+        """The members, as the office sees them."""
+        ...
+
     def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
         """The event key of an office, by this one's ledger."""
         ...
@@ -198,30 +206,9 @@ _FIRST_ZONE: Final = timedelta(hours=14)
 """The offset of the earliest time zone."""
 
 
-def nearest(day: int) -> date:
-    """The date with this ordinal, or the nearest that there is."""
-    return date.fromordinal(min(max(1, day), date.max.toordinal()))
-
-
 def is_to_come(day: date) -> bool:
     """True if the day has not begun in any time zone. Such dates are refused: the registers' date never goes back."""
     return day > (datetime.now(UTC) + _FIRST_ZONE).date()
-
-
-def right_told(call: int, office: Office, name: RightId, asked: date) -> RightTold:
-    """The right by the office's own copy, on the day asked for or on the registers' own, whichever is later."""
-    on = max(asked, office.registers.today)
-    right, view = office.registers.right(name), office.view(name, on)
-    entries = () if right is None else tuple(_entry(right, part.office, on) for part in right.parts_on(on))
-    return RightTold(call, office.height, on, view, entries)
-
-
-def _entry(right: Right, office: OfficeId, on: date) -> EntryTold:
-    part = right.part(office, on)
-    assert part is not None
-    return EntryTold(
-        office, part.state.value, part.stays[-1].since, part.filed_on, part.opposable_until, part.expires_on
-    )
 
 
 NAME: Final = "window"
@@ -242,6 +229,10 @@ class ControlServer:
         self._server: asyncio.Server | None = None
         self._clients = Clients(self._handle, node)
         self._postponed: list[tuple[Client, HandIn]] = []
+        self._repeats: dict[str, list[tuple[Client, HandIn]]] = {}
+        """For each reference that is submitted and not answered yet, the later requests with it."""
+        self._not_admitted = ""
+        self._readings = Readings()
         self._decoder: msgpack.Decoder[Asked] = msgpack.Decoder(Asked)
 
     async def open(self) -> None:
@@ -281,7 +272,10 @@ class ControlServer:
     # ---- what followers are told -----------------------------------------------------------------
 
     def publish_event(self, at: Micros, event: Event) -> None:
-        """Send an event to all subscribers."""
+        """Send an event to all subscribers, and answer those who wait for it."""
+        if type(event) is AdmissionRefused:
+            self._not_admitted = event.reason  # the answer to a refused request follows its event directly
+        self._readings.notice(event)
         followers = [client for client in self._clients.connected if client.follows]
         if followers:
             told = frame(Happened(at, packed(event)))
@@ -326,11 +320,15 @@ class ControlServer:
                 client.reply(_not_begun(call) if node.host is None else FileTold(call, node.keys_file()))
             case WantRight(call, right, day):
                 self._answer(client, call, RightQuery(right, nearest(day)))
-            case ReadRight(call, right, day):
+            case ReadRight() | ReadFiling() | ReadBlocks() | ReadRights() | ReadExtracts():
                 if node.host is None:
-                    client.reply(_not_begun(call))
+                    client.reply(_not_begun(asked.call))
+                elif isinstance(asked, ReadFiling) and self._may_have_forgotten(node.host.office, asked.reference):
+                    client.reply(Refused(asked.call, "behind", "this office may lack its own entries; ask again later"))
                 else:
-                    client.reply(right_told(call, node.host.office, right, nearest(day)))
+                    self._readings.answer(node.me, node.host, asked, client.reply)
+            case MembersQuery(call):
+                client.reply(node.members_told(call))
             case ReadRegister():
                 self._read_register(client, asked)
             case WantContents(call, entered_by, reference, code):
@@ -384,6 +382,9 @@ class ControlServer:
             case _:
                 assert_never(asked)
 
+    def _may_have_forgotten(self, office: Office, reference: str) -> bool:
+        return not office.knows(reference) and (self._node.is_catching_up or not self._node.standing(0).may_vote)
+
     def submit_postponed(self) -> None:
         """Submit the waiting requests, if the office has caught up and so knows all used references."""
         if self._postponed and not self._node.is_catching_up:
@@ -405,6 +406,10 @@ class ControlServer:
             return
         if self._postponed or self._node.is_catching_up:
             self._postponed.append((client, asked))
+            return
+        if asked.reference in self._repeats:
+            # The office does not know the reference until it has handled the first request.
+            self._repeats[asked.reference].append((client, asked))
             return
         try:
             asked_for = decode_request(asked.verb, asked.payload)
@@ -431,9 +436,17 @@ class ControlServer:
             is_in, outcome = host.office.knows(asked.reference), host.office.outcome(asked.reference)
             if not is_in and isinstance(asked_for, DepositRequest):
                 self._node.cipher.vault.pop((self._node.me, asked.reference), None)
-            client.reply(RequestAccepted(call, at, is_in, was_in, outcome is None, outcome or ""))
+            entry = host.office.filed(asked.reference)
+            is_other = entry is not None and not is_entry_of(asked_for, entry.body)
+            refusal, height = (outcome or "") if is_in else self._not_admitted, entry.height if entry else 0
+            client.reply(
+                RequestAccepted(call, at, is_in, was_in or is_other, outcome is None, refusal, is_other, height)
+            )
             self._node.reach_soon("after-answer")
+            for waiting in self._repeats.pop(asked.reference):
+                self._hand_in(*waiting)
 
+        self._repeats[asked.reference] = []
         host.submit(Submitted(asked.legal_day, asked.reference, request), told)
 
     def _gathers(self, client: Client, asked: HandIn, request: Request | ConfidentialRequest) -> bool:

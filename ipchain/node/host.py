@@ -288,6 +288,11 @@ class AsyncOfficeHost:
         self._own.append((request, told))
         self.wake()
 
+    def when_durable(self, then: Callable[[Micros], None]) -> None:
+        """Call `then` once everything that the office knows now is durable; never after a crash."""
+        if not self._is_over:
+            self._output(then)
+
     def hear(self, sender: OfficeId, message: Message) -> None:
         """Pass a message to the office that did not come through its port."""
         self._own.append((Heard(sender, message), None))

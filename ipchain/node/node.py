@@ -33,7 +33,17 @@ from ipchain.interop.consortium_keys import keys_text
 from ipchain.names import SECOND, Height, Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.config import EXECUTES_AFTER_US, NodeConfig, office_config_of, recorder_of, restart_of
-from ipchain.node.control_messages import Heard, KeyTold, LawMotion, LawStatus, NodeStatus, Refused, Spoke
+from ipchain.node.control_messages import (
+    Heard,
+    KeyTold,
+    LawMotion,
+    LawStatus,
+    MembersTold,
+    MemberTold,
+    NodeStatus,
+    Refused,
+    Spoke,
+)
 from ipchain.node.control_server import ControlServer
 from ipchain.node.endorsing import Endorsing
 from ipchain.node.failpoints import FailingPort, FailingWriter
@@ -310,6 +320,16 @@ class Node:
         )
         members = council.constitution.members
         return LawStatus(call, law, since, motion, free_name, members, self._checks.editions, keyless)
+
+    def members_told(self, call: int) -> MembersTold:
+        """The members, each with the height that it last reported."""
+        heights = {**self._checks.reported, self.me: self.office.height}
+        answering = self._checks.editions.keys() - self._restart.unheard_by if self.port.is_connected else {self.me}
+        members = (
+            MemberTold(one, one in answering, heights.get(one))
+            for one in self.office.state.council.constitution.members
+        )
+        return MembersTold(call, self._config.consortium.network, self._config.scenario.consensus.model, tuple(members))
 
     def now(self) -> Micros:
         """The current time of the run."""

@@ -77,6 +77,8 @@ class PeerChecks:
     ) -> None:
         self._renewed_after = renewed_after
         self._heights: dict[OfficeId, Height] = {me: office.height}
+        self.reported: dict[OfficeId, Height] = {}
+        """The height in each peer's last report. Read-only."""
         self._waited_s = 0
         self._has_hub = has_hub
         self.shared_height = office.height
@@ -131,7 +133,7 @@ class PeerChecks:
 
     def receive(self, peer: OfficeId, report: PeerReport) -> None:
         """Compare a peer's report with this office."""
-        self.editions[peer] = report.editions
+        self.editions[peer], self.reported[peer] = report.editions, report.height
         self._heights[peer] = max(report.height, self._heights.get(peer, 0))
         self._ahead_us[peer] = report.time_us - self._now()
         self._compare_clocks()

@@ -2,7 +2,7 @@
 
 When the event key changes, uncommitted entries become invalid. The office signs them again under new numbers as soon as
 it holds the valid key. The ledger refuses the old version, so nothing is entered twice. A committed entry is dropped
-here; only its reference is remembered.
+here; only its reference and its height are remembered.
 
 Not here: persisting (`office`), sending (`relay`), and which key is valid (`ipchain.ledger.key_registry`).
 """
@@ -14,29 +14,38 @@ from ipchain.identity.key_changes import KeyRotation, decode_key_act
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer
 from ipchain.identity.purposes import ROTATE_PURPOSE
-from ipchain.ledger.digest_set import DigestSet
 from ipchain.ledger.key_registry import KEY_FAULTS, KeyRegistry
 from ipchain.ledger.transaction import EndorsedTransaction, Endorsements, SignedTransaction, Transaction, sign_under
-from ipchain.names import Digest, OfficeId
+from ipchain.names import Digest, Height, OfficeId
 from ipchain.office.mempool import Mempool
 from ipchain.office.obligations import is_closing
 from ipchain.office.used_references import NUMBER_USED
 from ipchain.rights.receipt import Receipt
 
+_KEY_BYTES: Final = 24
+_HEIGHT_BYTES: Final = 8
+_BUCKETS: Final = 1024
 
-class _ReferenceDigests:
-    """A set of references that takes 33 bytes for each."""
 
-    __slots__ = ("_digests",)
+class _Heights:
+    """A height for each reference, in 32 bytes: the start of the reference's digest, then the height."""
+
+    __slots__ = ("_buckets",)
 
     def __init__(self) -> None:
-        self._digests = DigestSet()
+        self._buckets = [b""] * _BUCKETS
 
-    def __contains__(self, reference: str) -> bool:
-        return digest(reference.encode()) in self._digests
+    def get(self, reference: str) -> Height | None:
+        key = digest(reference.encode())[:_KEY_BYTES]
+        bucket = self._buckets[int.from_bytes(key[:2]) % _BUCKETS]
+        at = bucket.find(key)
+        return None if at < 0 else int.from_bytes(bucket[at + _KEY_BYTES : at + _KEY_BYTES + _HEIGHT_BYTES])
 
-    def add(self, reference: str) -> None:
-        self._digests.add(digest(reference.encode()))
+    def setdefault(self, reference: str, height: Height) -> None:
+        key = digest(reference.encode())[:_KEY_BYTES]
+        place = int.from_bytes(key[:2]) % _BUCKETS
+        if key not in self._buckets[place]:
+            self._buckets[place] += key + height.to_bytes(_HEIGHT_BYTES)
 
 
 class OwnEntries:
@@ -75,21 +84,25 @@ class OwnEntries:
         """The number of the newest entry. Read-only."""
         self._open: dict[str, SignedTransaction] = {}
         """The newest uncommitted entry for each reference."""
-        self._references: _ReferenceDigests | set[str] = _ReferenceDigests() if is_compact else set()
+        self._references: _Heights | dict[str, Height] = _Heights() if is_compact else {}
         self._rejected: set[Digest] = set()
         self.closings: list[SignedTransaction] = []
 
     def knows(self, reference: str) -> bool:
         """True if a request with this reference was accepted."""
-        return reference in self._open or reference in self._references
+        return reference in self._open or self._references.get(reference) is not None
 
     def outcome(self, reference: str) -> str | None:
         """Why the ledger refused the entry with this known reference; empty if it did not, None while it is pending."""
         return None if reference in self._open else self._refusals.get(reference, "")
 
-    def remember_reference(self, reference: str) -> None:
-        """Remember a reference."""
-        self._references.add(reference)
+    def find(self, reference: str) -> SignedTransaction | Height:
+        """The pending entry with this reference, or the height of its block; 0 if there is neither."""
+        return self._open.get(reference) or self._references.get(reference) or 0
+
+    def remember_reference(self, reference: str, height: Height = 0) -> None:
+        """Remember a reference, and the block that first had it."""
+        self._references.setdefault(reference, height)
 
     def keep(self, entry: SignedTransaction) -> None:
         """Store an accepted entry and use up its number."""
@@ -152,7 +165,7 @@ class OwnEntries:
         self._open.pop(reference, None)  # if another copy of the office was first, its entry is the result
         if receipt.outcome == "refused" and not self.knows(reference):
             self._refusals[reference] = receipt.reason
-        self.remember_reference(reference)
+        self.remember_reference(reference, self._keys.height)
         if not is_from_this_store and is_closing(entry):
             self.closings.append(entry)
 

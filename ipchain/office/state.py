@@ -33,7 +33,7 @@ from ipchain.interop.packets import BorderAct, Send, decode_border_act, encode_b
 from ipchain.ledger.block import Batch
 from ipchain.ledger.key_registry import KeyChangeApplied as KeyChangeApplied  # noqa: PLC0414 - released here
 from ipchain.ledger.key_registry import KeyRegistry, brings_its_key
-from ipchain.ledger.transaction import SignedTransaction, Transaction, endorsements_of
+from ipchain.ledger.transaction import SignedTransaction, Transaction, endorsements_of, transaction_of
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.office.confidential_request import (
     ConfidentialRequest,
@@ -57,7 +57,7 @@ from ipchain.rights.actions import (
     encode_action,
 )
 from ipchain.rights.calendar import LAST_DAY, latest_day
-from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction
+from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction, confidential_action_in
 from ipchain.rights.law import OfficeLaw, law_in, laws_of
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.neighbours import ALONE, Neighbours
@@ -436,6 +436,13 @@ def as_endorsed(request: Request | ConfidentialRequest) -> Endorsed:
     if isinstance(request, ConfidentialRequest):
         return Endorsed(request.verb, request.action, ())
     return request if isinstance(request, Endorsed) else Endorsed(*encode_request(request), ())
+
+
+def is_entry_of(request: Request | ConfidentialRequest, body: bytes) -> bool:
+    """True if the entry with this body has the same act. Dates, endorsements and confidential texts do not count."""
+    asked, content = as_endorsed(request), transaction_of(body)
+    enclosing = confidential_action_in(content.payload)
+    return asked.verb == content.kind and asked.payload in {content.payload, enclosing and enclosing.action}
 
 
 def with_endorsements(request: Request | ConfidentialRequest, signed: Endorsed) -> Request | ConfidentialRequest:

@@ -4,12 +4,15 @@ An office ignores a reference that it knows. A copy of its folder, or a new stor
 way. Such starts number their entries from `OWN_RANGE` on; an office that counts from 1 knows all its entries.
 """
 
-from typing import Final
+from typing import Final, Literal
+
+from msgspec import Struct
 
 from ipchain.encoding import digest_of
 from ipchain.ledger.digest_set import DigestSet
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import Transaction
+from ipchain.names import Height
 from ipchain.rights.receipt import Receipt
 
 OWN_RANGE: Final = 1 << 32
@@ -18,7 +21,20 @@ NUMBER_USED: Final = "number-used"
 REFERENCE_USED: Final = "reference-used"
 
 
-def is_last_try(receipt: Receipt) -> bool:
+class ListedEntry(Struct, frozen=True, array_like=True):
+    """The body of an entry and what became of it. A pending one is in no block yet.
+
+    `reason` is the code of a refusal; a final filing has one if its claim of priority failed.
+    """
+
+    body: bytes
+    outcome: Literal["pending", "final", "refused", "repeated"] = "pending"
+    reason: str = ""
+    height: Height = 0
+    index: int = 0
+
+
+def is_last_try(receipt: Receipt | ListedEntry) -> bool:
     """False for a repeated entry, and for one whose office will sign the request again."""
     return receipt.outcome != "repeated" and receipt.reason != NUMBER_USED and receipt.reason not in KEY_FAULTS
 

@@ -3,7 +3,7 @@
 Not here: the formats (`register_files.st96`, `report.register_tables`).
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from typing import Final
 
@@ -71,9 +71,11 @@ class Extract(Struct, frozen=True, array_like=True, gc=False):
         return PHASE[State(self.state)]
 
 
-def extracts_of(rights: Mapping[RightId, Right], laws: Mapping[OfficeId, OfficeLaw], on: date) -> Iterator[Extract]:
-    """One for each part in the registers with these laws, in the order in which the rights were entered."""
-    for right in rights.values():
+def extracts_of(
+    rights: Mapping[RightId, Right], laws: Mapping[OfficeId, OfficeLaw], on: date, only: Iterable[Right] | None = None
+) -> Iterator[Extract]:
+    """One for each part in the registers with these laws: of all rights in the order of entry, or `only` of these."""
+    for right in rights.values() if only is None else only:
         for part in right.parts_on(on):
             if part.office in laws:
                 extract = _extract(right, part, rights, on, laws[part.office])

@@ -35,14 +35,18 @@ LATER_FIELDS: Final = frozenset({"awaits", "homes", "international_filing", "ent
 NEWEST: Final = 64
 """Between this many recently written rights and twice as many stay unpacked."""
 
+SEARCHED: Final = 2000
+"""A search looks at so many rights at once, so that it does not keep an office from its peers."""
+
 
 class PackedRights(MutableMapping[RightId, Right]):
     """Rights by name, in order of entry. Rights are never removed."""
 
-    __slots__ = ("_rights", "_unpacked")
+    __slots__ = ("_names", "_rights", "_unpacked")
 
     def __init__(self) -> None:
         self._rights: dict[RightId, Right | bytes] = {}
+        self._names: list[RightId] = []
         self._unpacked: dict[RightId, None] = {}
         """The names of unpacked rights, least recently written first."""
 
@@ -65,6 +69,8 @@ class PackedRights(MutableMapping[RightId, Right]):
         return len(self._rights)
 
     def __setitem__(self, name: RightId, right: Right) -> None:
+        if name not in self._rights:
+            self._names.append(name)
         self._rights[name] = right
         self._unpacked.pop(name, None)
         self._unpacked[name] = None
@@ -77,8 +83,26 @@ class PackedRights(MutableMapping[RightId, Right]):
     def copy(self) -> "PackedRights":
         """The same rights in another mapping."""
         other = PackedRights()
-        other._rights = self._rights.copy()
+        other._rights, other._names = self._rights.copy(), self._names.copy()
         return other
+
+    def page(self, first: int, count: int, text: str) -> tuple[list[RightId], int | None]:
+        """Up to `count` names from a position on, and the position to go on from; None at the end.
+
+        With a `text`, only rights that have it in their name, words, owners or numbers, among the next `SEARCHED`.
+        """
+        text, end = text.casefold(), min(len(self._names), first + SEARCHED)
+        places = list(islice((at for at in range(first, end) if not text or self._has(self._names[at], text)), count))
+        after = places[-1] + 1 if places and len(places) == count else end
+        return [self._names[at] for at in places], after if after < len(self._names) else None
+
+    def _has(self, name: RightId, text: str) -> bool:
+        held = self._rights[name]
+        if isinstance(held, bytes) and text not in held.decode(errors="ignore").casefold():
+            return False  # ten times as fast as unpacking
+        right = self[name]
+        texts = (name, right.words, *(one[0] for one in right.title.owners()), *(part.number for part in right.parts))
+        return any(text in one.casefold() for one in texts)
 
     def _pack(self) -> None:
         for name in tuple(islice(self._unpacked, NEWEST)):

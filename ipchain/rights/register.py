@@ -238,6 +238,16 @@ class Registers:
         laws = {office: law for office, law in self._laws_anywhere.items() if office in offices}
         return extracts_of(self._rights.copy(), laws, on)
 
+    def page(self, first: int, count: int, text: str = "") -> tuple[list[RightId], int | None]:
+        """As `PackedRights.page`, for an office that shares no executions."""
+        assert isinstance(self._rights, PackedRights)
+        return self._rights.page(first, count, text)
+
+    def extracts_named(self, names: Iterable[RightId], office: OfficeId, on: date) -> Iterator[Extract]:
+        """What this office's register says of these rights, on a date from `today` on."""
+        laws = {office: self._laws_anywhere[office]} if office in self._laws_anywhere else {}
+        return extracts_of(self._rights, laws, on, filter(None, map(self._rights.get, names)))
+
     def effects(self, office: OfficeId, on: date, flaws: Mapping[str, str] | None = None) -> tuple[EffectView, ...]:
         """Return the legal effect at this office of every dealing, including refused ones, in ledger order.
 

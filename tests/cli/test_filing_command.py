@@ -66,6 +66,14 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
     again = ipchain(*once, cwd=cwd)
     assert (again.code, "nothing new is entered" in again.out) == (0, True), again
     assert "is final" in again.out, again
+    told = json.loads(ipchain(*once, "--json", cwd=cwd).out)
+    assert (told["reference"], told["state"], told["block"] > 0, told["is_new"]) == ("once", "final", True, False)
+    other = ipchain("node", "file", "RU", "renew", "right=mark-3", "--reference", "once", "--json", cwd=cwd)
+    assert (other.code, json.loads(other.out)["reason"]) == (1, "reference-used"), other
+    claim = ("register", "right=mark-4", "kind=patent", "owner=ann", "priority_of=mark-1", "--json")
+    failed = json.loads(ipchain("node", "file", "RU", *claim, cwd=cwd).out)
+    is_entered = ipchain("node", "show", "RU", "mark-4", cwd=cwd).code == 0
+    assert (failed["state"], bool(failed["reason"])) == ("final" if is_entered else "refused", True), failed
 
     long = ipchain("node", "file", "EM", "oppose", "right=mark-1", "by=bob", f"grounds={'x' * 40_000}", cwd=cwd)
     assert "EM refused it: it is longer than" in long.out, long

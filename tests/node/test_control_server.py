@@ -108,6 +108,47 @@ def test_questions_are_answered_from_the_copy_of_the_office(alone):
     asyncio.run(play())
 
 
+def test_of_overlapping_requests_with_one_reference_only_the_entered_one_is_new(alone):
+    async def play():
+        async with alone.run_in_process("EM"), alone.client("EM") as em, alone.client("EM") as other:
+            asked = ((em, mark(9, "x" * 200_000)), (em, mark(1)), (em, mark(2)), (em, mark(1)), (other, mark(3)))
+            taken = await asyncio.gather(*(client.hand_in(DAY, "once", act) for client, act in asked))
+            assert (await em.read_filing("once", 60)).outcome == "final"
+            return taken, [number for number in (1, 2, 3, 9) if await is_there(em, f"mark-{number}")]
+
+    (too_long, *taken), entered = asyncio.run(play())
+    assert (too_long.is_in, too_long.refusal) == (False, "too-long")
+    assert len(entered) == 1
+    assert [number for number, one in zip((1, 2, 1, 3), taken, strict=True) if not one.was_in] == entered
+    assert [one.is_other for one in taken] == [number not in entered for number in (1, 2, 1, 3)]
+
+
+def test_filings_blocks_and_pages_are_the_same_after_a_restart(alone):
+    async def read(em):
+        filings = [await em.read_filing(name) for name in ("mark-7", "again", "never")]
+        pages = [await em.read_rights(DAY, *asked) for asked in ((0, 2), (198, 5), (0, 5, "aurora 3"), (900, 1))]
+        found = [([one.view.right for one in page.rights], page.following) for page in pages]
+        return filings, found, (await em.read_blocks(1, 500)).blocks
+
+    async def play():
+        async with alone.run_in_process("EM"), alone.client("EM") as em:
+            await asyncio.gather(*(em.hand_in(DAY, f"mark-{number}", mark(number)) for number in range(200)))
+            await em.hand_in(DAY, "again", mark(7))
+            await em.read_filing("again", 60)
+            before = await read(em)
+        async with alone.run_in_process("EM"), alone.client("EM") as em:
+            await em.hand_in(DAY, "again", mark(7))
+            after = await read(em)
+        return before, after
+
+    (filings, found, blocks), after = asyncio.run(play())
+    assert (filings, found, blocks) == (*after[:2], after[2][: len(blocks)])
+    assert [one and one.outcome for one in filings] == ["final", "refused", None]
+    assert [blocks[one.height - 1].entries[one.index] for one in filings[:2]] == filings[:2]
+    searched = ["mark-3", "mark-30", "mark-31", "mark-32", "mark-33"]
+    assert found == [(["mark-0", "mark-1"], 2), (["mark-198", "mark-199"], None), (searched, 34), ([], None)]
+
+
 def test_the_socket_is_for_the_owner_alone_and_goes_with_the_office(alone):
     path = alone.data("EM") / NAME
 
