@@ -83,7 +83,6 @@ def certificates() -> dict[str, str]:
     """The certificate of a sale, the same with another owner written into it, and the keys of their run."""
     with TemporaryDirectory() as work:
         (written,) = ipchain.certify(ipchain.load_text(EXAMPLE, "example"), right="nova", out=work)
-        assert written.keys_path is not None, "a run writes its keys"
         example, keys = written.path.read_bytes(), written.keys_path.read_bytes()
     file = read_certificate(example)
     owners = tuple(("mallory", *share) for _, *share in file.extract.owners)

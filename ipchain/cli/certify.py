@@ -35,14 +35,15 @@ def certify(
     written = write_certificates(source, out, right=right, office=office, goods=goods, force=force)
     if json:
         rows = [
-            {"path": str(one.path), "keys_path": one.keys_path and str(one.keys_path)}
-            | one.verification.as_json(language)
+            {"path": str(one.path), "keys_path": str(one.keys_path)} | one.verification.as_json(language)
             for one in written
         ]
         print_json(as_json(rows))
     for one in () if json else written:
-        command = shlex.join(["ipchain", "verify", str(one.path), "--keys", str(one.keys_path or "consortium.yaml")])
+        command = shlex.join(["ipchain", "verify", str(one.path), "--keys", str(one.keys_path)])
         print(say("wrote", path=visible_text(str(one.path))).text(language))
         print(f"  {one.verification.headline.text(language)}")
+        if one.verification.is_proof:
+            print(f"  {say('own-keys', path=visible_text(str(one.keys_path))).text(language)}")
         print(f"  {visible_text(command)}")
     return strongest(EXITS[one.verification.verdict] for one in written)

@@ -2,8 +2,9 @@
 
 The verifier gets it from somebody he trusts, never from a certificate. Its file is JSON. Time is counted in blocks.
 
-A block is checked with the members and keys of its time. The issuer and the vouchers must be members today and sign
-with today's keys, because a thief or a former member can backdate anything.
+A block is checked with the members and keys of its time. The issuer must be a member today and sign with today's key,
+because a thief or a former member can backdate anything. A voucher also counts under a key that its office has retired
+as planned. One that no longer counts does no harm while enough others do. See docs/certificate-format.md.
 
 Not here: the rules of the check (`certificate.check`), and the words for its result (`ipchain.report.verification`).
 """
@@ -16,12 +17,15 @@ import msgspec
 from msgspec import Meta, Struct
 
 from ipchain.consensus.catalogue import MODELS, certified_by
+from ipchain.consensus.quorum import weak_certificate
+from ipchain.encoding import encode
 from ipchain.identity.key_history import KeyHistory, Tenure
 from ipchain.identity.keys import forged_one_by_one, signed_with
 from ipchain.identity.purposes import KeyRole, role_of
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.interop import certificate, certificate_file
 from ipchain.interop.certificate_file import CertificateFile, text_in
+from ipchain.interop.extract_check import contradiction
 from ipchain.ledger import transaction
 from ipchain.ledger.chain import Chain
 from ipchain.names import Height, OfficeId
@@ -47,7 +51,10 @@ class Seats(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True)
 
 
 class Key(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """A public key in hexadecimal, with the fields of its `Tenure`."""
+    """A public key in hexadecimal, with the fields of its `Tenure`.
+
+    `retired`: an event key that was replaced as planned, like all that its office has replaced since.
+    """
 
     office: _Code
     role: KeyRole
@@ -56,6 +63,7 @@ class Key(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
     until_block: _Block | None = None
     revoked: bool = False
     contested_after: _Block | None = None
+    retired: bool = False
 
 
 class ConsortiumKeys(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
@@ -111,10 +119,17 @@ def keys_in(history: KeyHistory) -> Iterator[Key]:
     """The keys of the history that sign certificates and votes."""
     for office in sorted({office for office, _ in history.tenures}):
         for role in (KeyRole.CONSENSUS, KeyRole.EVENT):
-            for one in history.tenures[office, role]:
+            held = history.tenures[office, role]
+            for place, one in enumerate(held):
                 yield Key(
-                    office, role, one.key.hex(), one.from_height, one.until_height, one.revoked, one.contested_after
-                )
+                    office, role, one.key.hex(), one.from_height, one.until_height, one.revoked, one.contested_after,
+                    retired=role is KeyRole.EVENT and _is_retired(*held[place:]),
+                )  # fmt: skip
+
+
+def _is_retired(key: Tenure, *later: Tenure) -> bool:
+    """A later theft counts too: the thief may have found the old keys beside the new one."""
+    return bool(later) and not key.revoked and all(one.succeeds and not one.revoked for one in later)
 
 
 def keys_text(keys: ConsortiumKeys) -> bytes:
@@ -131,35 +146,51 @@ def fault_of(file: CertificateFile, keys: ConsortiumKeys) -> str:
     """The reason code for which these keys do not confirm the certificate; empty if they do."""
     if file.network != keys.network:
         return OTHER_NETWORK
-    history = keys.history()
-    today = _Signatures(history, lambda one: one.until_height is None)
-    reason = _fault(file, keys, today, keys.members[-1].weights, keys.other_members)
-    if reason in {"", certificate.NOT_PROVEN}:
+    if reason := _fault_by_any_key(file, keys) or contradiction(file, of_a_run=keys.is_of_a_run):
         return reason
-    ever = {office: weight for seats in keys.members for office, weight in seats.weights.items()}
-    once = _fault(
-        file, keys, _Signatures(history, lambda _: True), ever, keys.other_members + keys.former_other_members
+    shown, today = file.certificate, keys.members[-1].weights
+    now = _Signatures(keys.history(), lambda one: one.until_height is None)
+    if not (
+        shown.issuer in {*today, *keys.other_members}
+        and now.verify(shown.issuer, certificate.PURPOSE, shown.header.digest, shown.signature)
+        and now.verify(shown.issuer, certificate_file.PURPOSE, file.statement, file.signature)
+    ):
+        return SIGNER_CHANGED
+    counted = vouched_by(file, keys)
+    needed = weak_certificate(sum(today.values())) if MODELS[keys.model].trust == "may lie" else 1
+    if sum(today[office] for office in counted) >= needed:
+        return ""
+    return certificate.NOT_PROVEN if len(counted) == len(shown.vouchers) else SIGNER_CHANGED
+
+
+def vouched_by(file: CertificateFile, keys: ConsortiumKeys) -> tuple[OfficeId, ...]:
+    """The offices whose vouchers count: today's validators, with today's key or one retired after the block."""
+    header = file.certificate.header
+    counting = tuple(
+        one for one in keys.keys if one.until_block is None or (one.retired and one.until_block > header.height)
     )
-    return SIGNER_CHANGED if once in {"", certificate.NOT_PROVEN} else once
+    signatures = _Signatures(msgspec.structs.replace(keys, keys=counting).history(), lambda _: True)
+    statement = encode((header.digest, file.certificate.index))
+    return tuple(
+        office
+        for office, signature in file.certificate.vouchers
+        if office in keys.members[-1].weights
+        and signatures.verify(office, certificate.VOUCHER_PURPOSE, statement, signature)
+    )
 
 
-def _fault(
-    file: CertificateFile,
-    keys: ConsortiumKeys,
-    now: "_Signatures",
-    issuers: dict[OfficeId, int],
-    others: Sequence[OfficeId],
-) -> str:
+def _fault_by_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
+    """What is wrong even if issuer and vouchers may be former members, with any key that they ever had."""
     shown, model = file.certificate, MODELS[keys.model]
-    height = shown.header.height
+    height, ever = shown.header.height, _Signatures(keys.history(), lambda _: True)
     reason = certificate.check(
         shown,
         _membership(keys.seats_at(height).weights),
-        now,
+        ever,
         Chain(),
         needs_quorum=model.proves,
-        issuers=_membership(issuers),
-        other_issuers=others,
+        issuers=_membership({office: 1 for seats in keys.members for office in seats.weights}),
+        other_issuers=keys.other_members + keys.former_other_members,
         trusts_members=model.trust != "may lie",
         base=max((base for base in keys.refounded_after if base < height), default=0),
     )
@@ -167,15 +198,15 @@ def _fault(
         return reason
     # `check` leaves three things to an office's own ledger: the key that an entry names, the model, and who is the hub.
     entry = shown.entry
-    if not now.about(height).verify(entry.content.office, transaction.PURPOSE, entry.body, entry.signature):
+    if not ever.about(height).verify(entry.content.office, transaction.PURPOSE, entry.body, entry.signature):
         return certificate.ENTRY_NOT_SIGNED
     if type(shown.proof) is not (model.certificate.struct if model.certificate else type(None)):
         return certificate.NOT_DECIDED
     if keys.model == "hub" and certified_by(shown.proof) != (keys.seats_at(height).hub,):
         return certificate.NOT_DECIDED
-    if not now.verify(shown.issuer, certificate_file.PURPOSE, file.statement, file.signature):
+    if not ever.verify(shown.issuer, certificate_file.PURPOSE, file.statement, file.signature):
         return EXTRACT_NOT_SIGNED
-    return reason
+    return ""
 
 
 def _membership(weights: dict[OfficeId, int]) -> Membership:

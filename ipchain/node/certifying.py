@@ -11,10 +11,12 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final
 
+from msgspec.structs import replace
+
 from ipchain.errors import ComputerError, UsageError
 from ipchain.interop.certificate import NOT_PROVEN
 from ipchain.interop.certificate_file import CertificateFile, read_certificate
-from ipchain.interop.consortium_keys import ConsortiumKeys, fault_of, read_keys
+from ipchain.interop.consortium_keys import SIGNER_CHANGED, ConsortiumKeys, fault_of, read_keys, vouched_by
 from ipchain.names import RightId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.office.queries import VoucherQuery
@@ -24,19 +26,36 @@ TIMEOUT_S: Final = 30
 _CATCH_UP_S: Final = 3
 """For a member that lacks the block, which the issuer may have a moment earlier."""
 _POLL_S: Final = 0.05
+_ATTEMPTS: Final = 3
+
+
+class NothingToCertify(UsageError):
+    """The office has no such right or goods, or no key to sign with."""
 
 
 async def certificate_from(data: Path, right: str, goods: str = "") -> tuple[CertificateFile, ConsortiumKeys]:
     """A certificate of the office with this data folder, and the keys that it knows. Raises UsageError, ComputerError.
 
-    A member is asked to vouch if it runs under the same path with its own code in the issuer's place.
+    A member is asked to vouch if it runs under the same path with its own code in the issuer's place. If members or
+    keys change meanwhile, the certificate is issued again.
     """
+    for _ in range(_ATTEMPTS):
+        file, before = await _issued(data, right, goods)
+        async with _asking(data) as issuer:
+            keys = read_keys(await issuer.keys_file())
+        if keys == replace(before, height=keys.height):
+            break
+    return file, keys
+
+
+async def _issued(data: Path, right: str, goods: str) -> tuple[CertificateFile, ConsortiumKeys]:
+    """A certificate with the vouchers of the neighbours, and the keys from before its first signature."""
     async with _asking(data) as issuer:
-        text = await issuer.certificate_file(RightId(right), datetime.now(UTC).date(), goods)
         keys = read_keys(await issuer.keys_file())
+        text = await issuer.certificate_file(RightId(right), datetime.now(UTC).date(), goods)
     if not text:
         what = f"goods '{shortened(goods)}' under " if goods else ""
-        raise UsageError(f"the office in {data} has no {what}right '{shortened(right)}', or no key to sign with")
+        raise NothingToCertify(f"the office in {data} has no {what}right '{shortened(right)}', or no key to sign with")
     file = read_certificate(text)
     issuer_code = file.certificate.issuer
     for office in keys.members[-1].weights:
@@ -58,7 +77,8 @@ async def with_voucher_of(member: ControlClient, file: CertificateFile, keys: Co
     while (answer := await member.ask(question)).reason == "not-listed" and time.monotonic() < latest:  # noqa: ASYNC110 - another process
         await asyncio.sleep(_POLL_S)
     vouched = file.with_voucher(office, answer.voucher)
-    if reason := answer.reason or _fault_but_for_vouchers(vouched, keys):
+    if office not in vouched_by(vouched, keys):
+        reason = answer.reason or _fault_but_for_vouchers(vouched, keys) or SIGNER_CHANGED
         raise UsageError(f"{office} cannot vouch for this entry ({reason})")
     return vouched
 

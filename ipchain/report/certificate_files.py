@@ -1,6 +1,6 @@
 """Writes certificates to files: from a scenario, the folder of a run, or the folder of a running office.
 
-A run's keys are written beside its certificates. Those of real offices are not: a verifier gets them separately.
+The keys that check a certificate are written beside it. They are for its holder; others get theirs from a member.
 """
 
 import os
@@ -28,10 +28,10 @@ _LONGEST_NAME: Final = 100
 
 
 class WrittenCertificate(Struct, frozen=True):
-    """A certificate file, the keys file of its run, and what those keys or the issuer's say of it."""
+    """A certificate file, the keys file that checks it, and the answer of that check."""
 
     path: Path
-    keys_path: Path | None
+    keys_path: Path
     verification: Verification
 
 
@@ -43,8 +43,12 @@ def write_certificates(
         raise UsageError("an office or goods need a right; without one, the steps 'certify' say who certifies what")
     if not isinstance(source, Scenario) and (data := _data_of_running_office(Path(source))):
         file, keys = _from_office(data, right, office, goods)
-        path = out / _file_name(file.certificate.issuer, right, goods, suffix=certificate_file.SUFFIX)
-        return _write([(path, file, None, keys)], force=force)
+        # Each certificate has its own keys file, because the keys name the newest block.
+        path, keys_path = (
+            out / _file_name(file.certificate.issuer, right, goods, suffix=suffix)
+            for suffix in (certificate_file.SUFFIX, consortium_keys.SUFFIX)
+        )
+        return _write([(path, file, keys_path, keys)], force=force)
     scenario = source if isinstance(source, Scenario) else _scenario_in(source)
     return _write(
         [
@@ -108,20 +112,16 @@ def _apart(paths: Iterable[Path]) -> dict[Path, Path]:
     return places
 
 
-def _write(
-    made: list[tuple[Path, CertificateFile, Path | None, ConsortiumKeys]], *, force: bool
-) -> list[WrittenCertificate]:
+def _write(made: list[tuple[Path, CertificateFile, Path, ConsortiumKeys]], *, force: bool) -> list[WrittenCertificate]:
     files: dict[Path, bytes] = {}
     written = []
-    places = _apart(path for one, _, keys_path, _ in made for path in (one, keys_path) if path)
+    places = _apart(path for one, _, keys_path, _ in made for path in (one, keys_path))
     for wanted, file, wanted_keys, keys in made:
-        path, keys_path = places[wanted], wanted_keys and places[wanted_keys]
+        path, keys_path = places[wanted], places[wanted_keys]
         if path in files:
             raise UsageError(f"two certificates would be called {path.name}; give the steps shorter ids")
-        files[path] = certificate_text(file)
-        if keys_path is not None:
-            files[keys_path] = keys_text(keys)
-        written.append(WrittenCertificate(path, keys_path, verify_certificate(files[path], keys_text(keys))))
+        files[path], files[keys_path] = certificate_text(file), keys_text(keys)
+        written.append(WrittenCertificate(path, keys_path, verify_certificate(files[path], files[keys_path])))
     for path, content in files.items():
         if not force and os.path.lexists(path) and bytes_of(path) != content:
             raise UsageError(f"{path} is already there; choose another folder, or --force to replace it")

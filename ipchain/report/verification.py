@@ -18,18 +18,25 @@ from msgspec import Struct, structs
 
 from ipchain.consensus.catalogue import MODELS, certified_by
 from ipchain.encoding import encode
-from ipchain.errors import EncodingError, UsageError
+from ipchain.errors import UsageError
 from ipchain.interop import certificate_file
 from ipchain.interop.certificate import NOT_PROVEN
 from ipchain.interop.certificate_file import MOST_BYTES, CertificateFile, Extract, NotRead, read_certificate, text_in
-from ipchain.interop.consortium_keys import OTHER_NETWORK, SIGNER_CHANGED, ConsortiumKeys, fault_of, read_keys
-from ipchain.ledger.transaction import Transaction
+from ipchain.interop.consortium_keys import (
+    OTHER_NETWORK,
+    SIGNER_CHANGED,
+    ConsortiumKeys,
+    fault_of,
+    read_keys,
+    vouched_by,
+)
+from ipchain.interop.extract_check import action_in, part_about
 from ipchain.names import OfficeId
 from ipchain.node.keys.cards import fingerprint
 from ipchain.node.keys.consortium import consortium_in
 from ipchain.problems import ScenarioError, shortened
 from ipchain.report.visible_text import visible_text
-from ipchain.rights.actions import Action, Assign, Import, decode_action
+from ipchain.rights.actions import Assign
 from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX
 from ipchain.scenario_driver.known_keys import keys_at_start
 from ipchain.sentences.catalogue import ENGLISH, Language
@@ -123,17 +130,18 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
         refusal = _refusal(verdict, reason, network=_own(file.network), known=_own(known.network))
         return structs.replace(refusal, sections=(on_keys,))
     content = file.certificate.entry.content
-    action = _action_in(content)
+    action = action_in(content)
+    act = action and part_about(action, file.extract.right)
     verdict = "demonstration" if known.is_of_a_run else "genuine"
     on = _date(content.legal_date)
     sections = (
-        (say("would-show" if known.is_of_a_run else "shows"), tuple(_shown(file, known, action))),
+        (say("would-show" if known.is_of_a_run else "shows"), tuple(_shown(file, known, act))),
         (say("word", issuer=file.certificate.issuer), tuple(_word_of_issuer(file.extract))),
         (say("limits"), tuple(_limits(file, known))),
         on_keys,
     )
     headline = say(verdict, office=content.office, day=day(on))
-    return Verification(verdict, "", headline, sections, _facts(file, known, action, digits))
+    return Verification(verdict, "", headline, sections, _facts(file, known, act, digits))
 
 
 def bytes_of(path: Path) -> bytes:
@@ -164,13 +172,13 @@ def fingerprint_of(keys: ConsortiumKeys) -> str:
     return fingerprint(encode(structs.replace(keys, height=None)))
 
 
-def _shown(file: CertificateFile, keys: ConsortiumKeys, action: Action | None) -> Iterator[Sentence]:
+def _shown(file: CertificateFile, keys: ConsortiumKeys, act: Struct | None) -> Iterator[Sentence]:
     """What the signatures of the entry, the votes and the vouchers show."""
     shown, model = file.certificate, MODELS[keys.model]
     content, height = shown.entry.content, shown.header.height
     made = {"office": content.office, "day": day(_date(content.legal_date)), "verb": _own(content.kind)}
-    yield say("entry" if action else "other-entry", **made)
-    if particulars := _particulars(action, file.extract.right):
+    yield say("entry" if act else "other-entry", **made)
+    if particulars := _particulars(act):
         yield say("particulars", particulars=particulars)
     place = {"height": height, "network": _own(keys.network)}
     if model.proves:
@@ -180,7 +188,7 @@ def _shown(file: CertificateFile, keys: ConsortiumKeys, action: Action | None) -
         )
     else:
         yield say("said-final", **place, issuer=shown.issuer)
-    vouchers = tuple(office for office, _ in shown.vouchers)
+    vouchers = vouched_by(file, keys)
     share = _share(vouchers, keys.members[-1].weights, keys)
     yield say("took-effect" if model.trust == "may lie" else "said-effect", offices=vouchers, share=share)
     yield say("against-the-ledger")
@@ -239,18 +247,8 @@ def _on_keys(file: CertificateFile, keys: ConsortiumKeys, digits: str, reason: s
         yield say("keys-older")
 
 
-def _action_in(content: Transaction) -> Action | None:
-    """None for an entry that is no act on a right, such as one from another ledger."""
-    try:
-        return decode_action(content.kind, content.payload)
-    except EncodingError:
-        return None
-
-
-def _fields(act: Struct | None, right: str) -> dict[str, Any]:
-    """The fields of an act that say something. Of an import, those of the certified right."""
-    if isinstance(act, Import):
-        act = next((one for one in act.holdings if one.right == right), None)
+def _fields(act: Struct | None) -> dict[str, Any]:
+    """The fields of an act that say something."""
     fields = {} if act is None else structs.asdict(act)
     if isinstance(act, Assign):
         part, whole = fields.pop("share_numerator"), fields.pop("share_denominator")
@@ -260,10 +258,9 @@ def _fields(act: Struct | None, right: str) -> dict[str, Any]:
     return {name: _date(value) if _DAY.fullmatch(name) else value for name, value in kept.items()}
 
 
-def _particulars(act: Struct | None, right: str = "") -> tuple[Sentence, ...]:
+def _particulars(act: Struct | None) -> tuple[Sentence, ...]:
     return tuple(
-        say("particular", name=name.replace("_", "-"), value=_value(value))
-        for name, value in _fields(act, right).items()
+        say("particular", name=name.replace("_", "-"), value=_value(value)) for name, value in _fields(act).items()
     )
 
 
@@ -283,7 +280,7 @@ def _value(value: object) -> object:
             return value
 
 
-def _facts(file: CertificateFile, keys: ConsortiumKeys, action: Action | None, digits: str) -> dict[str, object]:
+def _facts(file: CertificateFile, keys: ConsortiumKeys, act: Struct | None, digits: str) -> dict[str, object]:
     shown, extract = file.certificate, file.extract
     content = shown.entry.content
     facts = {
@@ -297,11 +294,11 @@ def _facts(file: CertificateFile, keys: ConsortiumKeys, action: Action | None, d
             "office": content.office,
             "reference": content.reference,
             "act": content.kind,
-            "particulars": _fields(action, extract.right),
+            "particulars": _fields(act),
             "contested": keys.history().contested_at(content.office, shown.header.height),
         },
         "block": {"height": shown.header.height, "signed_by": certified_by(shown.proof)},
-        "vouched_by": [office for office, _ in shown.vouchers],
+        "vouched_by": vouched_by(file, keys),
         "word_of_issuer": structs.asdict(extract) | {"day": _date(extract.day)},
     }
     plain: dict[str, object] = msgspec.json.decode(msgspec.json.encode(facts))

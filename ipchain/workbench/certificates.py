@@ -27,5 +27,5 @@ def certificates(story: Scenario, right: str) -> Certificates:
             written = write_certificates(story, Path(folder), right=right)
         except UsageError as error:
             return Certificates({}, with_original(Section("workbench-story")("no-certificate"), str(error)))
-        paths = (path for one in written for path in (one.path, one.keys_path) if path)
+        paths = (path for one in written for path in (one.path, one.keys_path))
         return Certificates({path.name: path.read_text(encoding="utf-8") for path in paths})

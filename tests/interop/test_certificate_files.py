@@ -387,7 +387,8 @@ def test_a_consortium_file_knows_the_keys_that_were_renewed_in_it(tmp_path):
     def reason(height, enters, issues):
         batch = Batch("EM", 0, (sign(entry, enters),))
         block = Block(Header(height, bytes(32), batch.digest, batch.entries_root, 1, 0, bytes(32)), batch)
-        file = CertificateFile("pacific", issue(block, None, 0, issues), sold("raft")[0].extract, b"")
+        extract = replace(sold("raft")[0].extract, height=height)
+        file = CertificateFile("pacific", issue(block, None, 0, issues), extract, b"")
         signed = replace(file, signature=issues.sign("extract", file.statement))
         return verify_certificate(certificate_text(signed), after).reason
 
@@ -408,3 +409,12 @@ def test_of_an_import_only_the_certified_right_is_shown():
     (taken,) = certificates_of(dataclasses.replace(scenario, steps=admission, expect=()), right)
     entry = checked(taken.file, taken.keys).facts["entry"]
     assert (entry["act"], entry["particulars"]["right"]) == ("import", right)
+
+
+def test_a_run_may_write_the_extract_after_a_further_entry():
+    file, keys = sold("raft")
+    resold = replace(file.extract, owners=(("cem", 1, 1),))
+    heights = (file.certificate.header.height, file.certificate.header.height + 1)
+    found = [checked(signed_again(replace(file, extract=replace(resold, height=one))), keys) for one in heights]
+
+    assert [one.reason for one in found] == ["extract-contradicts-entry", ""]

@@ -36,7 +36,8 @@ def play(folder, model):
         (first,) = ipchain.certify(network.data("EM"), right="mark-1", out=folder)
         said = typed(network, "verify", first.path, "--keys", consortium, "--json")
         told = json.loads(said.stdout)
-        assert (said.returncode, told["verdict"], told["is_proof"], first.keys_path) == (0, "genuine", True, None)
+        assert (said.returncode, told["verdict"], told["is_proof"]) == (0, "genuine", True)
+        assert ipchain.verify(first.path, first.keys_path).is_proof
         assert (told["entry"]["particulars"]["words"], told["vouched_by"]) == ("AURORA 1", list(OFFICES))
         assert told["keys"]["fingerprint"] == network.consortium.fingerprint
 
@@ -48,6 +49,12 @@ def play(folder, model):
         said = typed(network, "node", "vouch", "JP", far, "--data", network.data("JP"))
         assert said.returncode == 0, said.stderr
         assert ipchain.verify(far, consortium).facts["vouched_by"] == ["EM", "JP"]
+
+        # A planned change of another member's key voids no certificate, even if its voucher is needed.
+        assert rotate(network, "JP", "JP").returncode == 0
+        asyncio.run(filed_everywhere(network, 3))
+        renewed = ipchain.certify(network.data("EM"), right="mark-3", out=folder)[0].keys_path
+        assert [ipchain.verify(one, renewed).verdict for one in (first.path, far)] == ["genuine", "genuine"]
 
         said = rotate(network)
         assert said.returncode == 0, said.stderr

@@ -1,11 +1,76 @@
 """Running offices issue a certificate, and an outsider checks it."""
 
+import asyncio
+import shlex
+
 import pytest
-from certified_at_offices import play
+from certified_at_offices import OFFICES, filed_everywhere, play
+from key_commands import rotate, typed
+from node_network import open_network
 
 import ipchain
+from ipchain.interop.consortium_keys import fault_of, read_keys
+from ipchain.node import certifying
+
+
+@pytest.fixture(scope="module")
+def network(tmp_path_factory):
+    with open_network(tmp_path_factory.mktemp("raft"), OFFICES) as running:
+        for office in OFFICES:
+            running.start(office)
+        asyncio.run(filed_everywhere(running, 1))
+        yield running
+
+
+def keys_of(network, office):
+    said = typed(network, "consortium", "keys", office, "--data", network.data(office), "--force")
+    assert said.returncode == 0, said.stderr
+    return network.folder / "pacific.keys.json"
 
 
 @pytest.mark.slow
 def test_a_certificate_of_running_offices_is_genuine_also_when_they_are_gone(tmp_path):
     assert ipchain.verify(*play(tmp_path, "pbft")).is_proof
+
+
+def test_the_command_that_certify_prints_works_before_and_after_a_planned_change_of_a_key(network):
+    def printed_exit():
+        said = typed(network, "certify", network.data("EM"), "--right", "mark-1", "--out", "my proofs", "--force")
+        program, *words = shlex.split(said.stdout.splitlines()[-1])
+        return said.returncode, program, typed(network, *words).returncode
+
+    assert printed_exit() == (0, "ipchain", 0)
+    assert rotate(network, "RU", "RU").returncode == 0
+    assert printed_exit() == (0, "ipchain", 0)
+
+
+def test_a_spare_voucher_voids_no_certificate_and_counts_only_after_a_planned_change(network, tmp_path):
+    (written,) = ipchain.certify(network.data("EM"), right="mark-1", out=tmp_path)
+
+    assert rotate(network, "AU", "AU").returncode == 0
+    found = ipchain.verify(written.path, keys_of(network, "AU"))
+    assert (found.verdict, "AU" in found.facts["vouched_by"]) == ("genuine", True)
+
+    assert rotate(network, "AU", "AU", "--recovery", network.folder / "keys" / "AU").returncode == 0
+    found = ipchain.verify(written.path, keys_of(network, "AU"))
+    assert (found.verdict, "AU" in found.facts["vouched_by"]) == ("genuine", False)
+
+
+def test_a_certificate_is_issued_again_if_its_issuer_changes_the_key_while_members_vouch(network, monkeypatch):
+    asks, changes = certifying.with_voucher_of, []
+
+    async def with_a_change(*arguments):
+        if not changes:
+            changes.append(rotate(network).returncode)
+        return await asks(*arguments)
+
+    monkeypatch.setattr(certifying, "with_voucher_of", with_a_change)
+    file, keys = asyncio.run(certifying.certificate_from(network.data("EM"), "mark-1"))
+    today = read_keys(keys_of(network, "EM").read_bytes())
+
+    assert (changes, fault_of(file, today), keys.keys) == ([0], "", today.keys)
+
+
+def test_an_unknown_right_is_told_from_other_mistakes(network):
+    with pytest.raises(certifying.NothingToCertify, match="mark-9"):
+        asyncio.run(certifying.certificate_from(network.data("EM"), "mark-9"))

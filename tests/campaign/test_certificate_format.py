@@ -1,0 +1,115 @@
+"""docs/certificate-format.md, its test vectors and its example verifier say what `ipchain verify` says."""
+
+import re
+import subprocess
+import sys
+from hashlib import sha256
+from types import SimpleNamespace
+
+import pytest
+from damaged_certificates import EXAMPLE, answer_of_example, compare, copies, example, files_of, vectors
+from msgpack import packb
+
+from ipchain.cli.app import main
+from ipchain.interop.packets import VERBS as LINK_VERBS
+from ipchain.report.verification import verify_certificate
+from ipchain.rights.actions import ALL_VERBS
+
+PAGE = EXAMPLE.parents[1] / "docs" / "certificate-format.md"
+CASES = {one["name"]: one for one in vectors()["cases"]}
+WITHOUT_IPCHAIN = "import runpy, sys; sys.modules['ipchain'] = None; runpy.run_path(sys.argv.pop(1), {}, '__main__')"
+
+
+def act_rows():
+    for verb, act in ALL_VERBS.items():
+        yield f"| `{verb}` | {act.__struct_config__.tag} | {', '.join(act.__struct_fields__)} |"
+
+
+def steps_of_pbft():
+    _, certificate = example.read_certificate(CASES["pbft"]["certificate"].encode())
+    header, proof, block = certificate.header, certificate.proof, example.digest(certificate.header)
+    return {
+        "body": certificate.entry.body,
+        "leaf": sha256(b"\0" + certificate.entry.body).digest(),
+        "root": header.root,
+        "batch": header.batch,
+        "block": block,
+        "before a vote": packb(["ipchain", 1, "pbft", "test-vectors"]),
+        "vote": packb(["commit", proof.view, proof.height, proof.batch]),
+        "voucher": packb([block, certificate.place]),
+    }
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_both_verifiers_give_the_answer_of_a_vector(name):
+    case = CASES[name]
+    found = verify_certificate(*files_of(case))
+
+    assert (found.verdict, found.reason) == answer_of_example(*files_of(case)) == (case["verdict"], case["reason"])
+    assert found.text("zh") != found.text("en")
+
+
+def test_a_voucher_that_does_not_count_is_not_named():
+    found = verify_certificate(*files_of(CASES["a spare voucher under a key that was stolen"]))
+
+    assert found.facts["vouched_by"] == ["AU", "EM"]
+    assert "JP" not in next(one for one in found.sections[0][1] if one.key == "took-effect").text("en")
+
+
+@pytest.mark.parametrize(
+    "name", ["pbft", "release 0.2.0: raft", "voucher-wrong", "no-certificate", "outcome-not-proven"]
+)
+def test_the_example_runs_without_ipchain_and_exits_like_it(name, tmp_path):
+    paths = [tmp_path / "certificate.txt", tmp_path / "keys.json"]
+    for path, content in zip(paths, files_of(CASES[name]), strict=True):
+        path.write_bytes(content)
+    command = [sys.executable, "-c", WITHOUT_IPCHAIN, EXAMPLE, *paths]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+
+    assert (done.stdout.partition(":")[0], done.stderr) == (CASES[name]["verdict"], "")
+    assert done.returncode == main(["verify", str(paths[0]), "--keys", str(paths[1])])
+
+
+def test_the_verifiers_agree_on_damaged_copies():
+    answers, wrong = compare(600)
+
+    assert wrong == []
+    assert len({answer for damage, answer in answers if damage.startswith("signed_by")}) >= 12, "every check is reached"
+
+
+@pytest.mark.parametrize(
+    ("rule", "fault"),
+    [
+        ("need(extract.height >= header.height, CONTRADICTED)", "pass"),
+        ("and is_chain(proof.turns, height, batch)", ""),
+        ("if packb(value) == data:", "if True:"),
+    ],
+)
+def test_a_fault_in_the_example_is_found(rule, fault):
+    source, names = EXAMPLE.read_text(encoding="utf-8"), {"__name__": __name__}
+    assert source.count(rule) == 1
+    exec(source.replace(rule, fault), names)
+    faulty = SimpleNamespace(**names)
+
+    assert any(
+        answer_of_example(text, keys, faulty)[0] != verify_certificate(text, keys).verdict
+        for _, _, text, keys in copies(5_000, 0)
+    )
+
+
+def test_the_page_and_the_example_know_every_act():
+    page = PAGE.read_text(encoding="utf-8")
+
+    assert [row for row in act_rows() if row not in page] == []
+    assert {verb: act.__struct_config__.tag for verb, act in ALL_VERBS.items()} == example.TAGS
+    assert all(" ".join(ALL_VERBS[verb].__struct_fields__).startswith(read) for verb, read in example.FIELDS.items())
+    assert set(LINK_VERBS) == example.LINK_VERBS == {verb for verb in LINK_VERBS if f"`{verb}`" in page}
+
+
+def test_the_page_has_the_bytes_the_reasons_and_the_number_of_the_vectors():
+    page = PAGE.read_text(encoding="utf-8")
+    shown = dict(re.findall(r"^([a-z ]+?)  +([0-9a-f]{32,})$", page, re.MULTILINE))
+
+    assert shown == {name: value.hex() for name, value in steps_of_pbft().items()}
+    assert [one["reason"] for one in CASES.values() if one["reason"] and f"`{one['reason']}`" not in page] == []
+    assert f" {len(CASES)} `cases`" in page
