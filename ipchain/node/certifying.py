@@ -39,13 +39,14 @@ async def certificate_from(data: Path, right: str, goods: str = "") -> tuple[Cer
     A member is asked to vouch if it runs under the same path with its own code in the issuer's place. If members or
     keys change meanwhile, the certificate is issued again.
     """
-    for _ in range(_ATTEMPTS):
+    attempts_left = _ATTEMPTS
+    while True:
+        attempts_left -= 1
         file, before = await _issued(data, right, goods)
         async with _asking(data) as issuer:
             keys = read_keys(await issuer.keys_file())
-        if keys == replace(before, height=keys.height):
-            break
-    return file, keys
+        if keys == replace(before, height=keys.height) or not attempts_left:
+            return file, keys
 
 
 async def _issued(data: Path, right: str, goods: str) -> tuple[CertificateFile, ConsortiumKeys]:
