@@ -25,6 +25,7 @@ from ipchain.node.first_store import new_key_words
 from ipchain.node.keys import read_consortium
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import copy_store, restore_store
+from ipchain.node.storage.vault import count_changed
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.report.visible_text import visible_text
 
@@ -37,14 +38,17 @@ _VOTE: Final = "It will follow the others and answer, but not vote: it may have 
 
 
 def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = None) -> Exit:
-    """Copy everything that an office has recorded into a new file, also while it runs."""
+    """Copy everything that an office has recorded into a new file, also while it runs.
+
+    Exit code 1: the backup is made, but a deposit is missing or damaged in it.
+    """
     place = data or _home_of(office, folder) / "data"
     if to.exists():
         raise UsageError(f"{to} is there already; name a new file for the backup")
     if not to.absolute().parent.is_dir():
         raise UsageError(f"there is no folder {to.absolute().parent}; make it first, or name another one")
 
-    async def ask() -> None:
+    async def ask() -> str:
         async with connect_when_ready(place) as client:
             runs = (await client.standing()).office
             if runs != office:
@@ -56,14 +60,24 @@ def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = N
                 with tempfile.TemporaryDirectory(prefix="backup-", dir=place) as inside:
                     await client.copy(Path(inside, to.name))
                     _copy_durably(Path(inside, to.name), to)
+            return (await client.standing()).deposits
 
     try:
-        asyncio.run(ask())
+        problem = asyncio.run(ask())
     except OfficeGone:
         copy_store(place, to)
+        count = count_changed(FolderOnDisk(place))
+        problem = f"deposits that are missing or damaged: {count:,}; start {office}, whose health names them" * bool(
+            count
+        )
     except RequestRefused as error:
         raise ComputerError(str(error)) from error
-    print(visible_text(f"made {to}, {to.stat().st_size:,} bytes, with all that {office} had recorded"))
+    made = f"made {to}, {to.stat().st_size:,} bytes"
+    if problem:
+        print(visible_text(f"{made}, with the ledger of {office}, but NOT complete: {problem}"))
+        print("Keep older backups until that is repaired, and then make a new one.")
+        return Exit.NOT_HELD
+    print(visible_text(f"{made}, with all that {office} had recorded"))
     return Exit.HELD
 
 

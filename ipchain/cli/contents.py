@@ -1,10 +1,9 @@
 """`ipchain contents`: deposits, reads, hands out, verifies and erases confidential texts at a running office."""
 
-import asyncio
 import os
 import sys
 from collections.abc import Awaitable, Callable
-from contextlib import nullcontext, suppress
+from contextlib import closing, nullcontext
 from datetime import date
 from pathlib import Path
 from typing import Annotated, Final, TypeVar
@@ -14,13 +13,27 @@ from cyclopts import App, Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.filing import action_of, enter
 from ipchain.cli.options import flag
-from ipchain.cli.running_office import Data, Folder, Running, connect_when_ready, data_of, mistyped, office_code
+from ipchain.cli.running_office import (
+    Data,
+    Folder,
+    Running,
+    answered,
+    connect_when_ready,
+    data_of,
+    mistyped,
+    office_code,
+)
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.confidential import MOST_TEXT_BYTES, Fingerprint
 from ipchain.names import OfficeId, PartyId, RightId
-from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
+from ipchain.node.control_client import ControlClient, OfficeOutdated
+from ipchain.node.deposit_checks import repair_advice
 from ipchain.node.disclosure_file import Judgement, file_of, judged, shown_in
 from ipchain.node.keys import read_consortium
+from ipchain.node.presence import data_option
+from ipchain.node.storage.database import DatabaseFault
+from ipchain.node.storage.sqlite import SqliteDatabase
+from ipchain.node.storage.vault import packed_in
 from ipchain.office.confidential_request import deposit_request
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery, Question
@@ -34,6 +47,7 @@ from ipchain.rights.items import DEPOSIT_KINDS, Deposited
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.data.law_editions import edition_of
 from ipchain.scenario.yaml.values import legal_term
+from ipchain.text_files import encoding_shown
 
 contents = App(
     name="contents",
@@ -57,7 +71,8 @@ _UNREAD: Final = {
     "no-contents": "{entered_by} entered nothing confidential under '{reference}', as far as {office} has the ledger",
     "unknown-deposit": "the ledger refused that deposit",
     "erased": "it is erased",
-    "not-held": "{office} has no copy; it can take one with 'ipchain contents verify FILE --office {office} --keep'",
+    "not-held": "{office} has no copy; give it one with 'ipchain contents verify FILE --office {office} --keep{at}'",
+    "damaged": "the copy of {office} is damaged; {repair}",
     "wrong-code": "the access code is wrong",
     "behind": "{office} is catching up, cut off or in quarantine, and may have missed an erasure",
 }
@@ -112,6 +127,7 @@ def verify(
     keep: Annotated[
         bool, flag("--keep", help="That office also stores the text, if the ledger gives it a copy.")
     ] = False,
+    code: Annotated[str, flag("--code", help="With --keep: the access code, if the depositing office lost it.")] = "",
     data: Data = None,
 ) -> Exit:
     """Verify that a disclosed text is the one that was entered."""
@@ -128,23 +144,56 @@ def verify(
         found = judged(shown, read_consortium(consortium))
     else:
         assert office is not None
-        reason = _asked(office, data_of(office, folder, data), ContentsCheck(shown, keep)).reason
+        place, content = data_of(office, folder, data), shown.entry.content
+        reason = _asked(office, place, ContentsCheck(shown, keep, code)).reason
+        if reason == "wrong-code":
+            print("The text is kept, but its access code is lost or damaged; repeat this with --code CODE.")
+            return Exit.NOT_HELD
+        if keep and not reason:
+            kept = _asked(office, place, ContentsQuery(content.office, content.reference))
+            if kept.deposit and kept.reason == "not-as-committed":
+                raise ComputerError(f"{office} has not replaced its damaged copy: {OfficeOutdated()}")
         if reason in {"erased", "not-named"}:
             print(visible_text(f"The text fits, but is not kept: {_UNREAD[reason].format(office=office)}."))
             return Exit.NOT_HELD
         found = "as-entered" if not reason else "another-text" if reason == "another-text" else "no-contents"
-    code, said = _SAID[found]
+    result, said = _SAID[found]
     print(visible_text(said.format(office=shown.entry.content.office)))
-    if code is Exit.HELD:
+    if result is Exit.HELD:
         print(visible_text(f"{_whence(shown)}."))
-    return code
+    return result
+
+
+@contents.command
+def restore(
+    office: Running,
+    backup: Annotated[Path, Parameter(help="What 'ipchain node backup' wrote.")],
+    /,
+    *,
+    folder: Folder = None,
+    data: Data = None,
+) -> Exit:
+    """Give a running office the deposits of a backup that it has lost, or that are damaged. Erased ones stay erased."""
+
+    async def offer(client: ControlClient) -> str:
+        with closing(SqliteDatabase(backup, read_only=True)) as database:
+            for key, held in packed_in(database):
+                await client.keep_contents(key, held)
+        return (await client.standing()).deposits
+
+    try:
+        problem = _exchanged(office, data_of(office, folder, data), offer)
+    except DatabaseFault as error:
+        raise UsageError(f"{backup} is no file that 'ipchain node backup' made, or it is damaged ({error})") from None
+    print(visible_text(f"That backup was not enough: {problem}" if problem else f"{office} misses no deposit."))
+    return Exit.NOT_HELD if problem else Exit.HELD
 
 
 @contents.command
 def deposit(
     office: Running,
     reference: Annotated[str, Parameter(help="A new name for the deposit. It stays on the ledger.")],
-    file: Annotated[Path, Parameter(help="The text, in UTF-8; - reads standard input.", allow_leading_hyphen=True)],
+    file: Annotated[Path, Parameter(help="The text; - reads standard input.", allow_leading_hyphen=True)],
     /,
     *entry: Annotated[str, Parameter(help="An act to enter with it, as for 'node file': register right=lamp ...")],
     by: Annotated[str, flag("--by", help="Who deposits it, if no act is given. It stays on the ledger.")] = "",
@@ -154,6 +203,7 @@ def deposit(
     code: Annotated[str, flag("--code", help="An access code, without which it is not handed out.")] = "",
     release: Annotated[str, flag("--release", help="It may be published after this time: '30 months'.")] = "",
     erase_after: Annotated[str, flag("--erase-after", help="It is erased after this time: '5 years'.")] = "",
+    encoding: Annotated[str, flag("--encoding", help="That of the file, unless it is Unicode: windows-1252.")] = "",
     out: Out = None,
     folder: Folder = None,
     data: Data = None,
@@ -164,14 +214,16 @@ def deposit(
     if bool(entry) == bool(by) or (entry and right):
         raise UsageError("write --by PARTY for a deposit of its own, or else an act such as register right=...")
     action: Action = action_of(entry[0], entry[1:]) if entry else Deposit(RightId(right), PartyId(by), kind)
-    text, place = _text_of(file), data_of(office, folder, data)
+    text, place = _text_of(file, encoding), data_of(office, folder, data)
     request = deposit_request(
         action, _offices(to), text, code=code, release=_term(release), erase_after=_term(erase_after)
     )
     _check_is_new(out)
     if not clauses.DEPOSITS.is_in(law := _exchanged(office, place, ControlClient.law).law):
-        raise UsageError(f"the law {edition_of(law)} has no deposits; see 'ipchain node law {office}'")
-    if (result := enter(office, place, request, reference)) is not Exit.HELD:
+        raise UsageError(
+            f"the law {edition_of(law)} has no deposits; see 'ipchain node law {office}{data_option(office, place)}'"
+        )
+    if (result := enter(office, place, request, reference, has_option=False)) is not Exit.HELD:
         return result
     shown = _read(office, place, ContentsQuery(OfficeId(office), reference)).disclosed
     if shown is None:
@@ -203,7 +255,7 @@ def hand_out(
     if reply.disclosed is None:
         return Exit.NOT_HELD
     held = _deposit_in(reply, office, reference)
-    if (result := enter(office, place, HandOut(held.right, *held.key, readers))) is Exit.HELD:
+    if (result := enter(office, place, HandOut(held.right, *held.key, readers), has_option=False)) is Exit.HELD:
         _write(out, file_of(reply.disclosed))
     return result
 
@@ -221,7 +273,7 @@ def publish(
     """Enter that a deposit of your office is open to everybody."""
     place = data_of(office, folder, data)
     held = _deposit_in(_asked(office, place, ContentsQuery(OfficeId(office), reference)), office, reference)
-    return enter(office, place, Publish(held.right, *held.key, PartyId(by)))
+    return enter(office, place, Publish(held.right, *held.key, PartyId(by)), has_option=False)
 
 
 @contents.command
@@ -231,8 +283,10 @@ def erase(
     """Make every office delete the text of a deposit and its salt. This cannot be undone."""
     place = data_of(office, folder, data)
     query = ContentsQuery(OfficeId(entered_by or office), reference)
-    held = _deposit_in(_asked(office, place, query), office, reference)
-    if (result := enter(office, place, Erase(held.right, *held.key))) is Exit.HELD:
+    held = _deposit_in(reply := _asked(office, place, query), office, reference)
+    is_done = reply.reason == "erased"
+    result = Exit.HELD if is_done else enter(office, place, Erase(held.right, *held.key), has_option=False)
+    if result is Exit.HELD:
         held = _asked(office, place, query).deposit or held
         had = "everybody" if held.published_on else ", ".join(held.holders)
         print(f"Erased at {office}, and at every other office as soon as it has this block. Access before: {had}.")
@@ -248,16 +302,27 @@ def _deposit_in(reply: Answer, office: str, reference: str) -> Deposited:
     raise UsageError(f"'{reference}' is no deposit: its text lies encrypted on the ledger, and stays there")
 
 
-def _text_of(file: Path) -> str:
+def _text_of(file: Path, encoding: str) -> str:
+    """The text is signed for good, so its encoding is never guessed."""
+    most_bytes = 4 * (MOST_TEXT_BYTES + 1)  # in UTF-32, with its mark
     try:
         with nullcontext(sys.stdin.buffer) if str(file) == "-" else file.open("rb") as source:
-            raw = source.read(MOST_TEXT_BYTES + 1)
+            raw = source.read(most_bytes + 1)
     except OSError as error:
         raise UsageError(f"{file} cannot be read: {error.strerror}") from error
-    with suppress(UnicodeDecodeError):
-        if 0 < len(raw) <= MOST_TEXT_BYTES:
-            return raw.decode()
-    problem = f"{file} is no text in UTF-8 of 1 to {MOST_TEXT_BYTES:,} bytes"
+    problem = f"{file} is no text of 1 to {MOST_TEXT_BYTES:,} bytes in UTF-8"
+    try:
+        text = (
+            raw.decode(encoding_shown(raw) or encoding or "utf-8").removeprefix("\ufeff")
+            if len(raw) <= most_bytes
+            else ""
+        )
+        if 0 < len(text.encode()) <= MOST_TEXT_BYTES and "\0" not in text:
+            return text
+    except LookupError:
+        raise UsageError(f"there is no encoding '{encoding}'; write for example windows-1252 or gb18030") from None
+    except UnicodeError:
+        problem = f"{file} is no text in {encoding or 'Unicode'}; name its encoding, as in --encoding windows-1252"
     raise UsageError(f"{problem}; for any other file, deposit the line that 'sha256sum' prints")
 
 
@@ -282,7 +347,14 @@ def _read(office: str, data: Path, query: ContentsQuery) -> Answer:
     """Ask for a text, and say why if the office does not give it."""
     reply = _asked(office, data, query)
     if reply.disclosed is None:
-        why = _UNREAD[reply.reason].format(office=office, entered_by=query.entered_by, reference=query.reference)
+        at = data_option(office, data)
+        why = _UNREAD["damaged" if reply.deposit and reply.reason == "not-as-committed" else reply.reason].format(
+            office=office,
+            entered_by=query.entered_by,
+            reference=query.reference,
+            at=at,
+            repair=repair_advice(office, at),
+        )
         print(visible_text(f"This text cannot be read: {why}."))
     return reply
 
@@ -298,10 +370,7 @@ def _exchanged(office: str, data: Path, exchange: Callable[[ControlClient], Awai
         async with connect_when_ready(data) as window:
             return await exchange(window)
 
-    try:
-        return asyncio.run(ask())
-    except (OfficeGone, RequestRefused) as error:
-        raise ComputerError(f"{office} does not answer: {error}; start it with 'ipchain node {office}'") from error
+    return answered(office, ask())
 
 
 def _whence(shown: Disclosure) -> str:

@@ -5,11 +5,10 @@ import time
 from collections.abc import AsyncIterator, Coroutine
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
-from typing import Annotated, Any, Final
+from typing import Annotated, Any, Final, TypeVar
 
 from cyclopts import Parameter
 
-from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
@@ -28,6 +27,8 @@ _GRACE_S: Final = 1
 """For an office that was started a moment ago to mark itself as present."""
 
 _USAGE_REASONS: Final = frozenset({"date", "request"})
+
+Result = TypeVar("Result")
 
 Running = Annotated[str, Parameter(help="The code of an office that runs on this computer.")]
 Folder = Annotated[Path | None, flag("--folder", help="The office's own folder; network/offices/OFFICE if left out.")]
@@ -79,7 +80,7 @@ async def until_set_or_gone(client: ControlClient, event: asyncio.Event, timeout
         end.cancel()
 
 
-def answered(office: str, exchange: Coroutine[Any, Any, Exit]) -> Exit:
+def answered(office: str, exchange: Coroutine[Any, Any, Result]) -> Result:
     """Run an exchange with the office. Raises ComputerError or UsageError if it is down or refuses."""
     try:
         return asyncio.run(exchange)

@@ -18,6 +18,7 @@ from ipchain.exploration.global_state import LOST, SPLIT, Allowed, Step
 from ipchain.exploration.search import NoLongerApplies
 from ipchain.exploration.transitions import MessageInFlight
 from ipchain.plugins.plugin import Plugin
+from ipchain.text_files import text_in
 
 
 class SavedStep(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -58,7 +59,7 @@ def replay(
     Raises UsageError for a file that is no saved story, NoLongerApplies when a step is not possible any more.
     """
     try:
-        saved = msgspec.json.decode(path.read_bytes(), type=SavedStory)
+        saved = msgspec.json.decode(text_in(path.read_bytes()), type=SavedStory)
         explored = exploration(saved.model, saved.offices, saved.allowed, plugin_of(saved.model))
     except (msgspec.DecodeError, KeyError, UnicodeDecodeError) as error:
         raise UsageError(f"{path} is no story that 'ipchain explore --save' wrote: {error}") from error

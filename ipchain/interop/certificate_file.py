@@ -14,7 +14,6 @@ Not here: whether it is genuine (`consortium_keys`).
 """
 
 import base64
-import codecs
 import re
 from datetime import date
 from functools import lru_cache
@@ -30,6 +29,7 @@ from ipchain.identity.keys import Signer
 from ipchain.interop.certificate import Certificate
 from ipchain.names import Height, OfficeId
 from ipchain.rights.view import Owners, RightView
+from ipchain.text_files import text_in
 
 SUFFIX: Final = ".certificate.txt"
 PURPOSE: Final = "extract"
@@ -155,12 +155,6 @@ def read_certificate(raw: bytes) -> CertificateFile:
     if base64.b64encode(body).decode() != text or certificate.header.height < 1:
         raise NotRead(DAMAGED)
     return CertificateFile(written.network, certificate, written.extract, written.signature)
-
-
-def text_in(raw: bytes) -> str:
-    """The text of a file as editors and shells save it: UTF-8, or UTF-16 with its mark."""
-    is_wide = raw.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return raw.decode("utf-16" if is_wide else "utf-8-sig", errors="replace")
 
 
 @lru_cache

@@ -24,11 +24,12 @@ from ipchain.identity.keys import forged_one_by_one, signed_with
 from ipchain.identity.purposes import KeyRole, role_of
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.interop import certificate, certificate_file
-from ipchain.interop.certificate_file import CertificateFile, text_in
+from ipchain.interop.certificate_file import CertificateFile
 from ipchain.interop.extract_check import contradiction
 from ipchain.ledger import transaction
 from ipchain.ledger.chain import Chain
 from ipchain.names import Height, OfficeId
+from ipchain.text_files import text_in
 
 SUFFIX: Final = ".keys.json"
 SIMULATED: Final = "simulated/"

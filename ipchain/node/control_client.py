@@ -21,6 +21,7 @@ from msgspec import MsgspecError, Struct, msgpack
 
 from ipchain.encoding import decode, encode
 from ipchain.errors import ComputerError, IpchainError
+from ipchain.identity.confidential import DepositKey, Held
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.ledger.transaction import SignedTransaction
@@ -42,6 +43,7 @@ from ipchain.node.control_messages import (
     HandIn,
     Happened,
     Heard,
+    KeepContents,
     KeyTold,
     LawQuery,
     LawStatus,
@@ -208,8 +210,8 @@ class ControlClient(asyncio.Protocol):
                     return WantRight(call, right, on.toordinal())
                 case ContentsQuery(entered_by, reference, code):
                     return WantContents(call, entered_by, reference, code)
-                case ContentsCheck(shown, keep):
-                    return ShowContents(call, encode(shown), keep)
+                case ContentsCheck(shown, keep, code):
+                    return ShowContents(call, encode(shown), keep, code)
                 case _:
                     return WantProof(call, question)
 
@@ -301,6 +303,10 @@ class ControlClient(asyncio.Protocol):
     async def copy(self, to: Path) -> None:
         """Back up the store to a new file. Returns when the file is durable."""
         await self._ask(lambda call: Copy(call, str(to.absolute())), Done)
+
+    async def keep_contents(self, key: DepositKey, held: Held) -> None:
+        """Offer the contents of a deposit from a backup."""
+        await self._ask(lambda call: KeepContents(call, key, held), Done)
 
     async def stop(self) -> None:
         """Request a clean stop. `gone` is set when it is complete."""

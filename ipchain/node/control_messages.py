@@ -18,6 +18,7 @@ from typing import Annotated, Any, Final
 from msgspec import Meta, Struct, msgpack
 
 from ipchain.errors import IpchainError
+from ipchain.identity.confidential import DepositKey, Held
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.certificate import Certificate
 from ipchain.interop.link import LinkView
@@ -138,6 +139,15 @@ class ShowContents(Struct, frozen=True, array_like=True, tag=221):
     call: int
     shown: bytes
     keep: bool = False
+    code: str = ""
+
+
+class KeepContents(Struct, frozen=True, array_like=True, tag=479):
+    """Offer the contents of a deposit from a backup. The office keeps them if they fit its ledger and it lacks them."""
+
+    call: int
+    key: DepositKey
+    held: Held
 
 
 class WantProof(Struct, frozen=True, array_like=True, tag=200):
@@ -288,6 +298,7 @@ Asked = (
     Begin | HandIn | WantCertificate | ShowCertificate | WantRight | StatusQuery | Follow | ShowEnd | Stop
     | SetClockErrors | WantProof | WantContents | ShowContents | TakeKey | WantKey | Copy | Reading | LawQuery
     | SetKeys | RelayEntry | ReadRegister | WantCertificateFile | WantKeysFile | SetSchema | MembersQuery
+    | KeepContents
 )  # fmt: skip
 
 
@@ -384,6 +395,8 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     """Requests wait until it has this block."""
     disagreement: str = ""
     """How its clock or state differs from that of most peers; empty if they agree."""
+    deposits: str = ""
+    """Which of its deposits are missing or damaged, and the remedy; empty if none is known to be."""
 
 
 class EndShown(Struct, frozen=True, array_like=True, tag=216):

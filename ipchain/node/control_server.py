@@ -38,6 +38,7 @@ from ipchain.node.control_messages import (
     HandIn,
     Happened,
     Heard,
+    KeepContents,
     KeyTold,
     LawQuery,
     LawStatus,
@@ -77,6 +78,7 @@ from ipchain.node.control_messages import (
     short_address,
 )
 from ipchain.node.control_readings import Readings, nearest
+from ipchain.node.deposit_checks import DepositChecks
 from ipchain.node.endorsing import Endorsing
 from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.node.listening import ACCEPTS_A_TURN, let_many_wait, stop_listening
@@ -126,6 +128,11 @@ class ControlledNode(Owner, Protocol):
     @property
     def endorsing(self) -> Endorsing:
         """Gathers the signatures of other offices."""
+        ...
+
+    @property
+    def deposits(self) -> DepositChecks:
+        """Knows which deposits need repair."""
         ...
 
     @property
@@ -333,8 +340,14 @@ class ControlServer:
                 self._read_register(client, asked)
             case WantContents(call, entered_by, reference, code):
                 self._answer(client, call, ContentsQuery(entered_by, reference, code))
-            case ShowContents(call, raw, keep):
-                self._answer(client, call, ContentsCheck(msgpack.decode(raw, type=Disclosure), keep))
+            case ShowContents(call, raw, keep, code):
+                self._answer(client, call, ContentsCheck(msgpack.decode(raw, type=Disclosure), keep, code))
+            case KeepContents(call, key, held):
+                try:
+                    node.deposits.restore(key, held)
+                    client.reply(Done(call))
+                except OSError as error:
+                    client.reply(Refused(call, "disk", f"the contents cannot be stored: {error.strerror or error}"))
             case WantProof(call, question):
                 self._answer(client, call, question)
             case StatusQuery(call):
@@ -504,6 +517,11 @@ class ControlServer:
         except OSError as error:
             client.reply(Refused(call, "disk", f"the contents cannot be read or stored: {error.strerror or error}"))
             return
+        if reply.deposit:
+            self._node.deposits.check(reply.deposit.key)
+        if isinstance(question, ContentsCheck) and question.keep and not reply.reason:
+            kept = question.shown.entry.content
+            reply = reply if self._node.deposits.check((kept.office, kept.reference)) else Answer("wrong-code")
         if reply.disclosed and reply.deposit:
             status = self._node.standing(call)
             if self._node.is_catching_up or not (status.may_vote and status.is_heard):

@@ -21,6 +21,7 @@ from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_offic
 from ipchain.node.keys.consortium import ConsortiumFile
 from ipchain.office.disclosure import Disclosure
 from ipchain.rights.confidential_action import confidential_contents_of
+from ipchain.text_files import text_in
 
 Judgement = Literal["as-entered", "another-text", "former-key", "not-signed", "no-contents"]
 """`former-key`: signed with a key that the office has replaced since, which a thief may have; an office has to say
@@ -55,7 +56,7 @@ def file_of(shown: Disclosure) -> bytes:
 def shown_in(raw: bytes, name: str) -> Disclosure:
     """The disclosure in a file. Raises UsageError for any other file."""
     try:
-        file = msgspec.json.decode(raw, type=DisclosureFile)
+        file = msgspec.json.decode(text_in(raw, "cp1252"), type=DisclosureFile)
         entry = SignedTransaction(file.entry, file.signature)
         _ = entry.content
     except (msgspec.MsgspecError, EncodingError, UnicodeDecodeError, RecursionError):

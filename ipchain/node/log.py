@@ -26,6 +26,7 @@ REASONS: Final[Mapping[str, tuple[Level, str]]] = MappingProxyType(
         "starting": ("info", "the process has begun to open its keys and its store"),
         "no-reading-key": ("warning", "the office has lost the key for confidential texts, and reads none"),
         "erased": ("info", "the office has deleted the contents of so many deposits"),
+        "deposit-damaged": ("error", "the contents of a deposit are missing, or not what was stored"),
         "store-opened": ("info", "the store is open, and in which row of the recovery table it was found"),
         "quarantine": ("warning", "the office listens and serves, but never votes under this key"),
         "status-page": ("info", "where this computer can read how the office is doing"),

@@ -45,6 +45,7 @@ from ipchain.node.control_messages import (
     Spoke,
 )
 from ipchain.node.control_server import ControlServer
+from ipchain.node.deposit_checks import DepositChecks, repair_advice
 from ipchain.node.endorsing import Endorsing
 from ipchain.node.failpoints import FailingPort, FailingWriter
 from ipchain.node.host import AsyncOfficeHost, Port, Submitted
@@ -56,6 +57,7 @@ from ipchain.node.log import Log
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.peer_checks import CHECK_EVERY_S, CLOCK_BOUND_US, CheckedPort, ClockWasSet, PeerChecks
 from ipchain.node.peer_recovery import PeerRecovery, StoreRolledBack
+from ipchain.node.presence import data_option
 from ipchain.node.quarantine import LearnerPort, LearnerWriter
 from ipchain.node.record_writer import RecordWriter, StoreWriter
 from ipchain.node.renewals import check_renewals
@@ -63,7 +65,7 @@ from ipchain.node.status_page import StatusPage, ailment, exposition, figures_of
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.ledger_reader import StoredLedger, StoredRecords
 from ipchain.node.storage.opening import OpenedStore
-from ipchain.node.storage.vault import FolderVault
+from ipchain.node.storage.vault import GuardedVault
 from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
@@ -167,12 +169,16 @@ class Node:
         self._has_room = True
         self._told_day = date.min
         self._may_hold_unentered = opened.found.may_promise
-        config.cipher.vault = FolderVault(FolderOnDisk(config.folder))
+        config.cipher.vault = vault = GuardedVault(FolderOnDisk(config.folder))
+        advice = repair_advice(config.me, data_option(config.me, config.folder))
+        self.deposits = DepositChecks(self.office, config.cipher, vault, log, advice)
         self.events: Counter[str] = Counter()
         """How often each kind of event happened."""
 
     async def run(self) -> None:
         """Run until `stop`. Raises any error that ends the node."""
+        if not self._config.waits:
+            self.deposits.check_all()
         await self.control.open()
         try:
             if self._config.is_remembered:
@@ -231,6 +237,8 @@ class Node:
             self._tell_day()
             if self.host is not None and not self._is_asking:
                 self._erase()
+            if not (self._config.waits or self.is_catching_up):
+                self.deposits.tick()
 
     def _system_clock(self) -> RunClock:
         return RunClock.since_1970()
@@ -394,6 +402,7 @@ class Node:
             disagreement=self._checks.problem,
             certificate_expires_s=0 if expiry is None else int(expiry.at.timestamp()),
             registers=tuple(one.code for one in self._config.scenario.offices),
+            deposits=self.deposits.problem,
             may_vote=self._found.may_promise and not isinstance(self._why, StoreRolledBack),
             found=self._found.case.value,
             is_heard=self._restart.is_heard,
@@ -452,7 +461,8 @@ class Node:
             self._config.failpoint.reach_soon(place)
 
     def copy(self, to: Path) -> asyncio.Future[None]:
-        """Copy the store, in its own thread."""
+        """Check the deposits, then copy the store in its own thread."""
+        self.deposits.check_all()
         return asyncio.get_running_loop().run_in_executor(self._thread, self._store.backup, to)
 
     def stop(self) -> None:

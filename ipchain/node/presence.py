@@ -6,6 +6,7 @@ holds a shared `flock` on its data folder, or on the folder above if that does n
 
 import fcntl
 import os
+import shlex
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
@@ -41,3 +42,9 @@ def _locked(folder: Path, operation: int) -> Iterator[None]:
         yield
     finally:
         os.close(descriptor)
+
+
+def data_option(office: str, data: Path) -> str:
+    """What an advised command needs to reach the office in this folder; empty for that of a default network."""
+    is_default = data.parts[-4:] == ("network", "offices", office, "data")
+    return "" if is_default else f" --data {shlex.quote(str(data.absolute()))}"

@@ -59,6 +59,7 @@ def figures_of(status: NodeStatus, port: MqttPort, events: Counter[str], *, has_
         Figure("heard", "gauge", "1 while enough peers accept its messages.", one(status.is_heard)),
         Figure("certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", one(status.certificate_expires_s)),
         Figure("has_room", "gauge", "0 when the disk has little room left.", one(has_room)),
+        Figure("deposits_whole", "gauge", "0 while a deposit is missing or damaged.", one(not status.deposits)),
         Figure("keeps_up", "gauge", "0 while overloaded.", one(port.keeps_up)),
         Figure("echo_us", "gauge", "Round trip to the broker in microseconds.", one(port.round_us)),
         Figure("waiting_messages", "gauge", "Messages that wait to be dealt with.", one(port.waiting)),
@@ -101,7 +102,7 @@ def ailment(status: NodeStatus) -> str:
         return "it knows of no leader"
     if status.keyless:
         return _KEYLESS[status.keyless]
-    return ""
+    return status.deposits
 
 
 def _lines(figure: Figure) -> Iterator[str]:

@@ -44,7 +44,7 @@ def read_confidential(
     office: Office, cipher: TextCipher, entered_by: OfficeId, reference: str, code: str | None = None
 ) -> Disclosure | Unread | NoContents | Withheld:
     """Read the contents of an entry in the office's own copy of the ledger. A `code` must be that of a deposit."""
-    entry = _entry(office, entered_by, reference)
+    entry = entry_with_contents(office, entered_by, reference)
     bound = None if entry is None else confidential_contents_of(entry)
     if entry is None or bound is None:
         return NO_CONTENTS
@@ -85,7 +85,7 @@ def _from_vault(office: Office, cipher: TextCipher, key: DepositKey, code: str |
     held, deposit = cipher.vault.get(key), office.registers.deposits[key]
     if held is None:
         return "not-held"
-    if code is None or not deposit.has_code or deposit.published_on or cipher.office != deposit.office:
+    if code is None or not deposit.asks_code_at(cipher.office):
         return held.opening
     return held.opening if held.code and compare_digest(held.code.encode(), code.encode()) else "wrong-code"
 
@@ -100,14 +100,19 @@ def _why_withheld(office: Office, cipher: TextCipher, key: DepositKey) -> Withhe
     return None if deposits[key].is_open_to(cipher.office) else "not-named"
 
 
-def check_disclosure(office: Office, cipher: TextCipher, shown: Disclosure, *, keep: bool = False) -> DisclosureFault:
-    """Return why the disclosure does not match the office's ledger, or why it may not `keep` it; else empty."""
+def check_disclosure(
+    office: Office, cipher: TextCipher, shown: Disclosure, *, keep: bool = False, code: str = ""
+) -> DisclosureFault:
+    """Return why the disclosure does not match the office's ledger, or why it may not `keep` it; else empty.
+
+    What is kept replaces a damaged copy, whose access code stays unless `code` gives it anew.
+    """
     bound = confidential_contents_of(shown.entry)
     if bound is None:
         return NO_CONTENTS
     content = shown.entry.content
     key = (content.office, content.reference)
-    own, deposit = _entry(office, *key), office.registers.deposits.get(key)
+    own, deposit = entry_with_contents(office, *key), office.registers.deposits.get(key)
     # Of another ledger's deposit the office has only the commitment, which binds the entry's action too.
     is_copied = isinstance(bound.contents, Fingerprint) and deposit and deposit.commitment == bound.contents.commitment
     if not (own.body == shown.entry.body if own else is_copied):
@@ -118,7 +123,10 @@ def check_disclosure(office: Office, cipher: TextCipher, shown: Disclosure, *, k
         return ""
     fault = _why_withheld(office, cipher, key)
     if keep and fault is None:
-        cipher.vault.setdefault(key, Held(shown.opening))
+        had = cipher.vault.get(key)
+        if code or had is None or had.opening != shown.opening:
+            is_asked = office.registers.deposits[key].asks_code_at(cipher.office)
+            cipher.vault[key] = Held(shown.opening, (code or (had.code if had else "")) if is_asked else "")
     return fault if fault is not None and (keep or fault == "unknown-deposit") else ""
 
 
@@ -128,7 +136,8 @@ def entries_with_contents(office: Office) -> Iterator[SignedTransaction]:
         yield _entry_at(office, at)
 
 
-def _entry(office: Office, entered_by: OfficeId, reference: str) -> SignedTransaction | None:
+def entry_with_contents(office: Office, entered_by: OfficeId, reference: str) -> SignedTransaction | None:
+    """The entry with confidential contents under this reference, if the office's ledger has one."""
     at = office.registers.confidential_entries.get((entered_by, reference))
     return None if at is None else _entry_at(office, at)
 

@@ -66,6 +66,8 @@ class ContentsCheck:
 
     shown: Disclosure
     keep: bool = False
+    code: str = ""
+    """The access code, for a depositing office that has lost it."""
 
 
 class LinkQuery(Struct, frozen=True, array_like=True, tag=14):
@@ -152,8 +154,8 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
                 if isinstance(said, Disclosure)
                 else Answer(said, deposit=deposit)
             )
-        case ContentsCheck(shown, keep):
-            return Answer(check_disclosure(office, cipher, shown, keep=keep))
+        case ContentsCheck(shown, keep, code):
+            return Answer(check_disclosure(office, cipher, shown, keep=keep, code=code))
         case VoucherQuery(height, block, index):
             voucher = office.vouch(height, block, index)
             return Answer(voucher=voucher) if isinstance(voucher, bytes) else Answer(voucher)

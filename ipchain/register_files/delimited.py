@@ -6,7 +6,6 @@ The reader detects the encoding, the line ends and the separator, obeys a `sep=`
 empty leading columns and repeated headers. The caller recognises the header and gives the cells their meaning.
 """
 
-import codecs
 import csv
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -19,18 +18,11 @@ from unicodedata import normalize
 from msgspec import Struct
 
 from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, shortened
+from ipchain.text_files import BYTE_ORDER_MARKS
 
 MOST_TITLE_ROWS: Final = 50
 
 _SEPARATORS: Final = ("\t", ";", "|", ",", " ")
-# UTF-32 comes first, because its mark begins with that of UTF-16.
-_BYTE_ORDER_MARKS: Final = (
-    (codecs.BOM_UTF32_LE, "utf-32"),
-    (codecs.BOM_UTF32_BE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"),
-    (codecs.BOM_UTF16_BE, "utf-16"),
-    (codecs.BOM_UTF8, "utf-8"),
-)
 _NOT_TEXT: Final = {
     b"PK\x03\x04": "a workbook or a ZIP archive",
     b"\xd0\xcf\x11\xe0": "an Excel workbook",
@@ -161,7 +153,7 @@ def _decoded(raw: bytes, name: str, stated: str) -> tuple[str, bool]:
     for signature, kind in _NOT_TEXT.items():
         if raw.startswith(signature):
             raise ScenarioError([Problem("E108", start, f"the file is {kind}, not text", advice=(_SAVE,))])
-    encoding = next((encoding for mark, encoding in _BYTE_ORDER_MARKS if raw.startswith(mark)), "")
+    encoding = next((encoding for mark, encoding in BYTE_ORDER_MARKS if raw.startswith(mark)), "")
     even, odd = raw[:1024:2].count(0), raw[1:1024:2].count(0)
     if not encoding and abs(even - odd) * 8 > len(raw[:1024]):
         encoding = "utf-16-le" if odd > even else "utf-16-be"

@@ -21,7 +21,7 @@ from ipchain.encoding import encode
 from ipchain.errors import UsageError
 from ipchain.interop import certificate_file
 from ipchain.interop.certificate import NOT_PROVEN
-from ipchain.interop.certificate_file import MOST_BYTES, CertificateFile, Extract, NotRead, read_certificate, text_in
+from ipchain.interop.certificate_file import MOST_BYTES, CertificateFile, Extract, NotRead, read_certificate
 from ipchain.interop.consortium_keys import (
     OTHER_NETWORK,
     SIGNER_CHANGED,
@@ -42,6 +42,7 @@ from ipchain.scenario_driver.known_keys import keys_at_start
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import day
 from ipchain.sentences.sentence import Section, Sentence
+from ipchain.text_files import text_in
 
 Verdict = Literal["genuine", "demonstration", "not-proven", "not-genuine", "unreadable"]
 """`demonstration`: all signatures fit, but the keys are a run's, with which anybody can sign."""
@@ -163,7 +164,7 @@ def _keys_in(raw: bytes) -> tuple[ConsortiumKeys, str]:
     if text.lstrip().startswith("{"):
         keys = read_keys(raw)
         return keys, fingerprint_of(keys)
-    consortium = consortium_in(text.encode(), "the consortium file")
+    consortium = consortium_in(raw, "the consortium file")
     return keys_at_start(consortium.history, consortium.scenario), consortium.fingerprint
 
 

@@ -164,6 +164,10 @@ class Deposited(Struct, frozen=True, array_like=True):
         """True from the day of its erasure."""
         return self.erased_on is not None and self.erased_on <= on
 
+    def asks_code_at(self, office: OfficeId) -> bool:
+        """True if this office hands it out only for the access code."""
+        return self.has_code and office == self.office and self.published_on is None
+
     def is_open_to(self, office: OfficeId) -> bool:
         """True if this office may have a copy until the erasure."""
         return office in self.holders or self.published_on is not None

@@ -9,6 +9,8 @@ Not here: issuing credentials (`certificates`).
 import os
 import ssl
 import stat
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from ipaddress import ip_address
 from pathlib import Path
@@ -18,6 +20,7 @@ from urllib.parse import urlsplit
 from ipchain.errors import UsageError
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.storage.disk import chown_advice
+from ipchain.text_files import text_in
 
 _PORTS: Final = {"mqtts": 8883, "mqtt": 1883}
 """URL schemes with their default ports (IANA)."""
@@ -95,8 +98,10 @@ class Credentials:
                 raise BrokerProblem(f"{key} can be read by others (mode {mode:04o}); run: chmod 600 {key}")
             context = ssl.SSLContext(side)
             context.minimum_version = ssl.TLSVersion.TLSv1_2
-            context.load_verify_locations(self.folder / AUTHORITY)
-            context.load_cert_chain(self.folder / CERTIFICATE, key)
+            with _as_pem(self.folder / AUTHORITY) as authority:
+                context.load_verify_locations(authority)
+            with _as_pem(self.folder / CERTIFICATE) as certificate, _as_pem(key) as secret:
+                context.load_cert_chain(certificate, secret)
         except ssl.SSLError as error:
             raise BrokerProblem(
                 f"the files in {self.folder} are damaged or do not belong together ({error.reason or error}); "
@@ -110,6 +115,22 @@ class Credentials:
                 f"it has to hold {AUTHORITY}, {CERTIFICATE} and {KEY}"
             ) from error
         return context
+
+
+def pem_in(path: Path) -> bytes:
+    """The file in the one encoding that TLS libraries read. Raises OSError."""
+    return "".join(f"{line.strip()}\n" for line in text_in(path.read_bytes()).splitlines() if line.strip()).encode()
+
+
+@contextmanager
+def _as_pem(path: Path) -> Iterator[str]:
+    """The name of the file, or of its `pem_in` in memory, since `ssl` takes a key from a file only."""
+    if (pem := pem_in(path)) == path.read_bytes():
+        yield str(path)
+        return
+    with os.fdopen(os.memfd_create(path.name), "wb", buffering=0) as file:
+        file.write(pem)
+        yield f"/proc/self/fd/{file.fileno()}"
 
 
 def write_private(path: Path, content: bytes) -> None:

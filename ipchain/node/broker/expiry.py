@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Final
 
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE
+from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, pem_in
 from ipchain.node.broker.errors import BrokerProblem
 
 WARNING_PERIOD: Final = timedelta(days=60)
@@ -46,7 +46,7 @@ def expiry_of(folder: Path) -> Expiry:
     from cryptography import x509  # noqa: PLC0415 - slow, and not needed without TLS
 
     try:
-        found = [x509.load_pem_x509_certificate((folder / name).read_bytes()) for name in (CERTIFICATE, AUTHORITY)]
+        found = [x509.load_pem_x509_certificate(pem_in(folder / name)) for name in (CERTIFICATE, AUTHORITY)]
     except (OSError, ValueError) as error:
         raise BrokerProblem(f"cannot read {CERTIFICATE} and {AUTHORITY} in {folder}; copy them again") from error
     return Expiry(min(certificate.not_valid_after_utc for certificate in found))

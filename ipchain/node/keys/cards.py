@@ -17,10 +17,9 @@ from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import PUBLIC_KEYS_PURPOSE, KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.names import OfficeId
-from ipchain.node.keys.key_text import ROLES, did, format_one, key_lines, public_keys, text_of
+from ipchain.node.keys.key_text import ROLES, did, format_one, key_lines, public_keys, text_of, tree_in
 from ipchain.problems import InvalidValue, Problem, ScenarioError
 from ipchain.scenario.yaml.forms import Form, form
-from ipchain.scenario.yaml.tree import read_tree
 
 NAME: Final = "public-keys.yaml"
 """The card's name in the folder of the keys."""
@@ -67,7 +66,7 @@ def card_text(card: Card, seeds: dict[KeyRole, Secret]) -> str:
 def read_card(path: Path) -> Card:
     """The card in a file. Raises ScenarioError with every problem and its place, ComputerError."""
     problems: list[Problem] = []
-    file = form(read_tree(text_of(path), str(path)), "an office's card", (_FORMAT, "did", *ROLES, "signed"), problems)
+    file = form(tree_in(text_of(path), str(path)), "an office's card", (_FORMAT, "did", *ROLES, "signed"), problems)
     card = _card(file) if file else None
     if problems or card is None:
         raise ScenarioError(problems)

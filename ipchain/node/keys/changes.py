@@ -22,12 +22,11 @@ from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, Signed
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
-from ipchain.node.keys.key_text import did, format_one, public_key, text_of
+from ipchain.node.keys.key_text import did, format_one, public_key, text_of, tree_in
 from ipchain.problems import InvalidValue, Problem, ScenarioError
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, known_codes
 from ipchain.scenario.data.st3 import listed_offices
 from ipchain.scenario.yaml.forms import Form, form, listed, one_of
-from ipchain.scenario.yaml.tree import read_tree
 from ipchain.scenario.yaml.values import whole
 
 CHANGE_KEYS: Final = ("did", "change", "role", "old", "new", "contested_after", "signed")
@@ -70,7 +69,7 @@ def change_lines(network: str, signed: SignedChange) -> Iterator[str]:
 def read_change(path: Path) -> tuple[str, SignedChange]:
     """The network and the change in a file. Raises ScenarioError with every problem and its place, ComputerError."""
     problems: list[Problem] = []
-    file = form(read_tree(text_of(path), str(path)), "a change of a key", (_FORMAT, *CHANGE_KEYS), problems)
+    file = form(tree_in(text_of(path), str(path)), "a change of a key", (_FORMAT, *CHANGE_KEYS), problems)
     if file is not None:
         file.value(_FORMAT, format_one)
     read = change_of(file) if file is not None else None

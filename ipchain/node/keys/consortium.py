@@ -34,7 +34,7 @@ from ipchain.identity.roster import Member, Membership
 from ipchain.names import Height, OfficeId
 from ipchain.node.keys.cards import fingerprint
 from ipchain.node.keys.changes import CHANGE_KEYS, change_lines, change_of
-from ipchain.node.keys.key_text import ROLES, format_one, key_lines, public_keys, text_of
+from ipchain.node.keys.key_text import ROLES, format_one, key_lines, public_keys, text_of, tree_in
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.problems import InvalidValue, Problem, ScenarioError, shortened
 from ipchain.scenario.describing.writer import self_contained
@@ -44,7 +44,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import refuse_for_real_offices
 from ipchain.scenario.yaml.forms import Form, form
 from ipchain.scenario.yaml.guard import MOST_BYTES
-from ipchain.scenario.yaml.tree import ListNode, read_tree
+from ipchain.scenario.yaml.tree import ListNode
 from ipchain.scenario.yaml.values import free_text, whole, yes_no
 from ipchain.scenario.yaml.writing import quoted
 
@@ -197,7 +197,7 @@ def read_consortium(path: Path) -> ConsortiumFile:
 def consortium_in(text: bytes, path: str) -> ConsortiumFile:
     """What these bytes say; `path` only names them in messages. Raises ScenarioError."""
     problems: list[Problem] = []
-    file = form(read_tree(text, path), "a consortium file", _KEYS, problems)
+    file = form(tree_in(text, path), "a consortium file", _KEYS, problems)
     read = _read(file, path) if file else None
     if problems or read is None:
         raise ScenarioError(problems)

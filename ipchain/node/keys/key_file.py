@@ -9,6 +9,7 @@ Not here: owners, modes and folders (`key_store`).
 """
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final, Literal, NoReturn
@@ -28,6 +29,7 @@ from ipchain.errors import ComputerError
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.errors import KeyRefused, Reason
+from ipchain.text_files import text_in
 
 MOST_BYTES: Final = 4_096
 """A key file has about 700."""
@@ -155,7 +157,7 @@ def opened(raw: bytes, path: Path, label: Label, passphrase: Secret | None, *, t
 def claims(raw: bytes, public_key: bytes) -> bool:
     """Whether this key file names this public key. Nothing is decrypted."""
     try:
-        return msgspec.json.decode(raw[:MOST_BYTES], type=Sealed | Unsealed).public_key == public_key.hex()
+        return msgspec.json.decode(text_in(raw[:MOST_BYTES]), type=Sealed | Unsealed).public_key == public_key.hex()
     except (msgspec.DecodeError, UnicodeDecodeError):
         return False
 
@@ -185,7 +187,7 @@ class _File:
     def read(self, raw: bytes) -> Sealed | Unsealed:
         self.check(len(raw) <= MOST_BYTES, "malformed", f"{len(raw):,} bytes are no key file", _ANEW)
         try:
-            return msgspec.json.decode(raw, type=Sealed | Unsealed)
+            return msgspec.json.decode(text_in(raw), type=Sealed | Unsealed)
         except msgspec.ValidationError as error:
             self.refuse("malformed", f"not a key file of this version ({error})", _ANEW)
         except (msgspec.DecodeError, UnicodeDecodeError):
@@ -202,11 +204,14 @@ class _File:
         ciphertext = self.from_hex("ciphertext", found.ciphertext, _SEED_BYTES + 16)
         if passphrase is None:
             self.refuse("passphrase", "the key is sealed", "give its passphrase, for example with '--passphrase-file'")
-        key = _stretched(passphrase, found)
-        try:
-            return Secret(crypto_aead_xchacha20poly1305_ietf_decrypt(ciphertext, found.associated(), nonce, key))
-        except CryptoError:
-            self.refuse("passphrase", "wrong passphrase, or the file was changed", "try again, or restore the file")
+        # The bytes of a passphrase count. If they fail, its file may have been saved again in another encoding.
+        raw = passphrase.expose()
+        for spelling in dict.fromkeys((raw, text_in(raw, "cp1252").rstrip("\r\ufffd").encode())):
+            key = _stretched(Secret(spelling), found)
+            with suppress(CryptoError):
+                return Secret(crypto_aead_xchacha20poly1305_ietf_decrypt(ciphertext, found.associated(), nonce, key))
+        wrong = "wrong passphrase, or the file was changed"
+        raise KeyRefused("passphrase", self._path, wrong, "try again, or restore the file")
 
     def from_hex(self, field: str, text: str, size_bytes: int) -> bytes:
         right = len(text) == 2 * size_bytes and _HEX.fullmatch(text) is not None

@@ -19,9 +19,12 @@ from ipchain.names import OfficeId
 from ipchain.problems import InvalidValue, Problem, shortened
 from ipchain.scenario.yaml.forms import Form
 from ipchain.scenario.yaml.guard import MOST_BYTES
+from ipchain.scenario.yaml.tree import Node, read_tree
+from ipchain.text_files import text_in
 
 ROLES: Final = tuple(role.value for role in KeyRole)
 
+_LINE_END: Final = re.compile(r"\r*\n|\r")
 _PUBLIC_KEY: Final = re.compile(r"[0-9a-f]{64}", re.ASCII)
 
 
@@ -69,12 +72,20 @@ def public_key(text: str) -> bytes | InvalidValue:
 
 
 def text_of(path: Path) -> bytes:
-    """At most one byte more than the guard allows, which refuses it then. Raises ComputerError."""
+    """More bytes than the guard allows in any encoding, at most; it refuses them then. Raises ComputerError."""
     try:
         with path.open("rb") as file:
-            return file.read(MOST_BYTES + 1)
+            return file.read(4 * (MOST_BYTES + 2))
     except OSError as error:
         raise ComputerError(f"{path} cannot be read: {error.strerror}") from error
+
+
+def tree_in(raw: bytes, name: str) -> Node:
+    """The YAML of a file in any usual encoding, also with a mail's line ends and quoting. Raises ScenarioError."""
+    lines = _LINE_END.split(text_in(raw, "cp1252"))
+    while any(lines) and all(line.startswith(">") for line in lines if line):
+        lines = [line[1:].removeprefix(" ") for line in lines]
+    return read_tree("\n".join(lines).encode(), name)
 
 
 def format_one(text: str) -> int | InvalidValue:

@@ -80,8 +80,10 @@ def check_health(ask: Callable[[], Statuses], timeout_s: float = TIMEOUT_S) -> t
     deadline = time.monotonic() + timeout_s
     while True:
         problems = {office: ailment(one) or _behind(one, goal) for office, one in statuses.items() if one is not None}
-        # Waiting does not bring back a process, a connection or disk space.
-        may_pass = any(problems.values()) and all(one and one.hears and one.has_room for one in statuses.values())
+        # Waiting does not bring back a process, a connection, disk space or a deposit.
+        may_pass = any(problems[office] not in {"", one.deposits} for office, one in statuses.items() if one) and all(
+            one and one.hears and one.has_room for one in statuses.values()
+        )
         if not may_pass or time.monotonic() > deadline:
             return statuses, problems
         time.sleep(_POLL_S)

@@ -121,8 +121,8 @@ class FolderOnDisk:
     def rewrite(self, name: str) -> None:
         """Write the same bytes again and sync."""
         with self._opened(name, os.O_RDWR) as descriptor:
-            content = _read_all(descriptor)
-            FileOnDisk(descriptor).write_at(0, content)
+            for start in range(0, os.fstat(descriptor).st_size, _STEP_BYTES):
+                FileOnDisk(descriptor).write_at(start, os.pread(descriptor, _STEP_BYTES, start))
             _sync(descriptor)
 
     def lengthen(self, name: str, size_bytes: int) -> None:

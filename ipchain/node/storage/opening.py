@@ -229,7 +229,7 @@ def _restore(source: Database, target: Database, genesis: bytes) -> None:
     tables.enter_log(target)
     tables.mark_as_copy(target)
     structure = tables.structure(target)
-    walked = check_chain(tables.entries(target, 1, tables.extent(target).last), genesis)
+    walked = check_chain(tables.entries(target, 1, tables.extent(target).last), genesis, with_bodies=False)
     if structure != "ok" or walked.faults:
         places = ", ".join(str(fault.place) for fault in walked.faults[:10])
         raise Obstacle(StoreState.MALFORMED, f"the backup is damaged: {structure}; faulty: {places or 'none'}")

@@ -44,6 +44,10 @@ _SELECT_RECORDS: Final = (
 _SELECT_SEALS: Final = (
     "SELECT place, kind, CAST(digest AS BLOB), CAST(chain AS BLOB) FROM seals WHERE place BETWEEN ? AND ?"
 )
+_SELECT_FACTS: Final = (
+    "SELECT name, CAST(value AS BLOB) FROM facts WHERE name > ? AND +name GLOB ? ORDER BY name LIMIT ?"
+)
+_PUT_FACT: Final = "INSERT OR REPLACE INTO facts (name, value) VALUES (?, ?)"
 _IN_ORDER: Final = " ORDER BY place"
 _INSERT_RECORDS: Final = "INSERT INTO records (place, kind, digest, before, body) VALUES (?, ?, ?, ?, ?)"
 _INSERT_SEALS: Final = "INSERT INTO seals (place, kind, digest, chain) VALUES (?, ?, ?, ?)"
@@ -76,29 +80,46 @@ def lay_out(database: Database, genesis: bytes) -> None:
 
 def mark_as_copy(database: Database) -> None:
     """Say in the file itself that it is a backup."""
-    database.run("INSERT OR REPLACE INTO facts (name, value) VALUES (?, ?)", (_COPY, b"\1"))
+    database.run(_PUT_FACT, (_COPY, b"\1"))
 
 
 def put_facts(database: Database, facts: Iterable[tuple[str, bytes]]) -> None:
     """Store values by name, in one transaction."""
     database.run("BEGIN IMMEDIATE")
     for fact in facts:
-        database.run("INSERT OR REPLACE INTO facts (name, value) VALUES (?, ?)", fact)
+        database.run(_PUT_FACT, fact)
     database.run("COMMIT")
 
 
-def facts_under(database: Database, prefix: str) -> list[bytes]:
-    """The values whose names begin like this."""
-    rows = database.run("SELECT CAST(value AS BLOB) FROM facts WHERE name GLOB ?", (f"{prefix}*",))
-    return [value for (value,) in rows if isinstance(value, bytes)]
+def count_facts(database: Database, prefix: str) -> int:
+    """How many names begin like this."""
+    ((count,),) = database.run("SELECT count(*) FROM facts WHERE name GLOB ?", (f"{prefix}*",))
+    return _number(count)
+
+
+def facts_under(database: Database, prefix: str) -> Iterator[bytes]:
+    """The values whose names continue this prefix. A few are in memory at a time."""
+    last: SqlValue = prefix
+    while rows := database.run(_SELECT_FACTS, (last, f"{prefix}*", ROWS_AT_ONCE)):
+        yield from (_bytes(value) for _, value in rows)
+        last = rows[-1][0]
 
 
 def purge_facts(database: Database, prefix: str) -> None:
-    """Delete those values, also from free pages and from the log. An empty one stays until that is done."""
-    put_facts(database, [(prefix, b"")])
+    """Delete those values, also from unused space and from the log. An empty one stays until that is done.
+
+    VACUUM would need the size of the whole ledger again. Stale copies can lie only in free pages and in the pages of
+    this table, so the free pages are taken into the table, and then all its pages are freed, which zeroes them.
+    """
+    kept = database.run("SELECT name, value FROM facts WHERE name NOT GLOB ?", (f"{prefix}*",))
     database.run("PRAGMA secure_delete=ON")
-    database.run("DELETE FROM facts WHERE name GLOB ?", (f"{prefix}?*",))
-    database.run("VACUUM")
+    database.run("BEGIN IMMEDIATE")
+    while free := _number(database.run("PRAGMA freelist_count")[0][0]):
+        database.run(_PUT_FACT, (f"{prefix}free-{free}", bytes(min(free, ROWS_AT_ONCE) * PAGE_BYTES)))
+    database.run("DELETE FROM facts")
+    for fact in (*kept, (prefix, b"")):
+        database.run(_PUT_FACT, fact)
+    database.run("COMMIT")
     checkpoint(database, "TRUNCATE")
     database.run("DELETE FROM facts WHERE name = ?", (prefix,))
 

@@ -6,6 +6,7 @@ and removed. A backup carries the files as rows, which become files again when i
 Not here: what is erased when (`ipchain.office.disclosure`).
 """
 
+import errno
 from collections.abc import Iterator, MutableMapping
 from contextlib import suppress
 from typing import Final
@@ -19,10 +20,14 @@ from ipchain.node.storage.folder import NodeFolder
 
 PREFIX: Final = "contents."
 _MAKING: Final = f"{PREFIX}making"
+_CHECKSUM: Final = "checksum."
+
+UNPACKING_BYTES: Final = 4 * tables.PAGE_BYTES
+"""The room that `unpack` needs for a deposit: its file, and its pages in the write-ahead log."""
 
 
 class FolderVault(MutableMapping[DepositKey, Held]):
-    """A `Vault` whose changes are durable when they return. They raise OSError. A damaged file can only be deleted."""
+    """A `Vault` whose changes are durable when they return. They raise OSError. An unreadable file has no value."""
 
     def __init__(self, folder: NodeFolder) -> None:
         self._folder = folder
@@ -40,10 +45,10 @@ class FolderVault(MutableMapping[DepositKey, Held]):
         return found[1]
 
     def __setitem__(self, key: DepositKey, held: Held) -> None:
-        if key in self:
-            del self[key]
         try:
             self._folder.create(_MAKING, encode((key, held)))
+            with suppress(OSError):  # a file that cannot be read is replaced all the same
+                self._shred(_name_of(key))
             self._folder.rename(_MAKING, _name_of(key))
         except OSError:
             with suppress(OSError):
@@ -76,6 +81,52 @@ class FolderVault(MutableMapping[DepositKey, Held]):
         self._names.discard(name)
 
 
+class GuardedVault(FolderVault):
+    """Notes what it has stored in the name of an empty file, `checksum.NAME.DIGEST`. A lost file stays `in` it."""
+
+    def __init__(self, folder: NodeFolder) -> None:
+        self._checksums = _checksums_in(folder)
+        super().__init__(folder)
+        self._names.update(self._checksums)
+
+    def __setitem__(self, key: DepositKey, held: Held) -> None:
+        super().__setitem__(key, held)
+        self._forget(_name_of(key))
+        self.is_unchanged(key, held)
+
+    def __delitem__(self, key: DepositKey) -> None:
+        self._forget(_name_of(key))
+        super().__delitem__(key)
+
+    def has_file(self, key: DepositKey) -> bool:
+        """True if there is a file, however damaged."""
+        try:
+            self._folder.head(_name_of(key), 0)
+        except OSError as error:
+            return not isinstance(error, FileNotFoundError)
+        return True
+
+    def is_unchanged(self, key: DepositKey, held: Held) -> bool:
+        """True if these contents have the checksum. Those without one, from a backup or moved here, get it now."""
+        name, checksum = _name_of(key), _checksum_of((key, held))
+        if name not in self._checksums:
+            self._names.add(name)
+            self._checksums[name] = checksum
+            with suppress(OSError):  # the next start makes up for it
+                self._folder.create(f"{_CHECKSUM}{name}.{checksum}", b"")
+        return self._checksums[name] == checksum
+
+    def _forget(self, name: str) -> None:
+        if checksum := self._checksums.pop(name, None):
+            with suppress(FileNotFoundError):
+                self._folder.remove(f"{_CHECKSUM}{name}.{checksum}")
+
+
+def count_changed(folder: NodeFolder) -> int:
+    """How many deposits of a stopped office are missing, or do not have their checksum."""
+    return sum(_checksum_of(_read(folder, name)) != checksum for name, checksum in _checksums_in(folder).items())
+
+
 def pack(folder: NodeFolder, backup: Database) -> None:
     """Add the contents in this folder to a backup. Those that are erased meanwhile are left out."""
     names = [name for name in folder.names() if name.startswith(PREFIX) and name != _MAKING]
@@ -83,24 +134,42 @@ def pack(folder: NodeFolder, backup: Database) -> None:
         tables.put_facts(backup, ((name, encode(found)) for name in names if (found := _read(folder, name))))
 
 
+def packed_in(backup: Database) -> Iterator[tuple[DepositKey, Held]]:
+    """The readable contents that a backup carries."""
+    for raw in tables.facts_under(backup, PREFIX):
+        with suppress(EncodingError, MemoryError):
+            yield decode(raw, tuple[DepositKey, Held])
+
+
 def unpack(database: Database, folder: NodeFolder) -> None:
     """Move the contents that a backup carries into files, and leave no trace of them in the database."""
-    rows = tables.facts_under(database, PREFIX)
-    if not rows:
+    count = tables.count_facts(database, PREFIX)
+    if not count:
         return
+    if folder.free_bytes() < count * UNPACKING_BYTES:
+        raise OSError(errno.ENOSPC, f"the deposits of the backup need {count * UNPACKING_BYTES >> 10:,} KiB of disk")
     vault = FolderVault(folder)
-    for raw in rows:
-        with suppress(EncodingError):
-            vault.setdefault(*decode(raw, tuple[DepositKey, Held]))
+    for key, held in packed_in(database):
+        vault.setdefault(key, held)
     tables.purge_facts(database, PREFIX)
 
 
+def _checksums_in(folder: NodeFolder) -> dict[str, str]:
+    noted = (name.removeprefix(_CHECKSUM).rpartition(".") for name in folder.names() if name.startswith(_CHECKSUM))
+    return {name: checksum for name, _, checksum in noted if name.startswith(PREFIX)}
+
+
+def _checksum_of(contents: object) -> str:
+    return digest(encode(contents)).hex()
+
+
 def _name_of(key: object) -> str:
-    return PREFIX + digest(encode(key)).hex()
+    return PREFIX + _checksum_of(key)
 
 
 def _read(folder: NodeFolder, name: str) -> tuple[DepositKey, Held] | None:
     try:
-        return decode(folder.read(name), tuple[DepositKey, Held])
-    except (FileNotFoundError, EncodingError):
+        found = decode(folder.read(name), tuple[DepositKey, Held])
+    except (OSError, EncodingError, MemoryError):  # a damaged array may claim any length
         return None
+    return found if _name_of(found[0]) == name else None

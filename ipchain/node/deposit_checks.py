@@ -1,0 +1,100 @@
+"""Compares the deposits that an office keeps with their fingerprints on its ledger, and says which need repair.
+
+An office must have its own deposits, and those of others that it once kept. Reading an entry is slow, so each is
+compared with its fingerprint once in a start, and after that with its checksum, which also covers the access code.
+
+Not here: the files and their checksums (`storage.vault`).
+"""
+
+from collections import deque
+from itertools import islice
+from typing import Final
+
+from ipchain.identity.confidential import DepositKey, Held, TextCipher
+from ipchain.node.log import Log
+from ipchain.node.storage.vault import GuardedVault
+from ipchain.office.disclosure import Disclosure, check_disclosure, entry_with_contents
+from ipchain.office.office import Office
+from ipchain.problems import shortened
+
+CHECKS_A_TICK: Final = 50
+_NAMED: Final = 5
+_CODE_LOST: Final = "without its access code"
+
+
+def repair_advice(office: str, options: str = "") -> str:
+    """The commands that make a deposit whole again."""
+    return (
+        f"repair it with 'ipchain contents verify FILE --office {office} --keep{options}' from a file that was "
+        f"written with --out, or with 'ipchain contents restore {office} BACKUP{options}'"
+    )
+
+
+class DepositChecks:
+    """The faults of one office's deposits. `advice` ends the `problem`."""
+
+    def __init__(self, office: Office, cipher: TextCipher, vault: GuardedVault, log: Log, advice: str) -> None:
+        self._office = office
+        self._cipher = cipher
+        self._vault = vault
+        self._log = log
+        self._advice = advice
+        self._faults: dict[DepositKey, str] = {}
+        self._compared: set[DepositKey] = set()
+        self._round: deque[DepositKey] = deque()
+
+    @property
+    def problem(self) -> str:
+        """What is wrong, and the remedy; empty if nothing is known to be."""
+        faults = [(key, fault) for key, fault in self._faults.items() if self._is_to_be_kept(key)]
+        if not faults:
+            return ""
+        named = (f"the deposit '{shortened(name)}' of {by} is {fault}" for (by, name), fault in faults[:_NAMED])
+        more = f", and {len(faults) - _NAMED:,} more need repair" if len(faults) > _NAMED else ""
+        return f"{', '.join(named)}{more}; {self._advice}"
+
+    def check_all(self) -> None:
+        """Check every deposit now."""
+        for key in self._office.registers.deposits:
+            self.check(key)
+
+    def tick(self) -> None:
+        """Check the next few deposits, new ones first."""
+        self._round.extendleft(list(islice(self._office.registers.deposits, len(self._round), None)))
+        for _ in range(min(CHECKS_A_TICK, len(self._round))):
+            self.check(self._round[0])
+            self._round.rotate(-1)
+
+    def check(self, key: DepositKey) -> bool:
+        """Check one deposit. False if it needs repair."""
+        fault = self._fault(key) if self._is_to_be_kept(key) else ""
+        if fault and key not in self._faults:
+            self._log.note("deposit-damaged", entered_by=key[0], reference=key[1], found=fault)
+        if fault:
+            self._faults[key] = fault
+        else:
+            self._faults.pop(key, None)
+        return not fault
+
+    def restore(self, key: DepositKey, held: Held) -> None:
+        """Keep these contents if they fit the ledger, and the office lacks them. Raises OSError."""
+        if not (key in self._vault and self.check(key)) and (entry := entry_with_contents(self._office, *key)):
+            check_disclosure(self._office, self._cipher, Disclosure(entry, held.opening), keep=True, code=held.code)
+            self.check(key)
+
+    def _is_to_be_kept(self, key: DepositKey) -> bool:
+        deposits = self._office.registers.deposits
+        is_here = key[0] == self._cipher.office or key in self._vault
+        return is_here and key in deposits and not deposits[key].is_erased(deposits.day)
+
+    def _fault(self, key: DepositKey) -> str:
+        held, deposit = self._vault.get(key), self._office.registers.deposits[key]
+        if held is None:
+            return "damaged" if self._vault.has_file(key) else "missing"
+        if key not in self._compared and (entry := entry_with_contents(self._office, *key)):
+            if check_disclosure(self._office, self._cipher, Disclosure(entry, held.opening)):
+                return "damaged"
+            self._compared.add(key)
+        if not self._vault.is_unchanged(key, held):
+            return "damaged"
+        return _CODE_LOST if deposit.asks_code_at(self._cipher.office) and not held.code else ""

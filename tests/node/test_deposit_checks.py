@@ -1,0 +1,215 @@
+"""Deposits are guarded like the ledger: checked at start, while running and at backup, and whole again after repair."""
+
+import asyncio
+import re
+import shlex
+import shutil
+import sqlite3
+import tracemalloc
+from contextlib import closing
+
+import pytest
+from node_network import open_network, until
+from storage_cases import IDENTITY, LIMITS
+from test_erasure import having
+
+from ipchain.cli.app import main
+from ipchain.cli.exit_codes import Exit
+from ipchain.encoding import encode
+from ipchain.identity.confidential import Held, Opening
+from ipchain.node.deposit_checks import DepositChecks
+from ipchain.node.status_page import ailment
+from ipchain.node.storage import vault
+from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.node.storage.opening import create_store, open_store, restore_store
+from ipchain.node.storage.sqlite import SqliteDatabase
+from ipchain.node.storage.vault import FolderVault
+from ipchain.office.queries import ContentsQuery
+from ipchain.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.recovery.record_kinds import StoredRecord
+
+TEXT, CODE = "Glasur für AAAA", "code-7A3F"
+
+
+def replacing(old, new):
+    return lambda file: file.write_bytes(file.read_bytes().replace(old, new))
+
+
+DAMAGE = {
+    "text": replacing(b"AAAA", b"CAAA"),
+    "code": replacing(b"7A3F", b"7A3G"),
+    "name": replacing(b"recipe", b"recipf"),
+    "length": lambda file: file.write_bytes(b"\xdd\xff\xff\xff\xff" + file.read_bytes()[5:]),
+    "cut": lambda file: file.write_bytes(file.read_bytes()[:20]),
+    "empty": lambda file: file.write_bytes(b""),
+    "gone": lambda file: file.unlink(),
+}
+
+
+class Desk:
+    """A clerk's commands at the offices of a network."""
+
+    def __init__(self, network, capsys):
+        self.network, self.capsys = network, capsys
+
+    async def run(self, *words):
+        code = await asyncio.to_thread(main, list(map(str, words)))
+        return code, "".join(self.capsys.readouterr())
+
+    async def at(self, office, words, code=Exit.HELD):
+        found, said = await self.run(*shlex.split(words), "--data", self.network.data(office))
+        assert found == code, said
+        return said
+
+    async def follow(self, advice, verb, file):
+        """Run the advised command as printed."""
+        (command,) = re.findall(rf"'ipchain (contents {verb} [^']*)'", advice)
+        return await self.run(*shlex.split(re.sub(r"\b(FILE|BACKUP)\b", file, command)))
+
+    async def health(self, office):
+        async with self.network.client(office) as client:
+
+            async def has_begun():
+                status = await client.standing()
+                return ailment(status) == status.deposits
+
+            await until(has_begun)
+            return ailment(await client.standing())
+
+    async def deposit(self, options=f"--code {CODE}"):
+        await self.health("EM")
+        await self.at("EM", f"contents deposit EM recipe recipe.txt --by ann --out ann.json {options}")
+
+    def file(self, office):
+        (file,) = self.network.data(office).glob("contents.*")
+        return file
+
+
+@pytest.fixture
+def desk(request, tmp_path, capsys, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "recipe.txt").write_text(TEXT, encoding="utf-8")
+    with open_network(tmp_path, getattr(request, "param", ("EM",)), law="2027-01") as network:
+        yield Desk(network, capsys)
+
+
+@pytest.mark.asyncio
+async def test_every_damage_is_found_at_a_backup_and_each_advised_command_repairs_it(desk, monkeypatch):
+    monkeypatch.setattr(DepositChecks, "tick", lambda _: None)
+    async with desk.network.run_in_process("EM"):
+        await desk.deposit()
+        await desk.at("EM", "node backup EM good.db")
+        file = desk.file("EM")
+        whole = file.read_bytes()
+        for name, damage in DAMAGE.items():
+            for verb, source in (("verify", "ann.json"), ("restore", "good.db")):
+                damage(file)
+                assert "'recipe'" in await desk.at("EM", f"node backup EM {name}-{verb}.db", Exit.NOT_HELD)
+                advice = await desk.health("EM")
+                code, said = await desk.follow(advice, verb, source)
+                if verb == "verify" and name != "text":
+                    assert (code, "--code" in said, bool(await desk.health("EM"))) == (Exit.NOT_HELD, True, True)
+                    code, said = await desk.follow(advice, verb, f"{source} --code {CODE}")
+                assert (code, await desk.health("EM"), file.read_bytes()) == (Exit.HELD, "", whole), (name, said)
+
+        DAMAGE["text"](file)
+        assert "--keep" in await desk.at("EM", "contents read EM recipe", Exit.NOT_HELD)
+        await desk.at("EM", "contents restore EM text-verify.db", Exit.NOT_HELD)
+        for no_backup in ("ann.json", "absent.db"):
+            await desk.at("EM", f"contents restore EM {no_backup}", Exit.USAGE)
+
+
+@pytest.mark.asyncio
+@pytest.mark.parametrize("damage", ["text", "name", "gone"])
+async def test_damage_to_a_stopped_office_is_found_at_its_backup_and_start_and_ends_with_the_erasure(desk, damage):
+    async with desk.network.run_in_process("EM"):
+        await desk.deposit()
+    await desk.at("EM", "node backup EM good.db")
+    DAMAGE[damage](desk.file("EM"))
+    await desk.at("EM", "node backup EM bad.db", Exit.NOT_HELD)
+    for checksum in desk.network.data("EM").glob("checksum.*" if damage == "text" else "none"):
+        checksum.unlink()  # as under an older release: only the fingerprint can tell
+    async with desk.network.run_in_process("EM") as node:
+        assert ("missing" if damage == "gone" else "damaged") in node.standing(0).deposits
+        await desk.health("EM")
+        for _ in range(2):
+            await desk.at("EM", "contents erase EM recipe")
+        await desk.at("EM", "contents restore EM good.db")
+        assert await desk.health("EM") == ""
+    assert having(desk.network.data("EM"), b"Glasur") == set()
+    await desk.at("EM", "node backup EM after.db")
+
+
+@pytest.mark.asyncio
+@pytest.mark.parametrize("desk", [("AU", "EM")], indirect=True)
+async def test_a_reader_needs_no_copy_but_notices_by_itself_that_it_lost_one(desk):
+    async with desk.network.run_in_process("AU") as au, desk.network.run_in_process("EM"):
+        await desk.deposit("--to AU")
+        async with desk.network.client("AU") as client:
+
+            async def knows():
+                return (await client.ask(ContentsQuery("EM", "recipe"))).deposit
+
+            await until(knows)
+        await desk.at("AU", "node backup AU none.db")
+        await desk.at("AU", "contents verify ann.json --office AU --keep")
+        desk.file("AU").unlink()
+        await until(lambda: desk.health("AU"))
+        assert "ipchain_deposits_whole 0" in au.figures()
+        assert (await desk.follow(await desk.health("AU"), "verify", "ann.json"))[0] == Exit.HELD
+        assert TEXT in await desk.at("AU", "contents read AU recipe --entered-by EM")
+
+
+def restored(folder, deposits, ledger_bytes=0):
+    """A restored folder, not yet opened. Its backup has stale copies of texts in its free pages."""
+    create_store(folder / "data", IDENTITY, limits=LIMITS)
+    store = open_store(folder / "data", IDENTITY, limits=LIMITS).store
+    store.append([StoredRecord("safety", bytes(4096))] * (ledger_bytes // 4096))
+    store.backup(folder / "copy.db")
+    store.close()
+    with closing(sqlite3.connect(folder / "copy.db")) as backup, backup:
+        backup.execute("PRAGMA secure_delete=OFF")
+        for number in range(2 * deposits):
+            key, held = ("EM", f"d{number}"), Held(Opening("canary " * (1 + number * 37 % 280), bytes(32)))
+            backup.execute("INSERT INTO facts VALUES (?, ?)", (vault._name_of(key), encode((key, held))))
+        for number in range(deposits, 2 * deposits):
+            backup.execute("DELETE FROM facts WHERE name = ?", (vault._name_of(("EM", f"d{number}")),))
+    restore_store(folder / "copy.db", folder / "again", IDENTITY, limits=LIMITS)
+    return folder / "again"
+
+
+def test_the_first_start_after_a_restore_leaves_texts_in_their_files_only_and_does_not_rewrite_the_ledger(
+    tmp_path, monkeypatch
+):
+    again, run, pages = restored(tmp_path, 150, ledger_bytes=16 << 20), SqliteDatabase.run, []
+
+    def noting(database, sql, values=()):
+        if "wal_checkpoint" in sql:
+            pages.append((again / "ledger.db-wal").stat().st_size)
+        return run(database, sql, values)
+
+    monkeypatch.setattr(SqliteDatabase, "run", noting)
+    opened = open_store(again, IDENTITY, limits=LIMITS, with_records=False)
+    texts = {name for name in having(again, b"canary") if not name.startswith("contents.")}
+    opened.store.close()
+
+    assert (opened.found.case, texts, len(FolderVault(FolderOnDisk(again)))) == (StoreState.RESTORED, set(), 150)
+    assert 0 < max(pages) < 150 * vault.UNPACKING_BYTES
+
+
+def test_a_restore_holds_no_whole_ledger_in_memory(tmp_path):
+    shutil.rmtree(restored(tmp_path, 1, ledger_bytes=32 << 20))
+    tracemalloc.start()
+    try:
+        restore_store(tmp_path / "copy.db", tmp_path / "again", IDENTITY, limits=LIMITS)
+        open_store(tmp_path / "again", IDENTITY, limits=LIMITS, with_records=False).store.close()
+        assert tracemalloc.get_traced_memory()[1] < 16 << 20
+    finally:
+        tracemalloc.stop()
+
+
+def test_without_room_for_the_deposits_the_start_says_how_much_they_need(tmp_path, monkeypatch):
+    again = restored(tmp_path, 10)
+    monkeypatch.setattr(FolderOnDisk, "free_bytes", lambda _: 10 * vault.UNPACKING_BYTES - 1)
+    with pytest.raises(StoreRefused, match="160 KiB"):
+        open_store(again, IDENTITY, limits=LIMITS)
