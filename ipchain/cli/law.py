@@ -23,6 +23,7 @@ from ipchain.governance.motions import Ballot, Motion, Upgrade
 from ipchain.names import DAY, OfficeId
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import LawMotion, LawStatus
+from ipchain.node.presence import data_option
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.clauses import EDITIONS
 from ipchain.scenario.data.law_editions import (
@@ -53,6 +54,7 @@ def law(
     if propose and vote:
         raise UsageError("--propose includes a yes vote; leave out --vote")
     place = data_of(office, folder, data)
+    command = f"ipchain node law {office}{data_option(office, place)}"
 
     async def exchange() -> Exit:
         async with connect_when_ready(place) as client:
@@ -61,10 +63,10 @@ def law(
                 status, installed = await client.law(), installed_law(offices)
                 if propose and status.law != installed:
                     _check_ready(installed, status, offices)
-                    status = await _propose(client, status, installed, OfficeId(office))
+                    status = await _propose(client, status, installed, OfficeId(office), command)
                 elif vote:
-                    status = await _vote(client, status, OfficeId(office), vote, offices)
-            _show(status, installed, office, offices, new_facts=new_facts)
+                    status = await _vote(client, status, OfficeId(office), vote, offices, command)
+            _show(status, installed, command, offices, new_facts=new_facts)
             return Exit.HELD
 
     try:
@@ -91,7 +93,7 @@ def _check_ready(text: str, status: LawStatus, offices: Sequence[OfficeId]) -> N
             raise ComputerError(f"{office} runs a version of ipchain without law {edition_of(text)}; upgrade it first")
 
 
-async def _propose(client: ControlClient, status: LawStatus, text: str, me: OfficeId) -> LawStatus:
+async def _propose(client: ControlClient, status: LawStatus, text: str, me: OfficeId, command: str) -> LawStatus:
     if me not in status.members:
         raise UsageError(f"{me} is no member, so it cannot propose")
     if status.motion is None or status.motion.status != "open":
@@ -101,18 +103,18 @@ async def _propose(client: ControlClient, status: LawStatus, text: str, me: Offi
         )
     assert status.motion is not None
     if status.motion.law != text:
-        raise UsageError(f"another proposal is open; see it with 'ipchain node law {me}', and vote on it first")
+        raise UsageError(f"another proposal is open; see it with '{command}', and vote on it first")
     if me not in status.motion.awaited:
         return status
     return await _submit(client, Ballot(status.motion.name, "yes"), lambda one: me not in one.awaited)
 
 
 async def _vote(
-    client: ControlClient, status: LawStatus, me: OfficeId, choice: str, offices: Sequence[OfficeId]
+    client: ControlClient, status: LawStatus, me: OfficeId, choice: str, offices: Sequence[OfficeId], command: str
 ) -> LawStatus:
     motion = status.motion
     if motion is None:
-        raise UsageError(f"no law is proposed; begin with 'ipchain node law {me} --propose'")
+        raise UsageError(f"no law is proposed; begin with '{command} --propose'")
     if motion.status != "open" or motion.ballots.get(me) == choice:
         return status
     if me not in motion.awaited:
@@ -134,7 +136,7 @@ async def _submit(client: ControlClient, act: Motion | Ballot, is_done: Callable
         await asyncio.sleep(_POLL_S)
 
 
-def _show(status: LawStatus, installed: str, me: str, offices: Sequence[OfficeId], *, new_facts: bool) -> None:
+def _show(status: LawStatus, installed: str, command: str, offices: Sequence[OfficeId], *, new_facts: bool) -> None:
     lines, motion = [f"In force from block {status.since}: {_named(status.law)}"], status.motion
     if motion is not None:
         ballots = ", ".join(f"{office} {choice}" for office, choice in motion.ballots.items())
@@ -145,7 +147,7 @@ def _show(status: LawStatus, installed: str, me: str, offices: Sequence[OfficeId
     elif installed != status.law:
         lines.append(f"Installed here: {_named(installed)}")
         lines += _changes(status.law, installed, offices, new_facts=new_facts)
-        lines.append(f"To adopt it: ipchain node law {me} --propose")
+        lines.append(f"To adopt it: {command} --propose")
     for line in lines:
         print(visible_text(line))
 

@@ -33,7 +33,7 @@ from ipchain.node.local_network.folder import CONSORTIUM, Site, has_test_keys, s
 from ipchain.node.local_network.health import TIMEOUT_S, Statuses, check_health, statuses_of
 from ipchain.node.local_network.offices import command_of, data_of, start_offices, started_elsewhere
 from ipchain.node.local_network.renewal import reload_broker, renew_certificates, served_expiry
-from ipchain.node.local_network.state import NetworkState, Region, locked, require_state
+from ipchain.node.local_network.state import NetworkState, Region, folder_option, locked, require_state
 from ipchain.node.presence import is_present
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.loader import load
@@ -116,8 +116,8 @@ def up(
         print(visible_text(f"All offices are connected: {', '.join(state.offices)}"))
     else:
         _tell_offices(folder, state)
-    print(visible_text(f"Check it:  ipchain network status{_of(folder)}"))
-    print(visible_text(f"Stop it:   ipchain network down{_of(folder)}"))
+    print(visible_text(f"Check it:  ipchain network status{folder_option(folder)}"))
+    print(visible_text(f"Stop it:   ipchain network down{folder_option(folder)}"))
     return Exit.HELD
 
 
@@ -201,7 +201,7 @@ def down(*, folder: Folder = HERE) -> Exit:
     print(visible_text(f"{state.network} is down; ended: {', '.join(ended) or 'nothing, as nothing ran'}"))
     if others:
         print(visible_text(f"Not started from here, and still running: {', '.join(others)}"))
-    print(visible_text(f"Its folder stays: 'ipchain network up{_of(folder)}' goes on with it."))
+    print(visible_text(f"Its folder stays: 'ipchain network up{folder_option(folder)}' goes on with it."))
     print("For another scenario, use another --folder or delete this one.")
     return Exit.HELD
 
@@ -278,7 +278,7 @@ def _answer(folder: Path, state: NetworkState, region: Region) -> tuple[int | No
         return round_us(folder, state, region), ""
     except ConnectFailed as error:
         if error.reason == NOT_LISTENING:
-            return None, f"it is down; 'ipchain network up{_of(folder)}' starts it, or its service"
+            return None, f"it is down; 'ipchain network up{folder_option(folder)}' starts it, or its service"
         return None, error.reason
 
 
@@ -290,7 +290,7 @@ def _why_silent(folder: Path, office: OfficeId) -> str:
 
 def _certificate_warnings(folder: Path, state: NetworkState, statuses: Statuses) -> Iterator[str]:
     issued = expiry_of(credentials_of(folder, OPERATOR).folder)
-    command = f"run 'ipchain network renew{_of(folder)}'"
+    command = f"run 'ipchain network renew{folder_option(folder)}'"
     if issued.is_near:
         yield f"the network's TLS certificate {issued}; {command}"
         return
@@ -321,7 +321,3 @@ def _health(status: NodeStatus | None, problem: str | None) -> str:
 
 def _milliseconds(us: int) -> str:
     return f"{us / 1000:.1f} ms"
-
-
-def _of(folder: Path) -> str:
-    return "" if folder == HERE else f" --folder {shlex.quote(str(folder))}"

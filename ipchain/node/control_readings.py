@@ -40,6 +40,9 @@ ENOUGH_BYTES: Final = 256 * 1024
 
 LONGEST_WAIT_MS: Final = 60_000
 
+MOST_WAITING: Final = 10_000
+"""Further requests are answered at once, as if their wait were over."""
+
 Reply = Callable[[Struct], None]
 
 
@@ -50,6 +53,7 @@ class Readings:
         self._durable: Height = 0
         self._waiting: dict[str | Height, dict[Callable[[], None], asyncio.TimerHandle]] = {}
         """By the reference or the height that they wait for, each with the timer that ends its wait."""
+        self._count = 0
 
     def notice(self, event: Event) -> None:
         """Answer those who wait for this event. An office reports its events when they are durable."""
@@ -99,12 +103,14 @@ class Readings:
 
     def _after(self, awaited: str | Height, wait_ms: int, then: Callable[[], None]) -> None:
         def give_up() -> None:
+            self._count -= 1
             del self._waiting[awaited][then]
             if not self._waiting[awaited]:
                 del self._waiting[awaited]
             then()
 
-        if wait_ms:
+        if wait_ms and self._count < MOST_WAITING:
+            self._count += 1
             timer = asyncio.get_running_loop().call_later(min(wait_ms, LONGEST_WAIT_MS) / 1000, give_up)
             self._waiting.setdefault(awaited, {})[then] = timer
         else:
@@ -112,6 +118,7 @@ class Readings:
 
     def _wake(self, awaited: str | Height) -> None:
         for then, timer in self._waiting.pop(awaited, {}).items():
+            self._count -= 1
             timer.cancel()
             then()
 

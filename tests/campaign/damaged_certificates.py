@@ -37,7 +37,7 @@ ISSUER, HEADER, PROPOSER, PROPOSED_AT, ENTRY, PLACE, PATH, PROOF, SIGNATURE, VOU
 MALFORMED = (TypeError, ValueError, LookupError, AttributeError)
 ODD_VALUES = (None, True, False, 0, -1, 1.0, 2**53 + 1, 2**64 - 1, "", "EM", "KR", b"", bytes(32), [], [[]], {})
 WORDS = ("ann", "bob", "mark", "words", "registered", "expired", "pledge", "patent", "AU", "EM", "JP", "pbft", "take")
-ENCODINGS = ("utf-8-sig", "utf-16", "cp1252")
+ENCODINGS = ("utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "cp1252")
 
 
 @cache

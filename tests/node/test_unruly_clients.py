@@ -16,10 +16,21 @@ from forked_command import Forked
 from msgspec import Struct
 from node_network import PATIENCE_S, mark, open_network, until
 
-from ipchain.node import control_connections, control_server, log
-from ipchain.node.control_client import OfficeOutdated, RequestRefused, connect
+from ipchain.cli.app import main
+from ipchain.node import control_connections, control_readings, control_server, log
+from ipchain.node.control_client import ControlClient, OfficeGone, OfficeOutdated, RequestRefused, connect
 from ipchain.node.control_connections import BEHIND_BYTES, REQUESTS_A_TURN
-from ipchain.node.control_messages import Copy, Done, FileTold, Follow, StatusQuery, frame, short_address
+from ipchain.node.control_messages import (
+    BlocksTold,
+    Copy,
+    Done,
+    FileTold,
+    Follow,
+    ReadBlocks,
+    StatusQuery,
+    frame,
+    short_address,
+)
 from ipchain.node.control_server import NAME, ControlServer
 from ipchain.node.log import Log, LogStream
 from ipchain.node.node import Node
@@ -253,3 +264,36 @@ async def test_a_reader_that_wakes_up_learns_how_many_lines_it_lost(monkeypatch)
     stream._last_written.wait(PATIENCE_S)
     *kept, last = map(json.loads, written)
     assert (len(kept) <= 4, len(kept) + last["lost_before"]) == (True, 10)
+
+
+async def test_only_so_many_requests_wait_for_a_block(alone, monkeypatch):
+    monkeypatch.setattr(control_readings, "MOST_WAITING", 2)
+    async with alone.run_in_process("EM"), alone.client("EM") as em:
+        for number in range(2):
+            await deposit(em, f"before-{number}")
+            height = (await em.standing()).height + 1
+            *waiting, third = (
+                asyncio.ensure_future(em._ask(lambda call, at=at: ReadBlocks(call, at, 1, 60_000), BlocksTold))
+                for at in (height, height, height + 1_000)
+            )
+            assert (await asyncio.wait_for(third, 30)).blocks == ()
+            await deposit(em, f"after-{number}")
+            assert all(one.blocks for one in await asyncio.gather(*waiting))
+
+
+async def test_the_advice_after_an_office_died_during_an_erasure_works(alone, monkeypatch, capsys):
+    hand_in = ControlClient.hand_in
+
+    async def unanswered(*request):
+        await hand_in(*request)
+        raise OfficeGone
+
+    words = ["contents", "erase", "EM", "one", "--data", str(alone.data("EM"))]
+    async with alone.run_in_process("EM"), alone.client("EM") as em:
+        await deposit(em, "one")
+        with monkeypatch.context() as patch:
+            patch.setattr(ControlClient, "hand_in", unanswered)
+            assert await asyncio.to_thread(main, words) == 4
+        advice = capsys.readouterr().err
+        await until_reason(em, "one", "erased")
+        assert ("again" in advice, "--" in advice, await asyncio.to_thread(main, words)) == (True, False, 0)

@@ -18,7 +18,7 @@ from ipchain.node.broker.plan import OPERATOR
 from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.broker.program import Make, find_program
 from ipchain.node.broker.server import configure_broker, credentials_of, guarded, start_broker
-from ipchain.node.local_network.state import BROKER, NetworkState, Region, write_state
+from ipchain.node.local_network.state import BROKER, NetworkState, Region, folder_option, write_state
 
 
 def bring_up(folder: Path, state: NetworkState) -> NetworkState:
@@ -47,7 +47,8 @@ def bring_up(folder: Path, state: NetworkState) -> NetworkState:
 def prepare(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
     """Configure the brokers without starting them, and return their start commands."""
     if any(runs(state, region.name) for region in state.regions):
-        raise UsageError("the broker was started from here already; end it first with 'ipchain network down'")
+        down = f"ipchain network down{folder_option(folder)}"
+        raise UsageError(f"the broker was started from here already; end it first with '{down}'")
     if not all(region.port for region in state.regions):
         raise UsageError("a broker that is started later needs a port now; name one with --port, usually 8883")
     program = find_program(state.make)

@@ -29,7 +29,7 @@ from ipchain.node.broker.server import issue_credentials
 from ipchain.node.keys import ConsortiumFile, consortium_of, make_keys, read_card, read_consortium, write_consortium
 from ipchain.node.keys.cards import NAME as CARD
 from ipchain.node.local_network.brokers import runs
-from ipchain.node.local_network.state import BROKER, NetworkState, Region, read_state
+from ipchain.node.local_network.state import BROKER, NetworkState, Region, folder_option, read_state
 from ipchain.rights.clauses import EDITION_2026
 from ipchain.scenario.data.law_editions import edition_of, installed_law
 from ipchain.scenario.loader import under_older_law
@@ -106,7 +106,9 @@ def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Netwo
             processes={},
         )
     if before is None:
-        raise UsageError(f"there is no network in {folder} yet; create one: ipchain network up SCENARIO")
+        raise UsageError(
+            f"there is no network in {folder} yet; create one: ipchain network up SCENARIO{folder_option(folder)}"
+        )
     regions = regions_of(before.offices, site.apart) if site.apart else before.regions
     before_them = itertools.chain((region.port for region in before.regions), itertools.repeat(0))
     ports = before_them if site.port is None else itertools.count(site.port)
@@ -119,7 +121,8 @@ def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Netwo
     )
     if state != before and any(runs(before, region.name) for region in before.regions):
         raise UsageError(
-            f"the broker of {folder} runs and cannot change its address; end it first with 'ipchain network down'"
+            f"the broker of {folder} runs and cannot change its address; "
+            f"end it first with 'ipchain network down{folder_option(folder)}'"
         )
     here_alone = is_loopback(state.address) and is_loopback(state.listen)
     if not here_alone and any(keys_of(folder, office).exists() for office in state.offices):

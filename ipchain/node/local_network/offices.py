@@ -22,7 +22,7 @@ from ipchain.node.control_client import OfficeGone, connect
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.folder import CONSORTIUM, has_test_keys, keys_of
-from ipchain.node.local_network.state import NetworkState, write_state
+from ipchain.node.local_network.state import NetworkState, folder_option, write_state
 from ipchain.node.storage.quarantine_marks import DATABASE
 from ipchain.recovery.record_chain import StoreIdentity
 
@@ -144,8 +144,8 @@ async def _until_all_connected(folder: Path, processes: dict[OfficeId, Process |
                 await _until_connected(folder, office, started)
     except TimeoutError as error:
         raise ComputerError(
-            f"not every office has reached the broker within {_TIMEOUT_S} s; see 'ipchain network status' "
-            f"and the logs {_log_of(folder, OfficeId('*'))}"
+            f"not every office has reached the broker within {_TIMEOUT_S} s; "
+            f"see 'ipchain network status{folder_option(folder)}' and the logs {_log_of(folder, OfficeId('*'))}"
         ) from error
 
 

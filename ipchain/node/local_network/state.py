@@ -3,6 +3,7 @@
 The file is replaced atomically. A command locks the folder before it changes anything.
 """
 
+import shlex
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -110,10 +111,17 @@ def require_state(folder: Path) -> NetworkState:
     """Like `read_state`, where there has to be a network. Raises UsageError."""
     state = read_state(folder)
     if state is None:
-        raise UsageError(f"there is no network in {folder}; make one with 'ipchain network up SCENARIO'")
+        raise UsageError(
+            f"there is no network in {folder}; make one with 'ipchain network up SCENARIO{folder_option(folder)}'"
+        )
     return state
 
 
 def write_state(folder: Path, state: NetworkState) -> None:
     """Replace the file, durably."""
     put_file(FolderOnDisk(folder), FILE, msgspec.json.format(msgspec.json.encode(state), indent=2) + b"\n")
+
+
+def folder_option(folder: Path) -> str:
+    """What an advised `ipchain network` command needs to reach this folder; empty for the default."""
+    return "" if folder.absolute() == Path("network").absolute() else f" --folder {shlex.quote(str(folder))}"
