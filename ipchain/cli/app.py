@@ -194,6 +194,13 @@ VERBS: Final = (
         exits="",
     ),
     Verb(
+        "gateway",
+        "ipchain.cli.gateway:gateway",
+        "Real offices",
+        "Serve an office over HTTP and JSON, with a page of its network.",
+        "Exit codes: 2 wrong usage, 4 port or disk problem, or missing extra, 130 interrupted.",
+    ),
+    Verb(
         "contents",
         "ipchain.cli.contents:contents",
         "Real offices",

@@ -13,6 +13,7 @@ import msgspec
 from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.gateway import require_extra
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import ComputerError, UsageError
@@ -30,6 +31,7 @@ from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.brokers import bring_up, prepare, round_us, runs, take_down, take_down_unlisted
 from ipchain.node.local_network.brokers import revoke as end_certificate
 from ipchain.node.local_network.folder import CONSORTIUM, Site, has_test_keys, set_up, with_test_keys
+from ipchain.node.local_network.gateways import TOKEN, address_of, gateway_of, start_gateways
 from ipchain.node.local_network.health import TIMEOUT_S, Statuses, check_health, statuses_of
 from ipchain.node.local_network.offices import command_of, data_of, start_offices, started_elsewhere
 from ipchain.node.local_network.renewal import reload_broker, renew_certificates, served_expiry
@@ -85,6 +87,9 @@ def up(
         flag("--region", help="Offices with a broker of their own, such as AU,JP; repeat for more regions."),
     ] = None,
     offices: Annotated[bool, flag("--offices", help="Start the offices too, all on this computer.")] = False,
+    gateways: Annotated[
+        bool, flag("--gateways", help="Start the offices, and in front of each an HTTP gateway on loopback.")
+    ] = False,
     no_start: Annotated[
         bool, flag("--no-start", help="Write all files but do not start the broker, for use with systemd.")
     ] = False,
@@ -92,8 +97,12 @@ def up(
     """Create certificates and keys, and start the broker. It runs until 'ipchain network down'."""
     if port is not None and not 0 < port < 1 << 16:
         raise UsageError(f"there is no port {port}; name one from 1 to 65535, or leave --port out")
+    if gateways:
+        require_extra()
+    offices = offices or gateways
     if offices and no_start:
-        raise UsageError("offices do not start without their broker; leave --offices or --no-start out")
+        option = "--gateways" if gateways else "--offices"
+        raise UsageError(f"offices do not start without their broker; leave {option} or --no-start out")
     apart = tuple(tuple(office.strip() for office in group.split(",")) for group in region or ())
     with _writing(folder), locked(folder):
         site = Site(address, listen, port, make, apart)
@@ -107,6 +116,8 @@ def up(
         rounds = {one: round_us(folder, state, one) for one in state.regions}
         if offices:
             state = start_offices(folder, state)
+        if gateways:
+            state = start_gateways(folder, state)
     for one, took_us in rounds.items():
         place = state.place(one)
         print(visible_text(f"{state.network} is up: {state.make} at {place}, round trip {_milliseconds(took_us)}"))
@@ -116,6 +127,8 @@ def up(
         print(visible_text(f"All offices are connected: {', '.join(state.offices)}"))
     else:
         _tell_offices(folder, state)
+    for office, at in _gateways(folder, state).items():
+        print(visible_text(f"Gateway of {office}: {at or 'ended'}, token in {folder / 'offices' / office / TOKEN}"))
     print(visible_text(f"Check it:  ipchain network status{folder_option(folder)}"))
     print(visible_text(f"Stop it:   ipchain network down{folder_option(folder)}"))
     return Exit.HELD
@@ -133,7 +146,8 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
     running = {name: runs(state, name) for name in state.processes if runs(state, name) or name not in answering}
     problems |= {office: _why_silent(folder, office) for office, status in statuses.items() if status is None}
     warnings = list(_certificate_warnings(folder, state, statuses))
-    is_healthy = brokers_answer and not any(problems.values())
+    gateways = _gateways(folder, state)
+    is_healthy = brokers_answer and not any(problems.values()) and all(gateways.values())
     if output.json:
         report = {
             "network": state.network,
@@ -155,6 +169,7 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
             },
             "problems": {office: problem for office, problem in problems.items() if problem},
             "warnings": warnings,
+            "gateways": gateways,
         }
         print_json(msgspec.json.encode(report))
     elif warnings or not (is_healthy and output.quiet):
@@ -165,6 +180,9 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
                 office = OfficeId(name)
                 health = _health(statuses.get(office), problems.get(office))
                 print(visible_text(f"  {name:<8} {_process(state, running, name)}{health}"))
+        for office, address in gateways.items():
+            ended = f"has ended; 'ipchain network up --gateways{_of(folder)}' starts it"
+            print(visible_text(f"  gateway of {office}: {address or ended}"))
         for warning in warnings:
             print(visible_text(f"warning: {warning}"))
     return Exit.HELD if is_healthy else Exit.NOT_HELD
@@ -270,6 +288,12 @@ def _tell_offices(folder: Path, state: NetworkState) -> None:
         print("Put both beside the office's keys, and start it in that folder:")
     for office in idle:
         print(visible_text(f"  ipchain {shlex.join(command_of(folder, state, office))}"))
+
+
+def _gateways(folder: Path, state: NetworkState) -> dict[OfficeId, str | None]:
+    """The address of each gateway that was started from this folder; None if it has ended."""
+    started = (office for office in state.offices if gateway_of(office) in state.processes)
+    return {office: address_of(folder, office) if runs(state, gateway_of(office)) else None for office in started}
 
 
 def _answer(folder: Path, state: NetworkState, region: Region) -> tuple[int | None, str]:

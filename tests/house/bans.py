@@ -8,6 +8,7 @@ import ast
 CLOCK = (
     "ipchain.node",
     "ipchain.live",
+    "ipchain.gateway",
     "ipchain.experiment.runner",
     "ipchain.experiment.comparison",
     "ipchain.experiment.workers",

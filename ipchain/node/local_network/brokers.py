@@ -86,7 +86,7 @@ def take_down_unlisted(folder: Path) -> int:
     """Stop offices, then brokers, of a folder whose state file is damaged. Returns how many."""
     offices, brokers = [], []
     for started, arguments in process.started_for(folder):
-        if arguments[1:4] == ("-m", "ipchain", "node"):
+        if arguments[1:4] in {("-m", "ipchain", "node"), ("-m", "ipchain", "gateway")}:
             offices.append(started)
         elif Path(arguments[0]).name in tuple(Make):
             brokers.append(started)

@@ -94,11 +94,9 @@ def start_offices(folder: Path, state: NetworkState) -> NetworkState:
         running = state.processes.get(office)
         if (running is not None and process.is_running(running)) or office in by_hand:
             continue
-        arguments = (sys.executable, "-m", "ipchain", *command_of(folder.absolute(), state, office))
-        started = process.start(arguments, _log_of(folder, office))
-        with guarded(started):
-            state = msgspec.structs.replace(state, processes={**state.processes, office: started})
-            write_state(folder, state)
+        state = start_listed(
+            folder, state, office, command_of(folder.absolute(), state, office), _log_of(folder, office)
+        )
     asyncio.run(_until_all_connected(folder, {office: state.processes.get(office) for office in offices}))
     if lost:
         raise ComputerError(
@@ -108,6 +106,21 @@ def start_offices(folder: Path, state: NetworkState) -> NetworkState:
             f"Running: {', '.join(offices) or 'nobody'}"
         )
     return state
+
+
+def start_listed(folder: Path, state: NetworkState, name: str, words: tuple[str, ...], log: Path) -> NetworkState:
+    """Start `ipchain` with these arguments, and list the process under this name."""
+    started = process.start((sys.executable, "-m", "ipchain", *words), log)
+    with guarded(started):
+        state = msgspec.structs.replace(state, processes={**state.processes, name: started})
+        write_state(folder, state)
+    return state
+
+
+def ended_at_once(name: str, log: Path) -> ComputerError:
+    """The error for a process that ended while it started."""
+    last = " / ".join(log.read_text(encoding="utf-8", errors="replace").splitlines()[-_QUOTED_LINES:])
+    return ComputerError(f"{name} ended at once: {last}; its whole log is {log}")
 
 
 def started_elsewhere(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
@@ -161,9 +174,7 @@ async def _until_connected(folder: Path, office: OfficeId, started: Process | No
             if not lives:
                 if started is None:
                     raise ComputerError(f"{office} was not started from here, and has just stopped") from error
-                log = _log_of(folder, office)
-                last = " / ".join(log.read_text(encoding="utf-8", errors="replace").splitlines()[-_QUOTED_LINES:])
-                raise ComputerError(f"{office} ended at once: {last}; its whole log is {log}") from error
+                raise ended_at_once(office, _log_of(folder, office)) from error
         await asyncio.sleep(_POLL_S)
 
 

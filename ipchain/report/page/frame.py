@@ -114,10 +114,16 @@ def framed(
     ).encode()
 
 
-def bare(template: str, styles: tuple[str, ...], scripts: tuple[str, ...], **variables: object) -> str:
-    """A page without words. Its template gets `style`, `script` and `policy` besides `variables`."""
+def bare(
+    template: str, styles: tuple[str, ...], scripts: tuple[str, ...], *, is_served: bool = False, **variables: object
+) -> str:
+    """A page without words. Its template gets `style`, `script` and `policy` besides `variables`.
+
+    A page that `is_served` may ask its own server.
+    """
     style, script = _asset(styles), _asset(scripts)
-    own = {"style": Markup(style), "script": Markup(script), "policy": _policy(style, script)}  # noqa: S704 - our assets
+    policy = _policy(style, script, "'self'; connect-src 'self'") if is_served else _policy(style, script)
+    own = {"style": Markup(style), "script": Markup(script), "policy": policy}  # noqa: S704 - our assets
     return _environment().get_template(template).render(**own, **variables)
 
 
@@ -171,11 +177,11 @@ def _environment() -> Environment:
     )
 
 
-def _policy(style: str, script: str) -> str:
+def _policy(style: str, script: str, forms: str = "'none'") -> str:
     """Nothing is loaded, and only this style and this script count (Content Security Policy Level 3, section 6)."""
     return (
         f"default-src 'none'; style-src '{_hash(style)}'; script-src '{_hash(script)}'; "
-        "base-uri 'none'; form-action 'none'"
+        f"base-uri 'none'; form-action {forms}"
     )
 
 

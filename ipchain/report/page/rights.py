@@ -100,7 +100,7 @@ def _history(life: Life, anchor: str, title: str, doubted: frozenset[str], say: 
 def _entry(entry: Entered, doubted: frozenset[str], say: Writer) -> Sequence[Content]:
     (key, tone), details = outcome_of(entry.outcome), entry.details
     did = say.sentences(
-        _action(entry.verb, details, say),
+        action_said(entry.verb, details, say),
         say("with-confidential", offices=say.offices(details.readers)) if details.readers else "",
         say("signed-by-thief") if entry.contestable else "",
     )
@@ -140,7 +140,7 @@ def _when(day: str, moment: str) -> Content:
     return Span(day, "time"), " ", Span(moment, "time note")
 
 
-def _action(verb: str, details: Details, say: Writer) -> str:
+def action_said(verb: str, details: Details, say: Writer) -> str:
     """An entry as a short sentence. Most verbs need only the key `did-<verb>`, and maybe `did-<verb>-classes`."""
     by, to = say.party(details.by), say.party(details.to)
     match verb:
@@ -150,7 +150,7 @@ def _action(verb: str, details: Details, say: Writer) -> str:
         case "answer":
             return say("did-accept" if details.accepted else "did-decline")
         case "assign" if details.offices:
-            everywhere = _action(verb, replace(details, offices=()), say)
+            everywhere = action_said(verb, replace(details, offices=()), say)
             return say.sentences(everywhere, say("only-at", offices=say.offices(details.offices)))
         case "assign" if details.share[0] != details.share[1] and not details.classes:
             return say("did-assign-share", party=by, to=to, share="{}/{}".format(*details.share))

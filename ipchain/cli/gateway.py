@@ -1,0 +1,67 @@
+"""`ipchain gateway`: HTTP and JSON in front of one running office."""
+
+import socket
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Annotated
+
+from ipchain.cli.exit_codes import Exit
+from ipchain.cli.options import flag
+from ipchain.cli.running_office import Data, Folder, Running, data_of, office_code
+from ipchain.errors import ComputerError, UsageError, require_linux
+from ipchain.node.local_network.gateways import LOOPBACK, TOKEN, publish_address, token_in
+from ipchain.report.visible_text import visible_text
+
+
+def gateway(
+    office: Running,
+    /,
+    *,
+    listen: Annotated[
+        str, flag("--listen", help="The address to listen on. Beyond loopback, reads need the token too.")
+    ] = LOOPBACK,
+    port: Annotated[int, flag("--port", help="The port; 0 for a free one.", whole=True)] = 8090,
+    token_file: Annotated[
+        Path | None, flag("--token-file", help=f"Made if it is missing; '{TOKEN}' in the office's folder if left out.")
+    ] = None,
+    rate: Annotated[int, flag("--rate", help="The most requests in a second.", whole=True)] = 2000,
+    folder: Folder = None,
+    data: Data = None,
+) -> Exit:
+    """Serve filings, rights, certificates and blocks of an office over HTTP, and a page of its network."""
+    require_linux("A gateway")
+    require_extra()
+    from ipchain.gateway.link import OfficeLink  # noqa: PLC0415 - it needs the extra
+    from ipchain.gateway.server import serve  # noqa: PLC0415
+
+    if not 0 <= port < 1 << 16:
+        raise UsageError(f"there is no port {port}; name one from 1 to 65535, or 0 for a free one")
+    if rate < 1:
+        raise UsageError("--rate is the number of requests in a second; write 1 or more")
+    link = OfficeLink(office_code(office), data_of(office, folder, data))
+    home = folder or data or link.data.parent
+    if not home.is_dir():
+        raise UsageError(f"there is no folder {home}; name the folder of {office} with --folder")
+    token_file = token_file or home / TOKEN
+    token = token_in(token_file)
+    with _listening(listen, port) as listening:
+        address = publish_address(home, listening)
+        print(visible_text(f"The gateway of {office} is at {address}; its token is in {token_file}"), flush=True)
+        serve(link, listening, token, rate)
+    return Exit.HELD
+
+
+def require_extra() -> None:
+    """Raise ComputerError unless the libraries of a gateway are installed."""
+    if not all(map(find_spec, ("starlette", "uvicorn"))):
+        raise ComputerError("a gateway needs the extra 'gateway': pip install starlette uvicorn")
+
+
+def _listening(address: str, port: int) -> socket.socket:
+    try:
+        listening = socket.create_server((address, port), family=socket.AF_INET6 if ":" in address else socket.AF_INET)
+    except (OSError, TypeError) as error:
+        remedy = "name a free --port, and an address of this computer with --listen"
+        raise ComputerError(f"cannot listen on port {port} of {address}: {error}; {remedy}") from error
+    listening.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # its connections inherit this
+    return listening

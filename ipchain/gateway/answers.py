@@ -1,0 +1,142 @@
+"""What the gateway answers, as JSON. The docstrings are the descriptions in the OpenAPI file."""
+
+from datetime import UTC, date, datetime
+from typing import Literal, Self
+
+from msgspec import Struct
+
+from ipchain.ledger.transaction import SignedTransaction
+from ipchain.names import SECOND
+from ipchain.node.control_messages import BlockTold, EntryTold, MemberTold, RightTold
+from ipchain.office.used_references import ListedEntry
+from ipchain.rights.entry_reader import read
+from ipchain.rights.view import LicenceView
+from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
+
+
+class Entry(Struct, frozen=True):
+    """A request of an office, and what became of it. `reference` is the idempotency key of a filing.
+
+    `reason` and `message` say why it was refused, or why the claim of priority of a final filing failed.
+    `block` and the digest `entry` are null while it is pending.
+    """
+
+    office: str
+    reference: str
+    act: str
+    right: str
+    state: Literal["pending", "final", "refused", "repeated"]
+    reason: str
+    message: str
+    block: int | None
+    entry: str | None
+
+    @classmethod
+    def of(cls, listed: ListedEntry) -> Self:
+        """From the office's reply."""
+        one, reason = read(SignedTransaction(listed.body, b"")), listed.reason
+        message = str(OF_REGISTERS.get(reason) or OF_VOTES.get(reason) or "") if reason else ""
+        place = (listed.height, one.entry.hex()) if listed.height else (None, None)
+        return cls(one.signer, one.reference, one.verb, one.right, listed.outcome, reason, message, *place)
+
+
+class Block(Struct, frozen=True):
+    """A block of the ledger. `previous` is the hash of the block before it."""
+
+    height: int
+    hash: str
+    previous: str
+    time: datetime
+    entries: list[Entry]
+
+    @classmethod
+    def of(cls, told: BlockTold) -> Self:
+        """From the office's reply."""
+        header, entries = told.header, [Entry.of(one) for one in told.entries]
+        time = datetime.fromtimestamp(header.time // SECOND, UTC)
+        return cls(header.height, header.digest.hex(), header.previous.hex(), time, entries)
+
+
+class Blocks(Struct, frozen=True):
+    """Blocks without a gap. `next` is the address of those that follow, now or later."""
+
+    items: list[Block]
+    next: str
+
+
+class Owner(Struct, frozen=True):
+    """An owner of record. `share` is a fraction such as `1/2`."""
+
+    party: str
+    share: str
+
+
+class Interest(Struct, frozen=True):
+    """A pledge, seizure or insolvency in one register."""
+
+    office: str
+    sort: str
+    holder: str
+    rank: int | None
+
+
+class Right(Struct, frozen=True):
+    """A right on the legal date `on`, by a copy of the ledger with `height` blocks.
+
+    `awaiting` are designated offices that have not answered. Dealings are stopped in the registers `frozen_at`.
+    """
+
+    right: str
+    kind: str
+    words: str
+    nice_classes: tuple[int, ...]
+    origin: str
+    owners: list[Owner]
+    registers: tuple[EntryTold, ...]
+    awaiting: tuple[str, ...]
+    frozen_at: tuple[str, ...]
+    licences: tuple[LicenceView, ...]
+    interests: list[Interest]
+    on: date
+    height: int
+
+    @classmethod
+    def of(cls, told: RightTold) -> Self:
+        """From the office's reply on a right that exists."""
+        view = told.view
+        assert view is not None
+        return cls(
+            right=view.right,
+            kind=view.kind.value,
+            words=view.words,
+            nice_classes=view.nice_classes,
+            origin=view.origin,
+            owners=[Owner(party, f"{part}/{whole}") for party, part, whole in view.owners],
+            registers=told.entries,
+            awaiting=view.awaiting,
+            frozen_at=view.frozen_at,
+            licences=view.licences,
+            interests=[Interest(one.office, one.sort, one.holder, rank) for one, rank in view.interests],
+            on=told.on,
+            height=told.height,
+        )
+
+
+class Rights(Struct, frozen=True):
+    """A page of rights. `next` is the address of the next page, or null."""
+
+    items: list[Right]
+    next: str | None
+
+
+class Status(Struct, frozen=True):
+    """The office, and the network as it sees it. `ailment` is empty if it is healthy. `waiting` counts entries."""
+
+    network: str
+    model: str
+    office: str
+    ailment: str
+    height: int
+    waiting: int
+    leader: str | None
+    members: tuple[MemberTold, ...]

@@ -1,0 +1,40 @@
+"""The errors of the gateway, as problem details (RFC 9457) with a code and a remedy."""
+
+from http import HTTPStatus
+from typing import Final
+
+from msgspec import Struct, json
+from starlette.responses import Response
+
+from ipchain.errors import IpchainError
+
+PROBLEM: Final = "application/problem+json"
+
+_HEADERS: Final = {
+    401: {"WWW-Authenticate": 'Bearer realm="ipchain"'},
+    429: {"Retry-After": "1"},
+    503: {"Retry-After": "1"},
+}
+
+
+class Problem(Struct, frozen=True):
+    """An error. Programs compare `code`; `detail` and `remedy` are for people."""
+
+    title: str
+    status: int
+    code: str
+    detail: str
+    remedy: str
+
+
+class Refusal(IpchainError):
+    """The gateway does not carry out a request."""
+
+    def __init__(self, status: int, code: str, detail: str, remedy: str) -> None:
+        super().__init__(detail)
+        detail = detail.encode(errors="backslashreplace").decode()
+        self.problem = Problem(HTTPStatus(status).phrase, status, code, detail, remedy)
+
+    def response(self) -> Response:
+        """The answer to the client."""
+        return Response(json.encode(self.problem), self.problem.status, _HEADERS.get(self.problem.status), PROBLEM)

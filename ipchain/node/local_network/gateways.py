@@ -1,0 +1,89 @@
+"""The token and the address of an office's gateway, and the start of one gateway for each office of a network."""
+
+import re
+import socket
+import time
+from pathlib import Path
+from typing import Final
+
+from nacl.bindings import randombytes
+
+from ipchain.errors import ComputerError, UsageError
+from ipchain.names import OfficeId
+from ipchain.node.local_network.brokers import runs
+from ipchain.node.local_network.offices import ended_at_once, start_listed
+from ipchain.node.local_network.state import NetworkState
+from ipchain.node.storage.atomic_files import put_file
+from ipchain.node.storage.disk import FolderOnDisk, exposure_of
+
+LOOPBACK: Final = "127.0.0.1"
+TOKEN: Final = "gateway-token"  # noqa: S105 - the name of its file
+ADDRESS: Final = "gateway-address"
+
+_TIMEOUT_S: Final = 120
+_POLL_S: Final = 0.05
+
+
+def token_in(file: Path) -> str:
+    """The token in a private file, which is made if it is missing. Raises UsageError, ComputerError."""
+    try:
+        if not file.exists():
+            put_file(FolderOnDisk(file.parent), file.name, f"{randombytes(32).hex()}\n".encode())
+        if exposed := exposure_of(file):
+            raise UsageError(exposed)
+        token = file.read_text(encoding="utf-8-sig", errors="replace").strip()
+    except OSError as error:
+        raise ComputerError(f"cannot use {file}: {error.strerror or error}; name another --token-file") from error
+    if not re.fullmatch("[!-~]{16,1000}", token):
+        raise UsageError(f"{file} is no token; write 16 or more letters and digits, or delete it to get a new one")
+    return token
+
+
+def publish_address(home: Path, listening: socket.socket) -> str:
+    """Write the address of a gateway into its office's folder, and return it."""
+    host, port = listening.getsockname()[:2]
+    address = f"http://[{host}]:{port}" if ":" in host else f"http://{host}:{port}"
+    put_file(FolderOnDisk(home), ADDRESS, f"{address}\n".encode())
+    return address
+
+
+def gateway_of(office: OfficeId) -> str:
+    """The name of an office's gateway among the processes of a network."""
+    return f"gateway-{office}"
+
+
+def address_of(folder: Path, office: OfficeId) -> str:
+    """Where the office's gateway last listened; empty if it never did."""
+    try:
+        return (folder / "offices" / office / ADDRESS).read_text(encoding="utf-8", errors="replace").strip()
+    except FileNotFoundError:
+        return ""
+
+
+def start_gateways(folder: Path, state: NetworkState) -> NetworkState:
+    """Start every gateway that does not run, on its former port if that is free, and wait until all listen."""
+    logs = {}
+    for office in state.offices:
+        if not runs(state, gateway_of(office)):
+            home, port = folder.absolute() / "offices" / office, _free_port(address_of(folder, office))
+            (home / ADDRESS).unlink(missing_ok=True)
+            words = ("gateway", office, "--folder", str(home), "--listen", LOOPBACK, "--port", str(port))
+            logs[office] = home / "gateway.log"
+            state = start_listed(folder, state, gateway_of(office), words, logs[office])
+    deadline = time.monotonic() + _TIMEOUT_S
+    for office, log in logs.items():
+        while not address_of(folder, office):
+            if not runs(state, gateway_of(office)):
+                raise ended_at_once(gateway_of(office), log)
+            if time.monotonic() > deadline:
+                raise ComputerError(f"the gateway of {office} has not started within {_TIMEOUT_S} s; see {log}")
+            time.sleep(_POLL_S)
+    return state
+
+
+def _free_port(address: str) -> int:
+    try:
+        with socket.create_server((LOOPBACK, int(address.rpartition(":")[2]))) as free:
+            return int(free.getsockname()[1])
+    except (OSError, ValueError, OverflowError):
+        return 0

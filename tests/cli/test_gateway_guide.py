@@ -1,0 +1,56 @@
+"""The guide of `docs/gateway.md` as it is printed, and the mistakes of `ipchain gateway`."""
+
+import json
+import os
+import re
+import socket
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from commands import environment, ipchain
+
+ROOT = Path(__file__).parents[2]
+GUIDE = re.findall(r"```sh\n(.*?)```", (ROOT / "docs" / "gateway.md").read_text(encoding="utf-8"), re.DOTALL)
+
+
+@pytest.mark.slow
+def test_the_guide_runs_as_printed(tmp_path):
+    (tmp_path / "examples").symlink_to(ROOT / "examples")
+    known = environment(PATH=f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}")
+    try:
+        script = ["sh", "-ec", "echo; echo =====\n".join(GUIDE)]
+        done = subprocess.run(script, cwd=tmp_path, env=known, capture_output=True, text=True, check=False)
+    finally:
+        ipchain("network", "down", cwd=tmp_path)
+    assert done.returncode == 0, done
+    _, filed, read, checked, stopped = (one.strip() for one in done.stdout.split("=====\n"))
+    assert [json.loads(line)["state"] for line in filed.splitlines()] == ["final", "final"]
+    _, right, document = read.split("\n", 2)
+    assert [owner["share"] for owner in json.loads(right)["owners"]] == ["3/4", "1/4"]
+    assert "AURORA" in document
+    assert checked.startswith("genuine")
+    assert stopped.count("gateway-") == 3
+
+
+def test_mistakes_name_their_remedy(tmp_path):
+    def said(*words):
+        done = ipchain("gateway", "EM", *words, cwd=tmp_path)
+        return done.code, re.findall(r"--[a-z-]+|chmod|delete", done.err)[:1]
+
+    assert said() == (2, ["--folder"])
+    assert said("--folder", ".", "--rate", "0") == (2, ["--rate"])
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        assert said("--folder", ".", "--port", taken.getsockname()[1]) == (4, ["--port"])
+    (tmp_path / "gateway-token").write_text("short")
+    assert said("--folder", ".") == (2, ["delete"])
+    (tmp_path / "gateway-token").chmod(0o644)
+    assert said("--folder", ".") == (2, ["chmod"])
+
+
+@pytest.mark.parametrize("command", [("gateway", "EM"), ("network", "up", "cable-cut", "--gateways")])
+def test_without_the_extra_it_says_what_to_install(tmp_path, monkeypatch, command):
+    monkeypatch.setitem(sys.modules, "uvicorn", None)
+    done = ipchain(*command, cwd=tmp_path)
+    assert (done.code, "pip install" in done.err, list(tmp_path.iterdir())) == (4, True, [])

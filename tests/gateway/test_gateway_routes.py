@@ -1,0 +1,151 @@
+"""A gateway process in front of a real office: answers, tokens, limits and the page."""
+
+import asyncio
+import socket
+from base64 import b64encode
+from contextlib import ExitStack
+from datetime import UTC, datetime
+from itertools import islice
+from xml.etree import ElementTree as ET
+
+import pytest
+from gateway_harness import API, BEARER, TOKEN, blocks_in, gateway_of, mark_named
+from node_network import mark, open_network
+
+from ipchain.gateway.link import OfficeLink
+from ipchain.gateway.server import MOST_CONNECTIONS, MOST_OPEN, Gateway
+from ipchain.office.confidential_request import confidential_request, deposit_request
+
+XML = {"Accept": "application/xml"}
+
+
+@pytest.fixture(scope="module")
+def gateway(tmp_path_factory):
+    with open_network(tmp_path_factory.mktemp("gateway"), ("US",)) as network:
+        network.start("US")
+        with gateway_of(network, "US") as running:
+            yield running
+        assert len(set(network.log(running.name).splitlines())) == 1, "it logs its address, and no error"
+
+
+def test_a_restart_of_office_and_gateway_changes_no_answer(gateway):
+    def answers():
+        return [
+            gateway.file("once", "register", mark_named("first")),
+            gateway.file("once", "register", mark_named("second")),
+            gateway.file("twice", "register", mark_named("first")),
+            *map(gateway.get, ("/filings/once", "/filings/twice", "/filings/never", "/rights/second")),
+        ]
+
+    before = answers()
+    assert [one.status for one in before] == [200, 409, 200, 200, 200, 404, 404]
+    assert [one.json["state"] for one in before[3:5]] == ["final", "refused"]
+    gateway.network.kill("US")
+    assert gateway.file("down", "register", mark_named("third")).code == (503, "office-gone")
+    assert 'class="alarm"' in gateway.ask("GET", "/").text
+    gateway.kill()
+    gateway.network.start("US")
+    gateway.start()
+    gateway.until_healthy()
+    assert [one.text for one in answers()] == [one.text for one in before]
+
+
+def test_rights_are_shown_listed_and_searched_also_as_st96(gateway):
+    for name, kind in (("lamp/1", "trade-mark"), ("lamp 二", "patent"), ("lamp?3", "trade-mark")):
+        assert gateway.file(f"k{name.encode().hex()}", "register", mark_named(name, kind=kind)).json["state"] == "final"
+    assert gateway.get("/rights/lamp%20%E4%BA%8C").json["owners"] == [{"party": "ann", "share": "1/1"}]
+    found, after = [], f"{API}/rights?q=LAMP&limit=2"
+    while after:
+        page = gateway.ask("GET", after).json
+        found, after = [*found, [one["right"] for one in page["items"]]], page["next"]
+    assert found[:2] == [["lamp/1", "lamp 二"], ["lamp?3"]]
+    assert "lamp/1" in "".join(ET.fromstring(gateway.get("/rights/lamp/1", XML).text).itertext())
+    assert "lamp?3" in gateway.get("/rights?q=lamp&kind=trade-mark", XML).text
+    assert gateway.get("/rights?q=lamp", XML).code == (406, "several-kinds")
+    assert gateway.get("/rights?q=nothing", XML).status == 204
+
+
+def test_a_stream_begins_at_a_height_and_goes_on_with_new_blocks(gateway):
+    height = gateway.file("early", "register", mark_named("early")).json["block"]
+    with gateway.stream("?from=1") as whole, gateway.stream() as new:
+        gateway.file("late", "register", mark_named("late"))
+        assert [one["height"] for one in islice(blocks_in(whole), height + 1)] == list(range(1, height + 2))
+        assert [one["reference"] for one in next(blocks_in(new))["entries"]] == ["late"]
+
+
+def test_a_certificate_is_given_and_vouched_for(gateway):
+    gateway.file("certified", "register", mark_named("certified"))
+    text = gateway.get("/certificates/certified").text
+    assert gateway.ask("POST", f"{API}/vouchers", text, BEARER).status == 200
+    assert gateway.ask("POST", f"{API}/vouchers", text[:200], BEARER).code == (409, "not-vouched")
+    assert gateway.get("/certificates/none").code == (404, "no-certificate")
+
+
+def test_no_write_passes_without_the_token(gateway):
+    writes = [path for path, methods in gateway.get("/openapi.json").json["paths"].items() if "post" in methods]
+    basic = f"Basic {b64encode(f'any:{TOKEN}'.encode()).decode()}"
+    for shown in ("", "Bearer", "Bearer wrong", f"Bearer {TOKEN}x", "Bearer é", basic):
+        headers = {"Idempotency-Key": "stranger", "Authorization": shown}
+        assert {gateway.ask("POST", path, '{"right": "first"}', headers).code for path in writes} == {(401, "token")}
+    assert (len(writes) > 25, gateway.get("/filings/stranger").status) == (True, 404)
+    for afar in ({"Host": "office.example"}, {"X-Forwarded-For": "192.0.2.1"}):
+        assert gateway.get("/status", afar).code == (401, "token")
+        assert gateway.get("/status", {**afar, "Authorization": basic}).status == 200
+
+
+def test_beyond_loopback_reads_need_the_token_and_the_rate_is_kept_apart(gateway):
+    async def statuses(*shown):
+        link, sent = OfficeLink("US", gateway.network.data("US")), []
+        application = Gateway(link, TOKEN, 2, reads_need_token=True)
+
+        async def send(message):
+            sent.append(message.get("status"))
+
+        for token in shown:
+            headers = [(b"host", b"localhost"), (b"authorization", f"Bearer {token}".encode())]
+            scope = {"type": "http", "method": "GET", "path": f"{API}/status", "query_string": b"", "headers": headers}
+            await application(scope, None, send)
+        await link.close()
+        return list(filter(None, sent))
+
+    first, *others, last = asyncio.run(statuses(*["none"] * 200, TOKEN))
+    assert (first, set(others), last) == (401, {401, 429}, 200)
+
+
+def test_mistakes_get_a_code_and_leave_the_key_free(gateway):
+    assert gateway.file("free", "register", mark_named("m", kind="trademark")).code == (400, "invalid")
+    assert gateway.file("free", "extend", {"right": "m", "to": ["EM"]}).code == (400, "invalid")
+    assert gateway.file("free", "register", mark_named("m", words="x" * 40_000)).code == (413, "too-long")
+    assert gateway.file("k" * 128, "register", mark_named("m", words="x" * 32_700)).code == (413, "too-long")
+    assert gateway.file("free", "register?on=9999-01-01", mark_named("m")).code == (409, "date")
+    assert {gateway.file("free", verb, {}).code for verb in ("erase", "vote", "stop")} == {(404, "unknown-act")}
+    assert gateway.file("no key", "register", mark_named("m")).code == (400, "parameter")
+    assert {gateway.get(f"/rights?{one}").code for one in ("limit=0", "limt=1", "q=a&q=b")} == {(400, "parameter")}
+    assert gateway.get("/acts/renew").code == (405, "no-route")
+    assert gateway.file("free", "register", mark_named("m")).json["state"] == "final"
+
+
+def test_open_streams_and_silent_connections_shut_nobody_out(gateway):
+    with ExitStack() as held:
+        streams = [held.enter_context(gateway.stream("", BEARER)) for _ in range(MOST_OPEN["streams"] + 1)]
+        assert [one.status for one in streams] == [*[200] * MOST_OPEN["streams"], 429]
+        address = ("127.0.0.1", gateway.port)
+        silent = [held.enter_context(socket.create_connection(address, 60)) for _ in range(MOST_CONNECTIONS)]
+        assert gateway.file("crowded", "register", mark_named("crowded")).status == 200
+        assert (silent[0].recv(1), next(blocks_in(streams[0]))["entries"][0]["right"]) == (b"", "crowded")
+
+
+def test_a_filed_name_stays_text_and_no_confidential_text_is_shown(gateway):
+    async def confide():
+        async with gateway.network.client("US") as client:
+            for number, make in enumerate((confidential_request, deposit_request)):
+                await client.hand_in(datetime.now(UTC).date(), f"text-{number}", make(mark(number), ["US"], "hush"))
+                assert (await client.read_filing(f"text-{number}", 30)).outcome == "final"
+
+    asyncio.run(confide())
+    name = '"><img src=x>'
+    gateway.file("markup", "register", mark_named(name, owner=name, words=name))
+    pages = [gateway.ask("GET", f"/?lang={code}&q=%22%3E%3Cimg").text for code in ("en", "zh")]
+    assert [(one.count("&lt;img src=x&gt;"), "<img" in one) for one in pages] == [(6, False)] * 2
+    paths = ("/blocks?from=1", "/rights", "/filings/text-0", "/filings/text-1", "/certificates/mark-0")
+    assert not any("hush" in text for text in (*pages, *(gateway.get(path).text for path in paths)))
