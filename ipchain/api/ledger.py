@@ -17,6 +17,7 @@ from ipchain.office.messages import BlockRecord
 from ipchain.report import tables
 from ipchain.report.tables import Column, Value
 from ipchain.trace import EntryExecuted, Event
+from ipchain.trace.copies import in_full
 
 _BLOCKS: Final = (
     Column("height", "whole", "place on the ledger, from 1"),
@@ -55,7 +56,7 @@ class Ledger:
         self._blocks = blocks
         self._executed = {
             (event.height, event.index): event
-            for _, event in records
+            for _, event in in_full(records, (office,))
             if type(event) is EntryExecuted and event.office == office
         }
 

@@ -12,6 +12,7 @@ from msgspec.structs import astuple
 from ipchain.checkers.guarantees import GuaranteeChecker
 from ipchain.checkers.verdict import Record
 from ipchain.trace import EntryExecuted
+from ipchain.trace.copies import Copies
 from ipchain.trace.journal import Reader
 
 REMEMBERED: Final = 4096
@@ -25,19 +26,23 @@ def without_copies(checkers: Sequence[GuaranteeChecker]) -> Reader:
     def read(records: Sequence[Record]) -> None:
         if len(reports) > REMEMBERED:
             reports.clear()
-        news = []
+        news, copies = [], 0
         for record in records:
             event = record[1]
+            if type(event) is Copies:
+                copies += len(event.originals)
+                continue
             if type(event) is EntryExecuted:
                 report = astuple(event)[1:]
                 if reports.get(event.entry) == report:
+                    copies += 1
                     continue
                 reports[event.entry] = report
             news.append(record)
         for checker in checkers:
-            checker.tally.checks += len(records) - len(news)
+            checker.tally.checks += copies
             for now, event in news:
                 if handler := checker.handlers.get(type(event)):
                     handler(now, event)
 
-    return {kind for checker in checkers for kind in checker.watches}, read
+    return {Copies, *(kind for checker in checkers for kind in checker.watches)}, read

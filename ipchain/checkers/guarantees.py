@@ -24,6 +24,7 @@ from ipchain.scenario.completing.requirements import promise_of
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, Event, RunEnded
+from ipchain.trace.copies import Copies
 from ipchain.trace.journal import Watcher
 
 _WHOLE_RUN: Final = When()
@@ -67,6 +68,7 @@ class GuaranteeChecker:
             handlers = {kind: handler_of(guarantee, kind) for kind in guarantee.watches}
         else:
             handlers = dict.fromkeys((*guarantee.watches, *Timeline.watches), self._show_inside)
+            handlers.pop(Copies, None)  # a copy inside the window counts even if its original is outside
         self._lacks_entry = is_asked and guarantee.name in _HOLD_WITHOUT_ENTRIES
         if self._lacks_entry:
             handlers[BlockCommitted] = partial(self._look_for_entry, handlers[BlockCommitted])

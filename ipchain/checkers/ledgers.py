@@ -26,6 +26,7 @@ from ipchain.trace import (
     OfficeStarted,
     StoreOpened,
 )
+from ipchain.trace.copies import Copies
 from ipchain.trace.events import NEW_STORE
 
 
@@ -135,6 +136,7 @@ class NothingLost:
         self.handlers: Handlers = {
             BlockCommitted: self._on_block,
             EntryExecuted: self._on_entry,
+            Copies: self._on_copies,
             OfficeStarted: self._on_restart,
             LedgerShown: self._on_final_ledger,
             CopyAsked: self._on_query,
@@ -206,6 +208,19 @@ class NothingLost:
         ledger.executed = position
         if event.outcome in TAKES_EFFECT and self._effective.setdefault(event.entry, position) != position:
             self._entry_violation(now, event, "nothing-lost.effect-twice")
+
+    def _on_copies(self, now: Micros, event: Copies) -> None:
+        """The checks of `_on_entry` for several entries at once; for each by itself if one of them fails."""
+        ledger, first, count = self._ledgers[event.office], event.originals[0], len(event.originals)
+        position, waiting = first.height << POSITION_SHIFT | first.index, ledger.waiting or []
+        names = [one.entry for one in reversed(event.originals)]
+        if position > ledger.executed and first.height == ledger.height and waiting[-count:] == names:
+            del waiting[-count:]
+            ledger.executed = position + count - 1
+            self.tally.checks += count
+        else:
+            for _, copy in event.one_by_one(now):
+                self.observe(now, copy)
 
     def _on_restart(self, now: Micros, event: OfficeStarted) -> None:
         office = event.office

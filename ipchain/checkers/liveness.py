@@ -42,6 +42,7 @@ from ipchain.trace import (
     StepDecided,
     StoreOpened,
 )
+from ipchain.trace.copies import Copies
 from ipchain.trace.events import NEW_STORE
 
 BOUND_US: Final = MINUTE
@@ -66,6 +67,7 @@ class RegistersAgreeAfterFaults:
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted,
         EntryExecuted,
+        Copies,  # they tell nothing new here: an office reports its own entries in full
         FaultBegan,
         FaultEnded,
         OfficeHalted,

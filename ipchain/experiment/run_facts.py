@@ -61,6 +61,7 @@ from ipchain.trace import (
     ContentsTried,
     DecisionEnacted,
     EffectShown,
+    EntriesRepeated,
     EntryExecuted,
     Event,
     FaultBegan,
@@ -83,6 +84,7 @@ from ipchain.trace import (
     Trace,
 )
 from ipchain.trace.events import Lied
+from ipchain.trace.journal import show_in_turn
 
 E = TypeVar("E", bound=Event)
 F = TypeVar("F", bound=Fold)
@@ -238,7 +240,8 @@ class RunFacts:
     def folded(self, fold: F) -> F:
         """A metric's fold, after it has read the events of all offices."""
         kinds, read = reader_of(fold)
-        read(self.trace.only(*kinds))
+        repeated = (EntriesRepeated,) if EntryExecuted in kinds else ()
+        show_in_turn(self.trace.only(*kinds, *repeated), [(kinds, read)])
         return fold
 
     @cached_property

@@ -34,6 +34,11 @@ class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
         return root([entry.body for entry in self.entries])
 
     @cached_field
+    def entry_digests(self) -> frozenset[Digest]:
+        """The entries' digests."""
+        return frozenset(entry.digest for entry in self.entries)
+
+    @cached_field
     def entry_hex_digests(self) -> tuple[str, ...]:
         """The entries' digests in hexadecimal, in their order."""
         return tuple(entry.name for entry in self.entries)

@@ -34,6 +34,7 @@ from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import DAY, SECOND, Height, Micros, OfficeId
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES
 from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, QuietSkipped, Sent
+from ipchain.trace.copies import Copies
 from ipchain.trace.packed_messages import PackedMessages, by_office
 
 _MOMENT: Final = itemgetter(0)
@@ -49,8 +50,8 @@ WIRE_BYTES: Final[Weight] = (0, 1, 1)
 class Entries(BulkFold):
     """When entries became final, at each office and anywhere; and when each office was up."""
 
-    __slots__ = ("_counted", "_heights", "_lags", "_up_since", "anywhere", "at", "up")
-    watches: Final[tuple[type[Event], ...]] = (EntryExecuted, OfficeHalted, OfficeStarted, OfficeStopped)
+    __slots__ = ("_counted", "_heights", "_lags", "_up_since", "_with_void", "anywhere", "at", "up")
+    watches: Final[tuple[type[Event], ...]] = (Copies, EntryExecuted, OfficeHalted, OfficeStarted, OfficeStopped)
 
     def __init__(self) -> None:
         self._counted: set[str] = set()
@@ -59,6 +60,8 @@ class Entries(BulkFold):
         self._lags: dict[tuple[OfficeId, Micros], tuple[list[Micros], list[int]]] = {}
         """Cached since the last event, because tables ask for many statistics of them."""
         self._up_since: dict[OfficeId, Micros] = {}
+        self._with_void: set[Height] = set()
+        """The heights at which some entry took no effect."""
         self.anywhere: list[Micros] = []
         self.at: dict[OfficeId, list[Micros]] = {}
         self.up: dict[OfficeId, list[Window]] = {}
@@ -74,6 +77,13 @@ class Entries(BulkFold):
                         self._counted.add(event.entry)
                         self.anywhere.append(now)
                         self._heights.append(event.height)
+                else:
+                    self._with_void.add(event.height)
+            elif type(event) is Copies:
+                effective = event.originals
+                if effective[0].height in self._with_void:
+                    effective = [one for one in effective if one.outcome in TAKES_EFFECT]
+                self.at.setdefault(event.office, []).extend([now] * len(effective))
             elif type(event) is OfficeStarted:
                 self._up_since.setdefault(event.office, now)
                 own = self.at.setdefault(event.office, [])

@@ -11,6 +11,7 @@ from ipchain.metrics.metric import BulkFold, Cut, Figure, MakeRule, of_samples, 
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, ImportBegan, OfficeStarted
+from ipchain.trace.copies import Copies
 
 
 class OfficeImport(Struct):
@@ -41,7 +42,8 @@ class Imports(BulkFold):
     """Follows the import of each office."""
 
     __slots__ = ("by_office",)
-    watches: Final[tuple[type[Event], ...]] = (EntryExecuted, ImportBegan, OfficeStarted)
+    watches: Final[tuple[type[Event], ...]] = (EntryExecuted, Copies, ImportBegan, OfficeStarted)
+    """`Copies` never stands for an import."""
 
     def __init__(self) -> None:
         self.by_office: dict[OfficeId, OfficeImport] = {}

@@ -12,7 +12,7 @@ Not here: entries an office is behind (`entries`), and which of two copies is ri
 """
 
 from bisect import bisect_right
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from operator import itemgetter
@@ -22,7 +22,17 @@ from msgspec import Struct, field
 
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
+from ipchain.trace import (
+    BlockCommitted,
+    EntryExecuted,
+    Event,
+    OfficeHalted,
+    OfficePaused,
+    OfficeResumed,
+    OfficeStarted,
+    OfficeStopped,
+)
+from ipchain.trace.copies import Copies, in_full, with_originals
 
 BOUND_US: Final[Micros] = 10 * SECOND
 """How long two copies may differ before that counts. Source: docs/interoperability.md."""
@@ -58,9 +68,11 @@ def divergence(
     records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId], bound_us: Micros = BOUND_US
 ) -> Divergence:
     """Which rights' status differed between two offices for longer than the bound."""
-    copies = _Copies(tuple(offices), bound_us)
+    records = list(records)
+    behind = _long_behind(records, offices, bound_us)
+    copies = _Copies(behind, bound_us)
     end: Micros = 0
-    for end, event in records:
+    for end, event in in_full(records, behind):
         copies.observe(end, event)
     copies.close(end)
     rights = {right for right, _ in copies.statuses}
@@ -69,15 +81,38 @@ def divergence(
     )
 
 
+def _long_behind(
+    records: Sequence[tuple[Micros, Event]], offices: Sequence[OfficeId], bound_us: Micros
+) -> tuple[OfficeId, ...]:
+    """The offices that can have diverged: all but those that always had the newest block again within the bound."""
+    blocks: dict[Height, str] = {}
+    since: dict[OfficeId, Micros] = {}
+    found: set[OfficeId] = set()
+    for now, event in records:
+        if type(event) is BlockCommitted:
+            if event.height not in blocks:
+                since = dict.fromkeys(offices, now) | since
+            if blocks.setdefault(event.height, event.block) != event.block:
+                return tuple(offices)
+            if event.height + 1 not in blocks and now - since.pop(event.office, now) > bound_us:
+                found.add(event.office)
+        elif type(event) is OfficeStarted and event.again:
+            found.add(event.office)
+    return tuple(office for office in offices if office in found or office in since or not blocks)
+
+
 def staleness(records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId]) -> Staleness:
     """The age of each office's newest entry from each other office."""
-    ages = _Ages(tuple(offices))
+    ages = _Ages()
     end: Micros = 0
-    for end, event in records:
+    for end, event in with_originals(records):
         ages.observe(end, event)
     ages.close(end)
-    by_reader = {reader: percentile_of(ramps, 95) for reader, ramps in sorted(ages.ramps.items())}
-    whole = percentile_of([ramp for ramps in ages.ramps.values() for ramp in ramps], 95)
+    by_reader = {reader: _percentile(turns, 95) for reader, turns in sorted(ages.turns.items()) if reader in offices}
+    together: Counter[Micros] = Counter()
+    for turns in ages.turns.values():
+        together.update(turns)
+    whole = _percentile(together, 95)
     return Staleness(whole, {reader: value for reader, value in by_reader.items() if value is not None})
 
 
@@ -86,16 +121,22 @@ def percentile_of(ramps: Sequence[Ramp], per_cent: int) -> Fraction | None:
 
     None when no time passed. Each ramp spends one microsecond at each of its ages.
     """
-    whole = sum(high - low for low, high in ramps)
+    turns = Counter(map(itemgetter(0), ramps))
+    turns.subtract(map(itemgetter(1), ramps))
+    return _percentile(turns, per_cent)
+
+
+def _percentile(turns: Mapping[Micros, int], per_cent: int) -> Fraction | None:
+    """`turns` has, for each age, how many ramps begin there less how many end."""
+    whole = -sum(age * count for age, count in turns.items())
     if not whole:
         return None
-    begin, end = Counter(map(itemgetter(0), ramps)), Counter(map(itemgetter(1), ramps))
     gone, growing, age = 0, 0, 0
-    for turn in sorted(begin.keys() | end.keys()):
+    for turn in sorted(turns):
         reached = gone + growing * (turn - age)
         if growing and 100 * reached >= per_cent * whole:
             return age + (Fraction(per_cent * whole, 100) - gone) / growing
-        gone, growing, age = reached, growing + begin.get(turn, 0) - end.get(turn, 0), turn
+        gone, growing, age = reached, growing + turns[turn], turn
     raise AssertionError((whole, per_cent))
 
 
@@ -122,6 +163,8 @@ class _Copies:
         if type(event) is EntryExecuted:
             if event.outcome in TAKES_EFFECT and event.status_after != event.status_before:
                 self._changed(now, event)
+        elif getattr(event, "office", None) not in self._offices:
+            return
         elif type(event) is OfficeStarted:
             self._up.add(event.office)
             for place, status in self.statuses.items():
@@ -173,16 +216,15 @@ class _Copies:
 class _Ages:
     """The ages of what each reader has of each source, as ramps, fed with all events."""
 
-    def __init__(self, offices: tuple[OfficeId, ...]) -> None:
-        self._offices = offices
-        self._up: set[OfficeId] = set()
+    def __init__(self) -> None:
         self._final_since: dict[str, Micros] = {}
         self._heights: dict[OfficeId, list[tuple[Height, Micros]]] = {}
         """By source, the heights of its entries and when they became final anywhere."""
-        self._newest: dict[tuple[OfficeId, OfficeId], Micros] = {}
+        self._newest: defaultdict[OfficeId, dict[OfficeId, Micros]] = defaultdict(dict)
         """By reader and source, when the newest entry it has became final anywhere."""
-        self._since: dict[tuple[OfficeId, OfficeId], Micros] = {}
-        self.ramps: dict[OfficeId, list[Ramp]] = {}
+        self._since: defaultdict[OfficeId, dict[OfficeId, Micros]] = defaultdict(dict)
+        """By reader and source, where the open ramp began."""
+        self.turns: defaultdict[OfficeId, defaultdict[Micros, int]] = defaultdict(lambda: defaultdict(int))
 
     def observe(self, now: Micros, event: Event) -> None:
         if type(event) is EntryExecuted:
@@ -191,39 +233,37 @@ class _Ages:
                 if final is None:
                     final = self._final_since[event.entry] = now
                     self._heights.setdefault(event.signer, []).append((event.height, now))
-                if event.office != event.signer:
-                    self._read(now, event.office, event.signer, final)
+                self._read(now, event.office, {event.signer: final})
+        elif type(event) is Copies:
+            since = self._final_since
+            finals = {one.signer: since[one.entry] for one in event.originals if one.outcome in TAKES_EFFECT}
+            self._read(now, event.office, finals)
         elif type(event) is OfficeStarted:
-            self._up.add(event.office)
             for source, entries in self._heights.items():
-                at = bisect_right(entries, event.height, key=lambda entry: entry[0])
-                if at and source != event.office:
-                    self._read(now, event.office, source, entries[at - 1][1])
+                if at := bisect_right(entries, event.height, key=lambda entry: entry[0]):
+                    self._read(now, event.office, {source: entries[at - 1][1]})
         elif type(event) is OfficeResumed:
-            self._up.add(event.office)
-            for reader, source in tuple(self._newest):
-                if reader == event.office:
-                    self._since[reader, source] = now
+            self._since[event.office] = dict.fromkeys(self._newest[event.office], now)
         elif isinstance(event, OfficeStopped | OfficeHalted | OfficePaused):
-            self._up.discard(event.office)
-            for pair in tuple(self._since):
-                if pair[0] == event.office:
-                    self._stretch(now, pair)
+            self._stop(now, event.office)
 
     def close(self, end: Micros) -> None:
         """The run is over."""
-        for pair in tuple(self._since):
-            self._stretch(end, pair)
+        for reader in self._since:
+            self._stop(end, reader)
 
-    def _read(self, now: Micros, reader: OfficeId, source: OfficeId, final: Micros) -> None:
-        pair = (reader, source)
-        self._stretch(now, pair)
-        self._newest[pair] = max(final, self._newest.get(pair, final))
-        self._since[pair] = now
+    def _stop(self, now: Micros, reader: OfficeId) -> None:
+        self._read(now, reader, dict(self._newest[reader]))
+        self._since[reader].clear()
 
-    def _stretch(self, now: Micros, pair: tuple[OfficeId, OfficeId]) -> None:
-        """Extend the reader's ramps until now."""
-        since = self._since.pop(pair, None)
-        if since is not None and now > since:
-            newest = self._newest[pair]
-            self.ramps.setdefault(pair[0], []).append((since - newest, now - newest))
+    def _read(self, now: Micros, reader: OfficeId, finals: Mapping[OfficeId, Micros]) -> None:
+        """End the reader's ramp for each of these sources, and begin the next."""
+        newest, since, turns = self._newest[reader], self._since[reader], self.turns[reader]
+        for source, final in finals.items():
+            if source == reader:
+                continue
+            before = newest.get(source, final)
+            if (began := since.get(source, now)) < now:
+                turns[began - before] += 1
+                turns[now - before] -= 1
+            newest[source], since[source] = max(before, final), now

@@ -18,6 +18,7 @@ from ipchain.metrics.metric import BulkFold, Cut, Figure, MakeRule, Sample, chos
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.sections.steps import ENTERS_NOTHING
 from ipchain.trace import EntryExecuted, Event, OfficeStarted, Replied, Requested, RunStarted
+from ipchain.trace.copies import Copies
 
 IN_TIME_US: Final = 10 * SECOND
 """How soon a request must be decided to count as served. Source: docs/results.md, availability."""
@@ -48,8 +49,18 @@ class Request(Struct, gc=False):
 class Requests(BulkFold):
     """Collects the requests of a run."""
 
-    __slots__ = ("_all", "_bits", "_by_reference", "_executed", "_heights", "has_replies", "offices", "taken")
-    watches: Final[tuple[type[Event], ...]] = (EntryExecuted, OfficeStarted, Replied, Requested, RunStarted)
+    __slots__ = (
+        "_all",
+        "_bits",
+        "_blocks",
+        "_by_reference",
+        "_executed",
+        "_heights",
+        "has_replies",
+        "offices",
+        "taken",
+    )
+    watches: Final[tuple[type[Event], ...]] = (Copies, EntryExecuted, OfficeStarted, Replied, Requested, RunStarted)
 
     def __init__(self) -> None:
         self.offices: tuple[OfficeId, ...] = ()
@@ -57,6 +68,8 @@ class Requests(BulkFold):
         self._all = 0
         self.has_replies = False
         self._by_reference: dict[tuple[OfficeId, str], Request] = {}
+        self._blocks: dict[int, list[Request | None]] = {}
+        """By height, the request of each entry that was reported first."""
         self._executed: list[Request] = []
         self._heights: list[int] = []
         """The heights of the requests in `_executed`, ascending."""
@@ -68,15 +81,20 @@ class Requests(BulkFold):
         self.taken.clear()
         for now, event in records:
             if type(event) is EntryExecuted:
-                request = self._by_reference.get((event.signer, event.reference))
-                if request is None or event.outcome == "repeated" or event.reason in KEY_FAULTS:
-                    continue  # an entry under a key that has ended is signed again
+                is_void = event.outcome == "repeated" or event.reason in KEY_FAULTS  # the latter is signed again
+                request = None if is_void else self._by_reference.get((event.signer, event.reference))
+                if event.index == len(block := self._blocks.setdefault(event.height, [])):
+                    block.append(request)
+                if request is None:
+                    continue
                 if not request.outcome:
                     row = bisect_right(self._heights, event.height)
                     self._heights.insert(row, event.height)
                     self._executed.insert(row, request)
                     request.outcome, request.executed = event.outcome, now
                 self._hold(request, event.office, now)
+            elif type(event) is Copies:
+                self._hold_copies(now, event)
             elif type(event) is Requested and event.verb not in ENTERS_NOTHING:
                 self._by_reference[event.office, event.request] = Request(
                     event.office, event.verb, event.due, is_step=event.step
@@ -91,6 +109,15 @@ class Requests(BulkFold):
 
     def __iter__(self) -> Iterator[Request]:
         return iter(self._by_reference.values())
+
+    def _hold_copies(self, now: Micros, event: Copies) -> None:
+        """None of these requests is the office's own."""
+        first, bit = event.originals[0], self._bit(event.office)
+        for request in self._blocks[first.height][first.index : first.index + len(event.originals)]:
+            if request is not None:
+                request.holders |= bit
+                if request.holders == self._all and request.everywhere is None:
+                    request.everywhere = now
 
     def _from_disk(self, now: Micros, event: OfficeStarted) -> None:
         """At a restart, count the blocks that the office had stored but not reported."""

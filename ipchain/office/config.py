@@ -35,6 +35,10 @@ RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
 EVICT_EVERY: Final = 1024
 """Once in so many blocks, an office evicts the shared results that are as many blocks old."""
 
+MOST_RESULTS: Final = 20_000
+"""With more shared results, as large blocks bring, only those of the newest `FEW_BLOCKS` stay."""
+FEW_BLOCKS: Final = 16
+
 
 @replaceable
 class SharedExecution(Struct):
@@ -47,6 +51,11 @@ class SharedExecution(Struct):
     executions: SharedExecutions = field(default_factory=SharedExecutions)
     blocks: BuiltBlocks = {}
     evicted_below: Height = 0
+
+    def make_room(self, height: Height) -> None:
+        """Evict early if there are many results. An office has committed the block of this height."""
+        if len(self.executions.rights) > MOST_RESULTS and height - FEW_BLOCKS > self.evicted_below:
+            self.evict(height - FEW_BLOCKS)
 
     def evict(self, below: Height) -> None:
         """Drop the results below this height, and the cached fields of their blocks."""
@@ -78,6 +87,7 @@ class OfficeConfig(Struct, frozen=True):
       of the office. `store_replaced_at_height`: the height of the ledger when this store replaced a lost one.
     - `links`: this ledger's ends of its links to other ledgers. `courts`: the office whose register each court binds.
     - `settings`: those of the first block. `schema`: the newest schema that this office reads; None: every one.
+    - `reports_blocks`: one `BlockExecuted` takes the place of the events for the entries of a block.
     """
 
     me: OfficeId
@@ -110,6 +120,7 @@ class OfficeConfig(Struct, frozen=True):
     courts: Mapping[OfficeId, OfficeId] = {}
     settings: LedgerSettings = FIRST_SETTINGS
     schema: int | None = None
+    reports_blocks: bool = False
 
     def changing_ring(self, role: KeyRole) -> KeyRing:
         """Return the ring of event or consensus keys. The office's keys must be changeable."""

@@ -36,6 +36,9 @@ _OVERHEAD_BYTES: Final = 80
 _NEVER_ADMITTED: Final = (1 << 63, None)
 """An entry that is committed before it arrives here counts as newer than all that wait."""
 
+_FEW: Final = 8
+"""If a block has so many more entries than wait here, it is faster to look through those that wait."""
+
 NEW = "new"
 KNOWN = "known"
 UNREADABLE = "unreadable"
@@ -145,7 +148,11 @@ class Mempool:
 
     def settle(self, batch: Batch) -> None:
         """Remove the entries of a committed batch."""
-        for entry in batch.entries:
+        entries: Iterable[SignedTransaction] = batch.entries
+        if self._own_settled_set is None and len(self._waiting) + _FEW < len(batch.entries):
+            entries = [entry for name, (_, entry) in self._waiting.items() if name in batch.entry_digests]
+            self.newest_committed_since = _NEVER_ADMITTED[0]
+        for entry in entries:
             name = entry.digest
             if self._own_settled_set is not None:
                 self._own_settled_set.add(name)

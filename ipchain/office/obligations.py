@@ -38,7 +38,7 @@ def obligations(me: OfficeId, receipts: Sequence[Receipt], registers: Registers)
         if receipt.verb != "extend" and not receipt.divided:
             continue
         right = RightId(receipt.divided or receipt.right)
-        if right in registers.awaiting(me):
+        if registers.is_awaiting(me, right):
             owed.append((answer_reference(receipt.entry, me), registers.answer_by_law(me, right)))
     return owed
 

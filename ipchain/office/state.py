@@ -105,6 +105,7 @@ class SharedExecutions:
     rights: ExecutionCache = field(default_factory=dict)
     council: CouncilMemory = field(default_factory=dict)
     laws: dict[OfficeId, OfficeLaw] = field(default_factory=dict)
+    order: dict[Digest, int] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,7 +187,7 @@ class State:
         if self._start is not None:
             self.registers.latest_day = latest_day(self._start, at)
         is_plain = self.council.is_idle and keys.event_keys_unchanged and not (self.settings.endorse or self._changes)
-        if is_plain and not needs_dispatch(batch):
+        if is_plain and self._is_about_rights(height, batch, 0):
             plain = self.registers.apply(height, batch)
             return plain, tuple(self.border.publish(height, at)) if self.registers.records else ()
         receipts: list[Receipt] = []
@@ -223,6 +224,9 @@ class State:
                 state_events += council_events
             if content is not None:
                 self._note(content, receipts[-1])
+            if is_plain and not index and receipts[0].verb == NEW_DAY and self._is_about_rights(height, batch, 1):
+                receipts += self.registers.apply(height, batch, 1)
+                break
         before = self.council.root
         state_events += (
             self._enact(one) if isinstance(one, Enacted) else one for one in self.council.end_block(height, at)
@@ -234,6 +238,9 @@ class State:
             state_events += self._follow_at_border(height, at, state_events)
             state_events += self.border.publish(height, at)
         return receipts, tuple(state_events)
+
+    def _is_about_rights(self, height: Height, batch: Batch, first: int) -> bool:
+        return self.registers.has_result(height, batch, first) or not needs_dispatch(batch, first)
 
     def awaits_endorsements(self, office: OfficeId, reference: str, request: Endorsed) -> bool:
         """True if the next block would refuse the request, and further members could change that."""
@@ -358,10 +365,10 @@ class State:
         return _receipt(entry, content, act, "final" if ruling.taken else "refused", ruling.reason), state_events
 
 
-def needs_dispatch(batch: Batch) -> bool:
-    """False if all entries are about rights, name no key and count from 1. It decodes no payload."""
+def needs_dispatch(batch: Batch, first: int = 0) -> bool:
+    """False if all entries from `first` on are about rights, name no key and count from 1. It decodes no payload."""
     try:
-        for entry in batch.entries:
+        for entry in batch.entries[first:]:
             content = entry.content
             if type(content) is not Transaction or content.kind in _DISPATCHED_VERBS or content.number >= OWN_RANGE:
                 return True
@@ -495,7 +502,7 @@ def _registers(
         return Registers(profiles, courts=courts, neighbours=neighbours)
     if not shared.laws:
         shared.laws.update(laws_of(profiles))
-    return Registers(profiles, shared.rights, shared.laws, courts, neighbours)
+    return Registers(profiles, shared.rights, shared.laws, courts, neighbours, shared.order)
 
 
 def _key_receipt(entry: Digest, content: Transaction, act: KeyAct, outcome: Outcome, reason: str) -> Receipt:

@@ -6,7 +6,7 @@ from the file.
 """
 
 import hashlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path, PurePath
 from typing import Any, Final
 
@@ -44,8 +44,11 @@ FORMAT: Final = "ipchain.ledger/1"
 _NOTE: Final = "Simulated, no legal effect."
 
 
-def ledger_lines(office: OfficeId, scenario: str, copy: Iterable[BlockRecord]) -> Iterator[bytes]:
-    """The lines of one office's copy, each with its line feed. `scenario` names the network that was signed for."""
+def ledger_lines(office: OfficeId, scenario: str, copy: Iterable[BlockRecord], same_as: str = "") -> Iterator[bytes]:
+    """The lines of one office's copy, each with its line feed. `scenario` names the network that was signed for.
+
+    With `same_as` there is only the header line: that office's file begins with the same blocks.
+    """
     blocks = tuple(copy)
     yield _line(
         {
@@ -56,8 +59,9 @@ def ledger_lines(office: OfficeId, scenario: str, copy: Iterable[BlockRecord]) -
             "height": len(blocks),
             "head": blocks[-1].header.digest.hex() if blocks else "",
         }
+        | ({"same_as": same_as} if same_as else {})
     )
-    for record in blocks:
+    for record in () if same_as else blocks:
         yield _line(_block(record))
 
 
@@ -203,7 +207,14 @@ def _files(
         if keep_trace:
             yield f"{folder}data/events.jsonl", one.trace.journal_chunks()
         for office, copy in sorted(one.ledgers.items()):
-            yield f"{folder}ledger/{office}.jsonl", ledger_lines(office, network, copy)
+            same_as = _same_as(office, one.ledgers) if one.trace.is_short else ""
+            yield f"{folder}ledger/{office}.jsonl", ledger_lines(office, network, copy, same_as)
+
+
+def _same_as(office: OfficeId, copies: Mapping[OfficeId, Sequence[BlockRecord]]) -> str:
+    """The office with the longest copy, if that is another and begins with this office's blocks."""
+    longest, own = max(sorted(copies), key=lambda code: len(copies[code])), copies[office]
+    return longest if longest != office and own and copies[longest][len(own) - 1].header == own[-1].header else ""
 
 
 def scenario_files(scenario: Scenario, resolved_yaml: bytes) -> Contents:

@@ -24,6 +24,7 @@ from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.sections.comparison import Choice
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.trace import Event
+from ipchain.trace.copies import with_entries
 from ipchain.trace.events import KINDS
 from ipchain.version import code_sha256
 
@@ -98,7 +99,7 @@ class _Moment(Struct):
 
 def _records(raw: bytes) -> list[tuple[Micros, Event]]:
     moment, event = msgspec.json.Decoder(_Moment), _event_decoder()
-    return [(moment.decode(line).at, event.decode(line)) for line in raw.splitlines()]
+    return list(with_entries((moment.decode(line).at, event.decode(line)) for line in raw.splitlines()))
 
 
 @cache

@@ -3,12 +3,13 @@
 Apart from `register`, because the compiled wheel includes that module and mypyc cannot compile a struct.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
+from typing import Any
 
 from msgspec import Struct
 
-from ipchain.names import Digest
+from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.entry_reader import ParsedEntry
 from ipchain.rights.items import Deposited
 from ipchain.rights.receipt import Receipt
@@ -36,5 +37,31 @@ class CachedExecution(Struct, frozen=True):
     receipt: Receipt
     written: Sequence[Right]
     indexed: Indexed | None
+    today: date
+    root: Digest
+
+    @property
+    def is_plain(self) -> bool:
+        """True if it has added to no index but those of `CachedBlock`."""
+        indexed = self.indexed
+        if self.parsed.fingerprint or (indexed and (indexed.numbers or indexed.confidential_at or indexed.deposit)):
+            return False
+        return not any(
+            one.words or one.abroad or (one.international and one.international.basis_in) for one in self.written
+        )
+
+
+class CachedBlock(Struct, frozen=True):
+    """What a block has changed in the registers and their indexes, so that an office takes it in a few steps."""
+
+    receipts: Sequence[Receipt]
+    entries: Sequence[Digest]
+    shared: int | None
+    numbers: Mapping[OfficeId, Any]
+    rights: Mapping[RightId, Right]
+    acts: Sequence[Act]
+    dealings_of: Mapping[RightId, list[int]]
+    retitled: Mapping[RightId, int]
+    awaiting: Mapping[RightId, dict[OfficeId, int]]
     today: date
     root: Digest

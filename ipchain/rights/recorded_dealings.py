@@ -108,10 +108,21 @@ def effects_at(
     """Return the effect of each act at this office. `law_of(i)` is the office's law when `acts[i]` was executed."""
     if office == INTERNATIONAL_BUREAU and not known.by_class_alone:
         return ()
+    # Most acts of a ledger of many offices are extensions to others, and their answers.
+    here = [
+        (place, act)
+        for place, act in enumerate(acts)
+        if (
+            act.register == office
+            if type(act.action) is Answer
+            else type(act.action) is not Extend or office in act.action.to
+        )
+    ]
+    acts = [act for _, act in here]
     by_entry = {act.entry: act.reference for act in acts}
-    taken_over = _taken_over(acts, office)
+    taken_over = _taken_over(here, office)
     views = []
-    for place, act in enumerate(acts):
+    for place, act in here:
         right = known.rights.get(act.action.right)
         if right is None or not _concerns(act, right, office):
             continue
@@ -175,10 +186,10 @@ def _lived(part: Part, on: date) -> bool:
     return bool(states) and PHASE[states[-1]] is not Phase.ENDED
 
 
-def _taken_over(acts: Sequence[Act], office: OfficeId) -> Mapping[RightId, Sequence[tuple[int, Act]]]:
+def _taken_over(acts: Sequence[tuple[int, Act]], office: OfficeId) -> Mapping[RightId, Sequence[tuple[int, Act]]]:
     """Where this register, and the international one, took over sales of other offices: by right, with the place."""
     found: dict[RightId, list[tuple[int, Act]]] = {}
-    for place, act in enumerate(acts):
+    for place, act in acts:
         if isinstance(act.action, Record) and not act.refusal and act.register in {office, INTERNATIONAL_BUREAU}:
             found.setdefault(act.action.right, []).append((place, act))
     return found

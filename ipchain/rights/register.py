@@ -25,14 +25,15 @@ from msgspec.structs import astuple, replace
 from ipchain.encoding import digest_of
 from ipchain.ledger.block import Batch
 from ipchain.ledger.digest_set import DigestSet
+from ipchain.ledger.executed_entries import ExecutedEntries
 from ipchain.ledger.interned import interned
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
 from ipchain.rights import clauses, periods
 from ipchain.rights.accounts import Account, accounts_of
-from ipchain.rights.actions import Action, Answer, Assign, Import, Register
-from ipchain.rights.cached_execution import CachedExecution, Indexed
+from ipchain.rights.actions import Action, Answer, Assign, Extend, Import, Register
+from ipchain.rights.cached_execution import CachedBlock, CachedExecution, Indexed
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
 from ipchain.rights.certificates import why_outdated
 from ipchain.rights.dealing import MOVE_TOGETHER
@@ -65,10 +66,14 @@ from ipchain.rights.view import EntryAt, RightView
 
 _SIGNED_AGAIN: Final = frozenset({"number-used", *KEY_FAULTS})
 
-ExecutionKey = tuple[Digest, Height, int, Digest, int]
-"""(root before, height, index, entry, latest day): everything that an execution depends on."""
+MANY_OFFICES: Final = 8
+"""So many offices share the results of whole blocks. For fewer, that costs more time than it saves."""
 
-ExecutionCache = dict[ExecutionKey, CachedExecution]
+ExecutionKey = tuple[Digest, Height, int, Digest, int]
+"""(root before, height, index, entry, latest day): everything that an execution depends on. A whole block
+has a negative index, and the root of its entries."""
+
+ExecutionCache = dict[ExecutionKey, CachedExecution | CachedBlock]
 """A cache of executions that the offices of one simulation share.
 
 Execution is pure and the root covers the whole history, so equal keys give equal results.
@@ -83,6 +88,12 @@ class UsedNumbers:
     def __init__(self) -> None:
         self._bounds: list[int] = []
         """Ascending: the first number of a range, the first after it, and so on."""
+
+    def copy(self) -> "UsedNumbers":
+        """The same numbers, to be changed apart from these."""
+        other = UsedNumbers()
+        other._bounds += self._bounds
+        return other
 
     def use(self, number: int) -> bool:
         """Mark a number as used; False if it already was. Any integer is allowed."""
@@ -128,6 +139,7 @@ class Registers:
         "_right_numbers",
         "_rights",
         "_root",
+        "_shares_blocks",
         "_suspended",
         "_today",
         "deposits",
@@ -145,8 +157,12 @@ class Registers:
         laws: Mapping[OfficeId, OfficeLaw] | None = None,
         courts: Mapping[OfficeId, OfficeId] | None = None,
         neighbours: Neighbours = ALONE,
+        order: dict[Digest, int] | None = None,
     ) -> None:
-        """`laws` is `laws_of(profiles)`, if the caller has it cached. `courts`: whose register each court binds."""
+        """`laws` is `laws_of(profiles)`, if the caller has it cached. `courts`: whose register each court binds.
+
+        Many offices that share `memory` and `order` (`ExecutedEntries`) take the results of whole blocks.
+        """
         self._courts = courts or {}
         self.neighbours = neighbours
         self.records: Final[dict[RightId, SharedRecord]] = {}
@@ -155,6 +171,7 @@ class Registers:
         self.shown_by_others: Final[set[RightId]] = set()
         """The rights in the packets of other ledgers, refused ones included. The border adds them."""
         self._memory = memory
+        self._shares_blocks = order is not None and len(profiles) >= MANY_OFFICES
         self._profiles = [(0, profiles)]
         """Each law that was in force, newest first, with the number of dealings executed before it."""
         self._acts: list[Act] | Dealings = Dealings() if memory is None else []
@@ -174,13 +191,15 @@ class Registers:
         """How long the history of a right was when its owners or goods last changed."""
         # Offices that share the cache also share rights and digests; packing would copy them.
         self._rights: PackedRights | dict[RightId, Right] = PackedRights() if memory is None else {}
-        self.executed: Final[DigestSet | set[Digest]] = DigestSet() if memory is None else set()
+        own: DigestSet | set[Digest] = DigestSet() if memory is None else set()
+        self.executed: Final = ExecutedEntries(order) if order is not None and self._shares_blocks else own
         """The digests of all executed entries. Read-only."""
         self._numbers: defaultdict[OfficeId, UsedNumbers] = defaultdict(UsedNumbers)
         self.latest_day = LAST_DAY.toordinal()
         """The upper bound of entry dates (`calendar.latest_day`). The caller sets it for each block."""
         self._right_numbers: DigestSet | set[Digest] = DigestSet() if memory is None else set()
-        self._awaiting: dict[OfficeId, dict[RightId, None]] = {}
+        self._awaiting: dict[RightId, dict[OfficeId, int]] = {}
+        """For each right, the offices that owe an answer, with the number of entries executed when they were asked."""
         self._suspended: tuple[OfficeId, ...] = ()
         self._marks = self._index_marks()
         self._alike: dict[tuple[str, PartyId], dict[RightId, None]] | None = None
@@ -207,12 +226,25 @@ class Registers:
         """True if the clause is part of the ledger's law."""
         return any(law.has(clause) for law in self._laws.values())
 
-    def apply(self, height: Height, batch: Batch) -> Sequence[Receipt]:
-        """Execute the entries in order; one receipt each."""
+    def apply(self, height: Height, batch: Batch, first: int = 0) -> Sequence[Receipt]:
+        """Execute the entries from the index `first` on, in order; one receipt each."""
+        key = self._key_of_block(height, batch, first)
+        if key and self._memory and type(known := self._memory.get(key)) is CachedBlock:
+            self._apply_block(known)
+            return known.receipts
+        keys: list[ExecutionKey] = []
         receipts: list[Receipt] = []
-        for entry in batch.entries:
-            receipts.append(self.execute(height, len(receipts), entry))
+        for index, entry in enumerate(batch.entries[first:], first):
+            if key:
+                keys.append((self._root, height, index, entry.digest, self.latest_day))
+            receipts.append(self.execute(height, index, entry))
+        if key and self._memory and (block := self._cached_block(receipts, [*map(self._memory.get, keys)])):
+            self._memory[key] = block
         return receipts
+
+    def has_result(self, height: Height, batch: Batch, first: int) -> bool:
+        """True if another office has given this batch to `apply`, and left a result for the whole."""
+        return self._shares_blocks and self._key_of_block(height, batch, first) in (self._memory or ())
 
     def view(self, right: RightId, on: date) -> RightView | None:
         """Return a right as of a legal date, but no earlier than `today`; None if it is unknown."""
@@ -259,18 +291,18 @@ class Registers:
             return next(profiles[office] for first, profiles in self._profiles if first <= place)
 
         day, profile = max(on, self._today), self._profiles[0][1][office]
+        dealt = {act.action.right for act in self._acts if act.owners and type(act.action) not in {Extend, Answer}}
+        names = [name for name in self._dealings_of if name in dealt and name in self._rights] if dealt else []
         ranked = {
             (name, deal.reference): ranked_effect(deal)
-            for name in self._dealings_of
-            if name in self._rights
+            for name in names
             for deal in standing(self._rights[name], self.acts_on(name), profile, day).deals
         }
         found = dict(flaws or {})
-        for name in self._dealings_of if profile.has(clauses.FORGED_SALE) else ():
-            if name in self._rights:
-                lost = overturned(self._rights[name], self.acts_on(name), office, self._rights)
-                found |= {reference: graver(found.get(reference, ""), flaw) for reference, flaw in lost}
-        rights = ChainMap(self._sold_at(office), self._rights)
+        for name in names if profile.has(clauses.FORGED_SALE) else ():
+            lost = overturned(self._rights[name], self.acts_on(name), office, self._rights)
+            found |= {reference: graver(found.get(reference, ""), flaw) for reference, flaw in lost}
+        rights = ChainMap(self._sold_at(office, names), self._rights)
         inherited = {
             name: record.value(FILING).inherits for name, record in self.records.items() if name in self._rights
         }
@@ -278,10 +310,10 @@ class Registers:
         known = Known(rights, day, found, ranked, lacks_rank, inherited, lacks_own_end)
         return effects_at(office, tuple(self._acts), law_of, known)
 
-    def _sold_at(self, office: OfficeId) -> dict[RightId, Right]:
+    def _sold_at(self, office: OfficeId, names: Sequence[RightId]) -> dict[RightId, Right]:
         """For each right whose part at this office was sold, the right that has that part now."""
         now: dict[RightId, Right] = {}
-        for name in reversed(self._dealings_of):
+        for name in reversed(names):
             for act in self.acts_on(name):
                 is_sold = isinstance(act.action, Assign) and act.divided and office in act.action.territory
                 if is_sold and self._rights[name].part(office, self._today) is None:
@@ -318,7 +350,12 @@ class Registers:
 
     def awaiting(self, office: OfficeId) -> tuple[RightId, ...]:
         """The rights that this office was designated for and has not answered, in order of designation."""
-        return tuple(self._awaiting.get(office, ()))
+        names = (name for name in self._awaiting if self.is_awaiting(office, name))
+        return tuple(sorted(names, key=lambda name: self._awaiting[name][office]))
+
+    def is_awaiting(self, office: OfficeId, right: RightId) -> bool:
+        """True if the right is one of these."""
+        return office in self._awaiting.get(right, ()) and office in self._laws
 
     def answer_by_law(self, office: OfficeId, right: RightId) -> Answer:
         """Return the answer to a designation that the office's law requires."""
@@ -407,10 +444,10 @@ class Registers:
             return self._judge_and_write(height, index, read(entry)).receipt
         key = (self._root, height, index, entry.digest, self.latest_day)
         known = self._memory.get(key)
-        if known is None:
-            known = self._memory[key] = self._judge_and_write(height, index, read(entry))
-        else:
+        if isinstance(known, CachedExecution):
             self._apply_cached(known)
+        else:
+            known = self._memory[key] = self._judge_and_write(height, index, read(entry))
         return known.receipt
 
     # ---- other entries of the same ledger --------------------------------------------------------
@@ -663,12 +700,54 @@ class Registers:
 
     # ---- execution ------------------------------------------------------------------------------
 
+    def _key_of_block(self, height: Height, batch: Batch, first: int) -> ExecutionKey | None:
+        """None where offices do not share the result of this block."""
+        if not self._shares_blocks or len(batch.entries) - first < 2:
+            return None
+        return (self._root, height, -1 - first, batch.entries_root, self.latest_day)
+
+    def _cached_block(self, receipts: Sequence[Receipt], results: Sequence[object]) -> CachedBlock | None:
+        """What the block that was just executed has changed. None if that is more than `_apply_block` writes."""
+        plain = [one for one in results if isinstance(one, CachedExecution) and one.is_plain]
+        rights = {right.id: right for one in plain for right in one.written}
+        if len(plain) < len(results) or self.records or not self._dependants.keys().isdisjoint(rights):
+            return None
+        assert isinstance(self.executed, ExecutedEntries)
+        acts = [one.indexed.act for one in plain if one.indexed and one.indexed.act]
+        return CachedBlock(
+            receipts=receipts,
+            entries=[one.entry for one in receipts],
+            shared=self.executed.shared,
+            numbers={one.signer: self._numbers[one.signer] for one in receipts if one.signer in self._numbers},
+            rights=rights,
+            acts=acts,
+            dealings_of={act.action.right: self._dealings_of[act.action.right] for act in acts if act.owners},
+            retitled={name: self._retitled[name] for name in rights if name in self._retitled},
+            awaiting={name: self._awaiting[name] for name in rights if name in self._awaiting},
+            today=self._today,
+            root=self._root,
+        )
+
+    def _apply_block(self, known: CachedBlock) -> None:
+        """Take the result of a block. The offices then share the values of the indexes, so none changes in place."""
+        assert isinstance(self._acts, list)
+        assert isinstance(self.executed, ExecutedEntries)
+        self.executed.add_block(known.entries, known.shared)
+        self._numbers.update(known.numbers)
+        self._rights.update(known.rights)
+        self._acts += known.acts
+        self._dealings_of.update(known.dealings_of)
+        self._retitled.update(known.retitled)
+        for name in known.rights.keys() & self._awaiting.keys():
+            del self._awaiting[name]
+        self._awaiting.update(known.awaiting)
+        self._today, self._root = known.today, known.root
+
     def _apply_cached(self, known: CachedExecution) -> None:
         """Apply a cached execution."""
         parsed = known.parsed
         self.executed.add(parsed.entry)
-        if parsed.signer in self._laws:
-            self._numbers[parsed.signer].use(parsed.number)
+        self._refusal_of_number(parsed.signer, parsed.number)
         self._write(known.written, parsed.reference)
         self._note_refused_deposit(parsed, known.receipt)
         if known.indexed is not None:
@@ -770,6 +849,8 @@ class Registers:
     def _refusal_of_number(self, office: OfficeId, number: int) -> str:
         if office not in self._laws:
             return "unknown-office"
+        if self._shares_blocks:
+            self._numbers[office] = self._numbers[office].copy()
         return "" if self._numbers[office].use(number) else "number-used"
 
     def _write(self, written: Sequence[Right], reference: str | None = "") -> None:
@@ -841,19 +922,17 @@ class Registers:
 
     def _list_dealing(self, act: Act) -> None:
         if act.owners:
-            self._dealings_of.setdefault(act.action.right, []).append(len(self._acts))
+            places = self._dealings_of.setdefault(act.action.right, [])
+            if self._shares_blocks:
+                places = self._dealings_of[act.action.right] = places.copy()
+            places.append(len(self._acts))
         self._acts.append(act)
 
     def _index_designations(self, right: Right) -> None:
-        """Keep the offices' lists of unanswered designations in step with the right."""
-        asked = {designation.office for designation in right.awaiting}
-        for office in sorted(asked & self._laws.keys()):
-            self._awaiting.setdefault(office, {})
-        for office, names in self._awaiting.items():
-            if office in asked:
-                names.setdefault(right.id)
-            else:
-                names.pop(right.id, None)
+        """Keep the unanswered designations in step with the right."""
+        known, now = self._awaiting.pop(right.id, {}), len(self.executed)
+        if right.awaiting:
+            self._awaiting[right.id] = {one.office: known.get(one.office, now) for one in right.awaiting}
 
     def _status(self, parsed: ParsedEntry, office: OfficeId | None = None) -> str:
         """The right's state now in this register, or in the signer's; empty where it has none."""

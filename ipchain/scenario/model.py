@@ -115,6 +115,7 @@ class Scenario:
     witness: Witness | None = None
     signature_sizes: SignatureSizes | None = None
     skip_quiet: bool = False
+    trace: str = "full"
 
     @property
     def whole(self) -> "Scenario":

@@ -106,7 +106,7 @@ def office_configs(
     next_epoch = next_epoch_of(scenario.consensus.settings)
     make_core, schemas = core_maker(scenario), first_schemas(scenario)
     # Follow the leader timeout, so that a lost relay costs no more than a lost leader.
-    retransmit_after_us = min(
+    retransmit_after_us = scenario.consensus.relay_again_us or min(
         RETRANSMIT_AFTER_US, 2 * model.message_table.leader_timeout_us(scenario.consensus.settings)
     )
     history = simulated_keys(scenario) if changes_keys(scenario) else None

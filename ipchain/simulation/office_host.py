@@ -28,8 +28,10 @@ from ipchain.errors import invariant
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.equivocation_detector import EquivocationDetector
+from ipchain.office.executed_block import BlockExecuted
 from ipchain.office.footprint import StoreSize
 from ipchain.office.history import blocks_of
+from ipchain.office.messages import Relay
 from ipchain.office.office import Office
 from ipchain.recovery.replayed_events import replayed_events
 from ipchain.scenario.model import Scenario
@@ -46,6 +48,7 @@ from ipchain.simulation.crash_point import CrashNow, Effects, Work, cut_at
 from ipchain.simulation.disk import Disk
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.simulation.service_queue import Receiver
+from ipchain.simulation.short_trace import ShortTrace
 from ipchain.trace import NEVER, Lost, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped, Sent, Trace
 
 Input = Callable[[Micros], Effects]
@@ -88,6 +91,7 @@ class OfficeHost:
         "_receivers",
         "_scenario",
         "_scheduler",
+        "_short",
         "_stopped",
         "_store_size",
         "_suspended",
@@ -124,6 +128,7 @@ class OfficeHost:
         *,
         stopped: Callable[[Micros, OfficeId], None],
         garbles: Garbles | None = None,
+        short: ShortTrace | None = None,
     ) -> None:
         self.office_id: Final = config.me
         self.config = config
@@ -159,6 +164,7 @@ class OfficeHost:
         self._store_size = None if trace.stored is None else StoreSize(trace.stored, config.me)
         self._stopped = stopped
         self._garbles = garbles
+        self._short = short
         self._receivers: Mapping[OfficeId, Receiver] = {}
         self._peers: tuple[Receiver, ...] = ()
         self.timers = Timers(self, scheduler)
@@ -297,7 +303,11 @@ class OfficeHost:
             effect_index += 1
             # The most frequent effects come first.
             if type(effect) is Observe:
-                self._trace.record(now, effect.event)
+                if self._short is None or type(effect.event) is not BlockExecuted:
+                    self._trace.record(now, effect.event)
+                    continue
+                for event in self._short.events(effect.event):
+                    self._trace.record(now, event)
             elif type(effect) is Send:
                 self._send(now, effect.to, effect.message)
             elif type(effect) is Persist:
@@ -382,7 +392,10 @@ class OfficeHost:
 
     def _broadcast(self, now: Micros, message: Message) -> None:
         sender, size, garbles = self.office_id, size_bytes(message), self._garbles
-        receivers, arrivals = self.peer_ids, self._network.broadcast(now, sender, size)
+        if type(message) is Relay and self._scenario.consensus.relay_to == "members" and self.office is not None:
+            receivers, arrivals = self.office.roster.newest.peers_of(sender), None
+        else:
+            receivers, arrivals = self.peer_ids, self._network.broadcast(now, sender, size)
         if arrivals is None:
             receivers, arrivals = self._network.copies(now, sender, receivers, size)
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, arrivals))

@@ -18,7 +18,9 @@ from ipchain.encoding import size_bytes
 from ipchain.identity.counting import CountingSigner, CountingVerifier, SignatureCount
 from ipchain.names import Micros, OfficeId
 from ipchain.office.config import OfficeConfig
+from ipchain.office.executed_block import BlockExecuted
 from ipchain.rights.actions import request_bytes
+from ipchain.rights.receipt import Receipt
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import PICOS_PER_MICRO
 from ipchain.scenario.sections.costs import REPLY, REQUEST, ClientLine, Costs, Picos, Prices
@@ -106,6 +108,8 @@ class Processor:
         for effect in effects:
             if type(effect) is Observe and type(effect.event) is EntryExecuted:
                 self._owed += prices["execute"] + self._reply_cost(effect.event)
+            elif type(effect) is Observe and type(effect.event) is BlockExecuted:
+                self._owed += sum(prices["execute"] + self._reply_cost(one) for one in effect.event.receipts)
         timed: list[Effect | CrashNow | Work] = [*self._work(0)]
         for effect in effects:
             if type(effect) is Send:
@@ -121,7 +125,7 @@ class Processor:
         per_byte = prices[f"{verb}_byte"]
         return prices[verb] + (per_byte and per_byte * size_bytes(message))
 
-    def _reply_cost(self, entry: EntryExecuted) -> Picos:
+    def _reply_cost(self, entry: EntryExecuted | Receipt) -> Picos:
         if entry.signer != self.office_id or entry.reference not in self._unanswered:
             return 0
         self._unanswered.remove(entry.reference)

@@ -29,7 +29,7 @@ from ipchain.office.new_day import NewDay
 from ipchain.office.office import Office
 from ipchain.office.queries import ProofQuery, Question, answer
 from ipchain.office.state import Request
-from ipchain.scenario.completing.guarantees import refounds
+from ipchain.scenario.completing.guarantees import has_short_trace, refounds
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
@@ -56,6 +56,7 @@ from ipchain.simulation.recovery import Recovery
 from ipchain.simulation.refounding import Refoundings
 from ipchain.simulation.scheduler import Entry, HeapScheduler, Scheduler, Stop
 from ipchain.simulation.service_queue import ServiceQueue
+from ipchain.simulation.short_trace import ShortTrace
 from ipchain.trace import (
     Event,
     Listeners,
@@ -116,16 +117,18 @@ class SimulatedWorld:
         self.network = topology.make_network(scenario.seed)
         self.ciphers = ideal_ciphers(scenario, texts)
         configs = office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
+        short = ShortTrace(scenario, self.trace) if has_short_trace(scenario) else None
         garbles = None if noise is None else partial(self._garbles, noise)
         self.hosts = {
             office: OfficeHost(
                 scenario,
-                replace(configs[office], links=links),
+                replace(configs[office], links=links, reports_blocks=short is not None),
                 self.scheduler,
                 self.network,
                 self.trace,
                 stopped=self._reached_crash_point,
                 garbles=garbles,
+                short=short,
             )
             for office in topology.offices
         }

@@ -160,6 +160,18 @@ class EntryExecuted(Event, frozen=True, tag=True):
         return self.changed[0] if self.changed else self.signer
 
 
+class EntriesRepeated(Event, frozen=True, tag=True):
+    """Under `trace: short`: an office executed `count` entries of a block, from `index` on, as another did before.
+
+    It stands for the first `EntryExecuted` of the trace at each of these places, with this office in it.
+    """
+
+    office: OfficeId
+    height: Height
+    index: int
+    count: int
+
+
 class LedgerShown(Event, frozen=True, tag=True):
     """The height and head of an office's ledger at the end of the run. `up` is False if it was still stopped."""
 

@@ -15,7 +15,8 @@ from typing import Final
 from msgspec import msgpack
 
 from ipchain.names import Micros
-from ipchain.trace.events import Event, FaultRecounted, Lost, QuietSkipped, Sent
+from ipchain.trace.copies import Copies, Listed, entries_once, with_originals
+from ipchain.trace.events import EntryExecuted, Event, FaultRecounted, Lost, QuietSkipped, Sent
 from ipchain.trace.meter import Meter
 from ipchain.trace.packed_messages import PackedMessages, Store, in_memory, json_lines, pack
 
@@ -59,6 +60,7 @@ class Trace:
         "_first_packed",
         "_indexed",
         "_keep_messages",
+        "_listed",
         "_pack_from",
         "_packed_away",
         "_pending",
@@ -69,6 +71,7 @@ class Trace:
         "compact",
         "copy",
         "counts",
+        "is_short",
         "pulse",
         "relayed",
         "store",
@@ -92,6 +95,9 @@ class Trace:
         """What they exchange with the relayers of their links."""
         self.pulse: Callable[[Micros], None] | None = None
         """Called every few messages, and so at short intervals of real time, however slowly the run's clock moves."""
+        self.is_short = False
+        """True if digest and journal list the entries of a block only once (`copies`)."""
+        self._listed: Listed = {}
         self._until_pack = NEVER_PACKED
         self._first_packed = self._pack_from = 0
         self._packed_away = 0
@@ -206,7 +212,9 @@ class Trace:
 
     def journal_chunks(self) -> Iterator[bytes]:
         """The bytes of `journal_lines`, many lines at a time."""
-        for packed, records in self._parts():
+        listed: Listed = {}
+        for packed, part in self._parts():
+            records = entries_once(part, listed) if self.is_short else part
             lines = json_lines(records) if packed is None else packed.lines()
             if packed is not None and records:
                 lines = b"\n".join(packed.interleave(lines.splitlines(), json_lines(records).splitlines())) + b"\n"
@@ -277,6 +285,8 @@ class Trace:
         pending = self._pending
         for start in range(0, len(pending), _LINES_PER_CHUNK):
             chunk = pending[start : start + _LINES_PER_CHUNK]
+            if self.is_short:
+                chunk = entries_once(chunk, self._listed)
             self._digest.update(memoryview(self._encode(chunk))[1 if len(chunk) < 16 else 3 :])
         if self.copy is not None:
             self.copy += pending
@@ -303,11 +313,19 @@ def show_in_turn(records: Iterable[tuple[Micros, Event]], readers: Sequence[Read
     for (kinds, _), queue in zip(readers, queues, strict=True):
         for kind in kinds:
             wanted[kind].append(queue)
-    remaining = iter(records if wanted else ())
+    in_full = [queue for (kinds, _), queue in zip(readers, queues, strict=True) if _needs_each_copy(kinds)]
+    remaining = with_originals(records) if EntryExecuted in wanted else iter(records if wanted else ())
     while part := list(islice(remaining, SHOWN_TOGETHER)):
         for record in part:
             for queue in wanted[type(record[1])]:
                 queue.append(record)
+            if type(record[1]) is Copies:
+                for queue in in_full:
+                    queue.extend(record[1].one_by_one(record[0]))
         for (_, read), queue in zip(readers, queues, strict=True):
             read(queue)
             queue.clear()
+
+
+def _needs_each_copy(kinds: Collection[type[Event]]) -> bool:
+    return EntryExecuted in kinds and Copies not in kinds

@@ -6,7 +6,9 @@ from ipchain.experiment.runner import run
 from ipchain.scenario.files import LARGE, shipped_scenarios
 from ipchain.scenario.loader import load
 
-SHORTENED: dict[str, tuple[str, ...]] = {}
+SHORTENED: dict[str, tuple[str, ...]] = {
+    "large/year-of-madrid": ("duration=16 h", "load.filings.until=8 h"),
+}
 """For each large scenario, what `--set` makes it a run of a few seconds."""
 
 

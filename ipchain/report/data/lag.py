@@ -6,6 +6,7 @@ An office is behind by the entries that have taken effect somewhere and not yet 
 Not here: drawing and words (`ipchain.report.charts.lag`).
 """
 
+from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from typing import Final
 
@@ -94,13 +95,13 @@ def _office(entries: Entries, office: OfficeId, end: Micros, slots: int, down: t
 
 def _counts(front: Sequence[Micros], own: Sequence[Micros]) -> Iterator[tuple[Micros, int, int]]:
     """(moment, entries that have taken effect anywhere by then, and at the office), at 0 and wherever one changes."""
-    ahead = held = 0
-    for now in sorted({0, *front, *own}):
-        while ahead < len(front) and front[ahead] <= now:
-            ahead += 1
-        while held < len(own) and own[held] <= now:
-            held += 1
+    ahead = held = now = 0
+    while True:
+        ahead, held = bisect_right(front, now, ahead), bisect_right(own, now, held)
         yield now, ahead, held
+        if not (following := [*front[ahead : ahead + 1], *own[held : held + 1]]):
+            return
+        now = min(following)
 
 
 def _entries_behind(counts: Sequence[tuple[Micros, int, int]]) -> list[Point]:

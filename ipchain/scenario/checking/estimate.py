@@ -14,6 +14,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros
 from ipchain.problems import has_errors
 from ipchain.scenario.checking.limits import requests_until
+from ipchain.scenario.completing.guarantees import has_short_trace
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.reading.figures import span_text
@@ -111,7 +112,7 @@ def _work_on(ledger: Scenario, until_us: Micros) -> Work:
     return Work(
         runs=0,
         entries=entries,
-        copies=entries * offices,
+        copies=entries * (min(offices, 3 + offices / 10) if has_short_trace(ledger) else offices),
         block_copies=blocks * offices,
         messages=beats * messages,
         deliveries=beats * deliveries + blocks * for_block,

@@ -143,6 +143,12 @@ def reports_quorums(scenario: Scenario) -> bool:
     return not isinstance(settings, PluginSettings) or settings.plugin.description.reports_quorums
 
 
+def has_short_trace(scenario: Scenario) -> bool:
+    """True under `trace: short`, unless its readers would not all take one office's report for another's."""
+    is_plain = not (byzantine_offices(scenario) or refounds(scenario) or scenario.plugins or scenario.whole.ledgers)
+    return scenario.trace == "short" and is_plain
+
+
 def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
     """Their names in the order of reports; none when the scenario says `built_in: off`."""
     if not scenario.built_in:

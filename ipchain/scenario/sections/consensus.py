@@ -53,7 +53,7 @@ RELAY_WINDOW_US: Final[Micros] = 50 * MILLISECOND
 class Consensus(Struct, frozen=True):
     """The protocol and its settings. `members` order the ledger; the constitution says who files and votes.
 
-    `relay_window_us` is a setting of the offices, under every protocol (`ipchain.office.relay`).
+    The `relay` fields are settings of the offices, under every protocol (`ipchain.office.relay`).
     The `model` of a plugin that is a variant of a built-in protocol is that protocol.
     """
 
@@ -64,6 +64,8 @@ class Consensus(Struct, frozen=True):
     """For a lone server, all offices of the file."""
     relay_window_us: Micros = RELAY_WINDOW_US
     plugin: Plugin | None = None
+    relay_to: str = "all"
+    relay_again_us: Micros | None = None
 
     @property
     def name(self) -> str:
@@ -277,6 +279,18 @@ _RELAY: Final = with_defaults(
         "relay_window",
         Scalar("duration"),
         "how long entries may wait to travel together; with 0 s, queued ones are repeated too",
+    ),
+    Key(
+        "relay_to",
+        OneOf("receivers", {"all": "every office", "members": "only the offices that order the ledger"}),
+        "who is sent a new entry before it is in a block; a live run sends it to all",
+    ),
+    Key(
+        "relay_again",
+        Scalar("duration"),
+        "how long an office waits for its entry's block before it sends the entry again",
+        default="2 s, or twice the leader's timeout if that is less",
+        above=Above(MILLISECOND - 1, "'relay_again' is at least 1 ms", "write '2 s'"),
     ),
 )
 

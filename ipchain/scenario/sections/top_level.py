@@ -133,6 +133,17 @@ HEADER: Final = with_defaults(
         always=True,
     ),
     Key("seed", Scalar("whole"), "the random seed", always=True),
+    Key(
+        "trace",
+        OneOf(
+            "form of the trace",
+            {
+                "full": "every office reports every entry",
+                "short": "an office does not repeat what another has reported of the load; the verdicts are the same",
+            },
+        ),
+        "how a simulated run is recorded; always full with liars, plugins, a refounding or several ledgers",
+    ),
 )
 """The keys that are plain attributes of `Scenario`."""
 

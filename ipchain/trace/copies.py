@@ -1,0 +1,89 @@
+"""Reads a short trace, in which one `EntriesRepeated` stands for an office's copies of several `EntryExecuted`.
+
+In its digest and journal, only the first `BlockCommitted` of a block lists the entries.
+Nothing is lost: `in_full` and `with_entries` give the records of the full trace.
+
+Not here: which reports are left out (`ipchain.simulation.short_trace`).
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from ipchain.names import Height, Micros, OfficeId
+from ipchain.trace.events import BlockCommitted, EntriesRepeated, EntryExecuted, Event
+
+Listed = dict[str, tuple[str, ...]]
+"""The entries of blocks, by the hash of the block."""
+
+
+class Copies(Event, frozen=True):
+    """An `EntriesRepeated` with the reports that it repeats. It never reaches digest or journal.
+
+    A reader that watches this kind gets it in place of the single copies, which is faster.
+    """
+
+    office: OfficeId
+    originals: Sequence[EntryExecuted]
+
+    def one_by_one(self, now: Micros) -> list[tuple[Micros, Event]]:
+        """The office's own reports."""
+        return [(now, replace(one, office=self.office)) for one in self.originals]
+
+
+class FirstReports:
+    """`blocks` has, for each height, the first report of each entry."""
+
+    def __init__(self) -> None:
+        self.blocks: defaultdict[Height, list[EntryExecuted]] = defaultdict(list)
+
+    def observe(self, _now: Micros, event: Event) -> None:
+        """Keep a report if it is the first of its place."""
+        if type(event) is EntryExecuted and event.index == len(self.blocks[event.height]):
+            self.blocks[event.height].append(event)
+
+
+def with_originals(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Micros, Event]]:
+    """The records, with `Copies` in place of each `EntriesRepeated`."""
+    first = FirstReports()
+    for record in records:
+        now, event = record
+        if type(event) is EntryExecuted:
+            first.observe(now, event)
+        elif type(event) is EntriesRepeated:
+            yield now, Copies(event.office, first.blocks[event.height][event.index : event.index + event.count])
+            continue
+        yield record
+
+
+def in_full(
+    records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId] | None = None
+) -> Iterator[tuple[Micros, Event]]:
+    """The records with each report of these offices, or of all, written out."""
+    for now, event in with_originals(records):
+        if type(event) is not Copies:
+            yield now, event
+        elif offices is None or event.office in offices:
+            yield from event.one_by_one(now)
+
+
+def entries_once(records: Iterable[tuple[Micros, Event]], listed: Listed) -> list[tuple[Micros, Event]]:
+    """The records without the entries of blocks that are `listed` already. It adds the others."""
+    written = []
+    for now, event in records:
+        is_listed = type(event) is BlockCommitted and listed.get(event.block) == event.entries
+        written.append((now, replace(event, entries=()) if is_listed else event))
+        if type(event) is BlockCommitted:
+            listed.setdefault(event.block, event.entries)
+    return written
+
+
+def with_entries(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Micros, Event]]:
+    """The inverse of `entries_once`."""
+    listed: Listed = {}
+    for now, event in records:
+        if type(event) is BlockCommitted and (entries := listed.setdefault(event.block, event.entries)):
+            yield now, replace(event, entries=event.entries or entries)
+        else:
+            yield now, event

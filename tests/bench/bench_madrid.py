@@ -1,0 +1,31 @@
+"""Processor time, memory and disk of a part of `year-of-madrid`, with its report.
+
+python tests/bench/bench_madrid.py 0.1     a tenth of the year
+"""
+
+import argparse
+import resource
+import subprocess
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("share", type=float, help="of the year")
+    hours = round(parser.parse_args().share * 365 * 24)
+    with TemporaryDirectory() as runs:
+        command = [sys.executable, "-m", "ipchain", "run", "year-of-madrid", "--allow-large", "--runs", runs]
+        shortened = ["--set", f"duration={hours + 7} h", "--set", f"load.filings.until={hours} h"]
+        code = subprocess.run([*command, *shortened], check=False).returncode
+        disk = sum(file.stat().st_size for file in Path(runs).rglob("*") if file.is_file())
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    print(
+        f"{used.ru_utime + used.ru_stime:.1f} s, {used.ru_maxrss / 1000:.0f} MB of memory, {disk / 1e6:.0f} MB of disk"
+    )
+    return code
+
+
+if __name__ == "__main__":
+    sys.exit(main())
